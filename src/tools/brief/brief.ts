@@ -30,6 +30,10 @@ export interface Entry {
   readonly rows: readonly Row[];
   /** What a long report shows in place of `rows`, from the longest form to the shortest. */
   readonly shorter?: readonly (readonly Row[])[];
+  /** For a question, its index among them. */
+  readonly question?: number;
+  /** It has only the settings that answer the questions. */
+  readonly isAnswers?: true;
 }
 
 export interface Row {

@@ -25,16 +25,24 @@ export function briefText(brief: Brief, layout: Layout = plainLayout): string {
   return linesOf(shortened(brief), layout).join('\n');
 }
 
-/** Takes the shorter forms of the entries, from the last to the second, until the brief fits. */
+/**
+ * Takes the shorter forms of the entries, from the last to the second, until the brief fits. The first is shortened
+ * only if it is a question, and last.
+ */
 function shortened(brief: Brief): Brief {
   const entries = [...brief.entries];
   const forms = Math.max(0, ...entries.map(({ shorter = [] }) => shorter.length));
-  for (let form = 0; form < forms; form++) {
-    for (const [i, entry] of [...entries.entries()].slice(1).reverse()) {
-      if (linesOf({ ...brief, entries }, plainLayout).length <= maxLines) break;
-      entries[i] = { ...entry, rows: entry.shorter?.[form] ?? entry.rows };
+  const shorten = (indexes: readonly number[]): void => {
+    for (let form = 0; form < forms; form++) {
+      for (const i of indexes) {
+        const entry = entries[i];
+        if (entry === undefined || linesOf({ ...brief, entries }, plainLayout).length <= maxLines) return;
+        entries[i] = { ...entry, rows: entry.shorter?.[form] ?? entry.rows };
+      }
     }
-  }
+  };
+  shorten([...entries.keys()].slice(1).reverse());
+  if (entries[0]?.question !== undefined) shorten([0]);
   return { ...brief, entries };
 }
 

@@ -4,6 +4,7 @@ import { quoted } from '../../lab/base/shell-words.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
 import { inEnglish, list, type Message, msg } from './catalogue/message.ts';
+import type { MachineSize } from './cluster/resources.ts';
 import type { Settings } from './load/settings.ts';
 import type { UnsetVariable } from './load/variables.ts';
 import type { OpenProject } from './project.ts';
@@ -32,10 +33,15 @@ export interface Assumption<Text = string> {
   readonly text: Text;
   /** Whether a service that passes would fail if it were false. */
   readonly isCondition: boolean;
+  /**
+   * The likeliest settings that would replace it. Only a guess that can be a question has them.
+   * @internal
+   */
+  readonly answer?: readonly { readonly at: readonly string[]; readonly value: string | number }[];
 }
 
 /** @internal */
-export function assumptionInEnglish(assumption: Assumption<Message>): Assumption {
+export function assumptionInEnglish({ answer: _, ...assumption }: Assumption<Message>): Assumption {
   return { ...assumption, text: inEnglish(assumption.text) };
 }
 
@@ -64,6 +70,7 @@ export function assumptionsOf(
   );
   return [
     ...(isReal ? [] : labelAssumptions(services, setup.cluster, settings)),
+    ...sizeAssumptions(setup.machineSize, settings),
     ...routingAssumptions(services),
     ...serviceAssumptions(services, settings),
     ...programAssumptions(services),
@@ -74,6 +81,21 @@ export function assumptionsOf(
 
 function namesOf(services: readonly StackService[]): Message {
   return list(services.map(({ name }) => name));
+}
+
+function sizeAssumptions(size: MachineSize | undefined, settings: Settings): readonly Assumption<Message>[] {
+  const guessed = size?.scarce.filter((what) => settings[what] === undefined) ?? [];
+  if (size === undefined || guessed.length === 0) return [];
+  const values = { cpus: size.cpus, memory: `${size.memory}g` };
+  return [
+    {
+      id: 'machine-size',
+      about: 'swarm',
+      text: msg('reservationsFit', size.cpus, size.memory, list(guessed.map((what) => `${what}:`))),
+      isCondition: true,
+      answer: guessed.map((what) => ({ at: [what], value: values[what] })),
+    },
+  ];
 }
 
 function memoryAssumptions(
@@ -140,7 +162,8 @@ function labelAssumptions(
   return [...labels].map(([label, { machines, pinned }]) => {
     const have = msg('labelled', machines.length, label);
     const text = pinned.length === 0 ? have : msg('exactlyLabelled', have, list(pinned, 4));
-    return { id: 'node-label', subject: label, about: 'label', text, isCondition: pinned.length > 0 };
+    const answer = [{ at: ['labels', label], value: Math.max(1, machines.length) }];
+    return { id: 'node-label', subject: label, about: 'label', text, isCondition: pinned.length > 0, answer };
   });
 }
 
@@ -158,9 +181,8 @@ function serviceAssumptions(
 ): readonly Assumption<Message>[] {
   const mounts = services.flatMap((service) =>
     service.storage
-      .filter(
-        ({ name, source }) =>
-          !settings.storage.has(name) && configuredScope(source, settings.storage) === undefined,
+      .filter(({ name, source }) =>
+        [name, source].every((path) => configuredScope(path, settings.storage) === undefined),
       )
       .flatMap(({ type, name, scope, target, holdsData, readOnly }): readonly Assumption<Message>[] => {
         const { driver = '' } =
@@ -183,6 +205,7 @@ function serviceAssumptions(
               about: 'path',
               text: msg('sharedPath', name),
               isCondition: true,
+              answer: [{ at: ['storage', name], value: 'shared' }],
             },
           ];
         if (type === 'bind' && scope === 'local' && new Set(service.hosts).size > 1)

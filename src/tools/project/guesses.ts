@@ -2,6 +2,7 @@
 
 import { type Assumption, assumptionsOf } from './assumptions.ts';
 import { inEnglish, list, type Message, msg, type Text } from './catalogue/message.ts';
+import { isOneMachine, smallestSwarm } from './cluster/size.ts';
 import type { OpenProject } from './project.ts';
 import { isLongRunning, localData, type StackService } from './services/services.ts';
 
@@ -9,22 +10,13 @@ export function guessesOf(
   project: OpenProject,
   services: readonly StackService[],
 ): readonly Assumption<Message>[] {
-  const {
-    isReal,
-    settings,
-    setup: { cluster },
-  } = project;
   const guess = (
     id: string,
     about: Assumption['about'],
-    sentence: 'swarmSize' | 'startupTakes' | 'stopsWithZero' | 'filesAreData' | 'localVolumes' | 'standIns',
+    sentence: 'startupTakes' | 'stopsWithZero' | 'filesAreData' | 'localVolumes' | 'standIns',
     items: readonly Text[],
   ): readonly Assumption<Message>[] =>
     items.length === 0 ? [] : [{ id, about, text: msg(sentence, list(items)), isCondition: false }];
-  const size = [
-    settings.managers === undefined ? msg('nodes', cluster.managers, 'manager') : [],
-    settings.workers === undefined ? msg('nodes', cluster.workers ?? 0, 'worker') : [],
-  ].flat();
   const running = services.filter(isLongRunning);
   const times = running
     .filter(({ profile }) => profile.stated.respondsAfter === undefined)
@@ -46,7 +38,7 @@ export function guessesOf(
     .filter(({ profile }) => profile.stated.stopCode === undefined && profile.stopsIn !== 'ignores')
     .map(({ name }) => name);
   return [
-    ...guess('swarm-size', 'swarm', 'swarmSize', isReal ? [] : size),
+    ...sizeGuess(project, services),
     ...guess('startup-time', 'program', 'startupTakes', [
       ...new Map(times.map((time) => [inEnglish(time), time])).values(),
     ]),
@@ -58,5 +50,26 @@ export function guessesOf(
     ...assumptionsOf(project, services).filter(
       ({ about, isCondition }) => isCondition || (about !== 'proxy' && about !== 'variable'),
     ),
+  ];
+}
+
+function sizeGuess(
+  { isReal, settings, setup }: OpenProject,
+  services: readonly StackService[],
+): readonly Assumption<Message>[] {
+  const guessed = (['managers', 'workers'] as const).filter((key) => settings[key] === undefined);
+  if (isReal || guessed.length === 0) return [];
+  const size = { managers: setup.cluster.managers, workers: setup.cluster.workers ?? 0 };
+  const nodes = guessed.map((key) => msg('nodes', size[key], key === 'managers' ? 'manager' : 'worker'));
+  const smallest = smallestSwarm(services, settings);
+  const isCondition = isOneMachine(size);
+  return [
+    {
+      id: 'swarm-size',
+      about: 'swarm',
+      text: isCondition ? msg('onlyOneMachine') : msg('swarmSize', list(nodes)),
+      isCondition,
+      answer: guessed.map((key) => ({ at: [key], value: smallest[key] })),
+    },
   ];
 }

@@ -9,7 +9,7 @@ import type { Finding } from './finding.ts';
 export type Locate = (service: string, keys: KeyPath) => Location | undefined;
 
 /** The findings of files that stay on a machine. One change, such as shared storage, removes them all. */
-const aboutLocalFiles: readonly FindingName[] = [
+export const aboutLocalFiles: readonly FindingName[] = [
   'volume-split',
   'data-swapped',
   'data-left-behind',

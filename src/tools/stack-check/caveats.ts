@@ -32,6 +32,7 @@ export function stackCaveats(
     ...[...own, ...others].map((each) => ({
       ...caveatOfGuess(assumptionInEnglish(each)),
       message: each.text,
+      ...(each.answer && { answer: each.answer }),
     })),
     ...caveatsOf({ outcomes: [trials], properties: [], notes: [] }),
   ];

@@ -90,7 +90,7 @@ async function trialsOn(project: CheckedProject, settings = project.settings): P
   return await runTrials(
     await deploy(project, await describeServices(project), settings.seed),
     settings,
-    project.isReal,
+    project.setup.machineSize,
   );
 }
 
@@ -156,6 +156,9 @@ async function resultOf(
   return {
     failOn: settings.failOn,
     ...trials,
+    ...(setup.machineSize && {
+      machineSize: { cpus: setup.machineSize.cpus, memory: setup.machineSize.memory },
+    }),
     services,
     ...judged,
     weaknesses: byCause(judged.weaknesses, services, locate),

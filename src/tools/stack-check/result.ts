@@ -3,6 +3,7 @@
 
 import type { Harm } from '../../lab/observe/harm.ts';
 import type { Assumption, ImageAssumption } from '../project/assumptions.ts';
+import type { Resource } from '../project/cluster/resources.ts';
 import type { FindingName, Severity } from '../project/load/finding-names.ts';
 import type { Acceptance } from '../project/load/settings.ts';
 import type { AddressAnswer } from '../project/routes/answers.ts';
@@ -118,6 +119,8 @@ export interface StackResult {
   readonly failOn: FailOn;
   readonly managers: number;
   readonly workers: number;
+  /** That of each generated machine, with its memory in GiB. Absent for a real swarm. */
+  readonly machineSize?: Readonly<Record<Resource, number>>;
   /** The number of trials. */
   readonly tried: number;
   readonly comesUp:
@@ -146,6 +149,8 @@ export interface StackResult {
 export interface StackCaveat extends Caveat {
   /** Absent for what was not simulated, which is translated by its ID. */
   readonly message?: Message;
+  /** For its question. Not in the JSON. */
+  readonly answer?: Assumption['answer'];
 }
 
 export function wasJudged({ verdict }: Cell): boolean {

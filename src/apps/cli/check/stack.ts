@@ -335,6 +335,7 @@ function settingsFor(
       'managers in swarmlab.yml': managers,
       'workers in swarmlab.yml': workers,
       'engine in swarmlab.yml': saved.engine,
+      'cpus in swarmlab.yml': saved.cpus,
       'memory in swarmlab.yml': saved.memory,
       'labels in swarmlab.yml': labels.size > 0 ? labels : undefined,
     });

@@ -41,6 +41,10 @@ export const chinese: Catalogue = {
   optionally: (names) => zh`可选的 ${names}`,
   nodes: (n, role) => zh`${n} 个${role === 'manager' ? '管理' : '工作'}节点`,
   swarmSize: (nodes) => zh`集群有 ${nodes}`,
+  onlyOneMachine: () =>
+    '集群只有一台机器，因为每个服务都被约束在管理节点上（否则请在 swarmlab.yml 中设置 managers:）',
+  reservationsFit: (cpus, memory, keys) =>
+    zh`每台机器都有 ${cpus} 个 CPU 和 ${memory} GiB 内存用于预留（要测试你的机器，请在 swarmlab.yml 中设置 ${keys}）`,
   timeFor: (time, image) => zh`${image} 为 ${time}`,
   startupTakes: (times) => zh`启动时间：${times}`,
   stopsWithZero: (names) => zh`${names} 收到停止信号后以退出码 0 退出`,

@@ -46,6 +46,10 @@ export const english = {
   optionally: (names: string) => `${names} only optionally`,
   nodes: (n: number, role: 'manager' | 'worker') => count(n, role),
   swarmSize: (nodes: string) => `the swarm has ${nodes}`,
+  onlyOneMachine: () =>
+    'the swarm is one machine, since every service is constrained to a manager (if not, set managers: in swarmlab.yml)',
+  reservationsFit: (cpus: number, memory: number, keys: string) =>
+    `every machine has ${count(cpus, 'CPU')} and ${memory} GiB of memory for the reservations (to test yours, set ${keys} in swarmlab.yml)`,
   timeFor: (time: string, image: string) => `${time} for ${image}`,
   startupTakes: (times: string) => `the startup takes ${times}`,
   stopsWithZero: (names: string) => `the stop signal leads to exit code 0 in ${names}`,

@@ -19,9 +19,10 @@ import { profileOf, rowOf, settingsOfImage } from '../services/images.ts';
 import { isDataTarget, pathScope, volumeScope } from '../services/storage.ts';
 import { externalsOf } from './externals.ts';
 import { labelsFor } from './labels.ts';
-import { machinesFor, type Placement, platformsFor, type Size, workersNeeded } from './machines.ts';
+import { machinesFor, type Placement, platformsFor } from './machines.ts';
 import { pluginsFor } from './plugins.ts';
-import { resourcesFor } from './resources.ts';
+import { type MachineSize, resourcesFor } from './resources.ts';
+import { sizeFor } from './size.ts';
 
 export interface ClusterSetup {
   readonly cluster: ClusterRequest;
@@ -29,6 +30,8 @@ export interface ClusterSetup {
   readonly lines: readonly string[];
   /** Descriptions of what was created, for the report. */
   readonly made: readonly Message[];
+  /** Absent for an existing swarm. */
+  readonly machineSize?: MachineSize;
 }
 
 /** The setup for an existing swarm: its machines are unchanged, and only external objects are added. */
@@ -36,16 +39,12 @@ export function setupInSwarm(stacks: readonly OpenStack[], cluster: ClusterReque
   return { cluster, ...externalsOf(stacks, cluster.content) };
 }
 
-const defaultSize: Size = { managers: 3, workers: 3 };
-
 export function generateSetup(stacks: readonly OpenStack[], settings: Settings): ClusterSetup {
   const configs = stacks.map(({ config }) => config);
-  const placed = configs.flatMap(({ services, volumes }) =>
-    [...services.values()].map((service) => placementOf(service, volumes, settings)),
+  const placed = stacks.flatMap((stack) =>
+    [...stack.config.services.values()].map((service) => placementOf(service, stack, settings)),
   );
-  const { managers = defaultSize.managers } = settings;
-  const { workers = Math.max(defaultSize.workers, workersNeeded(placed, managers)) } = settings;
-  const size = { managers, workers };
+  const size = sizeFor(placed, stacks.length, settings);
   const machines = machinesFor(
     size,
     placed.map(({ constraints }) => constraints),
@@ -79,6 +78,7 @@ export function generateSetup(stacks: readonly OpenStack[], settings: Settings):
       ...(nodes.length > 0 && { nodes: Object.fromEntries(nodes) }),
     },
     lines: externals.lines,
+    machineSize: resources.size,
     made: [
       ...(own.length === 0 ? [] : [msg('namedMachines', own.length === 1, list(own))]),
       ...[...new Set(platforms.values())].map((platform) => msg('platformMachines', platform)),
@@ -89,7 +89,11 @@ export function generateSetup(stacks: readonly OpenStack[], settings: Settings):
   };
 }
 
-function placementOf(service: Mapping, volumes: ReadonlyMap<string, Mapping>, settings: Settings): Placement {
+function placementOf(
+  service: Mapping,
+  { stack, config: { volumes } }: OpenStack,
+  settings: Settings,
+): Placement {
   const deploy = mappingAt(service, 'deploy') ?? new Map();
   const placement = mappingAt(deploy, 'placement') ?? new Map();
   const image = stringAt(service, 'image');
@@ -122,7 +126,8 @@ function placementOf(service: Mapping, volumes: ReadonlyMap<string, Mapping>, se
     constraints: usableConstraints([...constraints, ...(isOnManager ? ['node.role == manager'] : [])]),
     isBound,
     isSingle: /^[^{]+$/.test(stringAt(service, 'hostname')) || (profile.isDatabase && !profile.isClustered),
-    cluster: profile.isClustered ? profile.kind : undefined,
+    // Many stacks bring their own server.
+    cluster: profile.isClustered ? `${profile.kind} of ${stack}` : undefined,
     replicas,
     maxPerMachine: hasHostPort ? 1 : numberAt(placement, 'max_replicas_per_node') || undefined,
   };

@@ -1,4 +1,4 @@
-// Counts and names the machines of a generated swarm, and filters them by placement constraints.
+// Names the machines of a generated swarm, and filters them by placement constraints.
 
 import { isMachineName } from '../../../lab/setup/cluster.ts';
 import type { Constraint } from '../../../simulation/model/constraint.ts';
@@ -21,7 +21,7 @@ export interface Placement {
   readonly isBound: boolean;
   /** Whether it is meant to run once, even as a global service: it has a fixed hostname or is a single writer. */
   readonly isSingle: boolean;
-  /** The kind of its image, if several services of that kind form a cluster. */
+  /** Equal for the services that may form one cluster. */
   readonly cluster: string | undefined;
   /** Undefined for a global service. */
   readonly replicas: number | undefined;
@@ -34,20 +34,8 @@ export function namesMachine(field: Constraint['field']): boolean {
   return field === 'hostname' || field === 'id' || field === 'ip';
 }
 
-/** A file that needs more workers than this probably has a mistake, which the check then shows. */
-const maxWorkers = 20;
-
-/** The number of workers that the file implies: by its hostnames, label values and replicas per machine. */
-export function workersNeeded(placed: readonly Placement[], managers: number): number {
-  const values = new Map<string, Set<string>>();
-  const needs = placed.map(({ constraints, replicas = 0, maxPerMachine = Number.POSITIVE_INFINITY }) => {
-    const required = constraints.filter(({ operator }) => operator === '==');
-    if (required.some(({ field, value }) => field === 'role' && value.toLowerCase() === 'manager')) return 0;
-    for (const { key, value } of required) values.set(key, (values.get(key) ?? new Set()).add(value));
-    if (required.some(({ field }) => namesMachine(field))) return 0;
-    return Math.ceil(replicas / maxPerMachine) - (constraints.length === 0 ? managers : 0);
-  });
-  return Math.min(maxWorkers, Math.max(0, ...needs, ...[...values.values()].map(({ size }) => size)));
+export function isManagerName(hostname: string): boolean {
+  return /manager|master|leader|mgr/i.test(hostname);
 }
 
 /** The platform of each machine that needs another than the default. Other platforms get workers of their own. */
@@ -95,7 +83,9 @@ export function machinesFor(
     for (const { field, operator, value } of all) {
       const isName = namesMachine(field) && operator === '==' && isMachineName(value);
       if (!isName || machines.some(({ name }) => name === value)) continue;
-      const free = preferred(allowed(all, machines)).findLast(({ name }) => !named.has(name));
+      const unnamed = allowed(all, machines).filter(({ name }) => !named.has(name));
+      const suggested = isManagerName(value) ? 'manager' : 'worker';
+      const free = unnamed.findLast(({ role }) => role === suggested) ?? unnamed.at(-1);
       if (free === undefined) continue;
       machines[machines.indexOf(free)] = { name: value, role: free.role };
       named.add(value);

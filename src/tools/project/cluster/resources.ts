@@ -16,9 +16,22 @@ import type { Settings } from '../load/settings.ts';
 import { profileOf, settingsOfImage } from '../services/images.ts';
 import { memoryUse } from '../services/memory.ts';
 
+/** That of each machine. */
+export interface MachineSize {
+  readonly cpus: number;
+  /** In GiB. */
+  readonly memory: number;
+  /** Those of which the services reserve more than a small machine has. */
+  readonly scarce: readonly Resource[];
+}
+
+export const resources = ['cpus', 'memory'] as const;
+export type Resource = (typeof resources)[number];
+
 const gibibyte = 1024 ** 3;
 /** The default size of a simulated machine. Memory is in GiB. */
 const defaultSize = { cpus: 4, memory: 8 };
+const smallSize = { cpus: 2, memory: 4 };
 
 /**
  * Keeps the default size if the reservations fit. Otherwise doubles it until they also fit with one machine
@@ -28,7 +41,7 @@ export function resourcesFor(
   services: readonly Mapping[],
   machines: number,
   settings: Settings,
-): { readonly machine: MachineRequest; readonly made: readonly Message[] } {
+): { readonly size: MachineSize; readonly machine: MachineRequest; readonly made: readonly Message[] } {
   const requests = services.map((service) => {
     const deploy = mappingAt(service, 'deploy') ?? new Map();
     const reservations = mappingAt(mappingAt(deploy, 'resources') ?? new Map(), 'reservations') ?? new Map();
@@ -40,9 +53,16 @@ export function resourcesFor(
     const cpus = Number(stringAt(reservations, 'cpus') || '0');
     return { cpus, memory: (numberAt(reservations, 'memory') ?? 0) / gibibyte, replicas, generic };
   });
-  const needed = (what: 'cpus' | 'memory'): number => {
-    const largest = Math.max(0, ...requests.map((each) => each[what]));
-    const all = requests.reduce((sum, each) => sum + each[what] * each.replicas, 0);
+  const reserved = (what: Resource) => ({
+    largest: Math.max(0, ...requests.map((each) => each[what])),
+    all: requests.reduce((sum, each) => sum + each[what] * each.replicas, 0),
+  });
+  const isScarce = (what: Resource): boolean => {
+    const { largest, all } = reserved(what);
+    return Math.max(largest, all / Math.max(1, machines - 1)) > smallSize[what];
+  };
+  const needed = (what: Resource): number => {
+    const { largest, all } = reserved(what);
     if (largest <= defaultSize[what] && all <= defaultSize[what] * machines) return defaultSize[what];
     let size = defaultSize[what];
     while (size < largest || size * Math.max(1, machines - 1) < 1.5 * all) size *= 2;
@@ -52,17 +72,19 @@ export function resourcesFor(
   const used = Math.ceil(
     (2 * services.reduce((sum, service) => sum + usedBytes(service, settings), 0)) / gibibyte,
   );
-  const [cpus, reserved] = [needed('cpus'), needed('memory')];
+  const { cpus = needed('cpus') } = settings;
   const memory =
-    settings.memory === undefined ? Math.max(reserved, used) : parseBytes(settings.memory) / gibibyte;
-  const isEnlarged =
-    cpus > defaultSize.cpus || (settings.memory === undefined && reserved > defaultSize.memory);
+    settings.memory === undefined ? Math.max(needed('memory'), used) : parseBytes(settings.memory) / gibibyte;
+  const isEnlarged = resources.some(
+    (what) => settings[what] === undefined && needed(what) > defaultSize[what],
+  );
   const amounts = new Map<string, number>();
   for (const { generic } of requests)
     for (const { kind, amount } of generic) amounts.set(kind, (amounts.get(kind) ?? 0) + amount);
   const generic = [...amounts].map(([kind, amount]) => `${kind}=${amount}`).join(',');
   const isDefault = cpus === defaultSize.cpus && memory === defaultSize.memory;
   return {
+    size: { cpus, memory, scarce: resources.filter(isScarce) },
     machine: {
       ...(!isDefault && { cpus, memory: settings.memory ?? `${memory}g` }),
       ...(generic !== '' && { generic }),

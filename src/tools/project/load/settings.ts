@@ -37,6 +37,8 @@ export interface Settings {
   readonly workers?: number;
   /** The version of Docker Engine, such as 29. */
   readonly engine?: string | number;
+  /** Those of each machine. */
+  readonly cpus?: number;
   /** That of each machine, such as `4g`. */
   readonly memory?: string;
   /** How long each machine is off in a reboot, such as `2m`. */
@@ -96,7 +98,8 @@ interface AcceptanceYaml extends Partial<Acceptance>, Partial<CaveatAcceptance> 
   readonly weakness?: Acceptance['finding'];
 }
 
-interface SettingsYaml extends Pick<Settings, 'stacks' | 'addresses' | 'engine' | 'memory' | 'boot'> {
+interface SettingsYaml
+  extends Pick<Settings, 'stacks' | 'addresses' | 'engine' | 'cpus' | 'memory' | 'boot'> {
   readonly needs?: Readonly<Record<string, readonly unknown[]>>;
   readonly managers?: number;
   readonly workers?: number;
@@ -118,6 +121,11 @@ const stops: Check = (what, value) => (value === 'ignores' ? undefined : time(wh
 const machineCount: Check = (place, value) => {
   if (!Number.isInteger(value) || Number(value) < 1)
     throw new ScenarioFailure(`${place} must be the number of machines with this label, from 1`);
+};
+
+const cpuCount: Check = (place, value) => {
+  if (!Number.isInteger(value) || Number(value) < 1 || Number(value) > 4096)
+    throw new ScenarioFailure(`${place} must be the number of CPUs of each machine, such as 4`);
 };
 
 const memorySize: Check = (place, value) => {
@@ -170,6 +178,7 @@ const check = options<SettingsYaml>({
   managers: number,
   workers: number,
   engine: checkEngine,
+  cpus: cpuCount,
   memory: memorySize,
   boot: time,
   ingress: subnet,

@@ -32,8 +32,9 @@ export function storageOf(
 ): Storage | undefined {
   const { type, source, target, readOnly, driver, options } = mount;
   if (source === '' || type === 'tmpfs' || type === 'npipe') return undefined;
+  const stated = configuredScope(name, settings);
   const scope =
-    settings.get(name) ??
+    stated ??
     (type === 'bind'
       ? pathScope(source, settings)
       : type === 'cluster'
@@ -54,7 +55,7 @@ export function storageOf(
     name,
     scope,
     isScopeGuessed:
-      !settings.has(name) &&
+      stated === undefined &&
       (path === undefined ? isExternal : configuredScope(path, settings) === undefined),
     holdsData,
   };

@@ -3,7 +3,9 @@
 
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
+import { isOneMachine, smallestSwarm } from '../../project/cluster/size.ts';
 import type { FindingName } from '../../project/load/finding-names.ts';
+import { stackOf } from '../../project/services/dependencies.ts';
 import { untagged } from '../../project/services/images.ts';
 import { memoryOf } from '../../project/services/memory.ts';
 import {
@@ -142,28 +144,42 @@ function needsSeveralMachines(service: StackService): boolean {
 }
 
 /** That its constraints allow more than one machine, unless another part of the stack could not run otherwise. */
-export function severalMachinesGuesses({
-  service,
-  all,
-  swarm: { isReal, settings },
-}: Deployed): readonly Guess[] {
-  if (isReal) return [];
+export function severalMachinesGuesses(subject: Deployed): readonly Guess[] {
+  if (subject.swarm.isReal) return [];
+  const guesses = severalEligibleGuesses(subject);
+  return guesses.length > 0 ? guesses : secondMachineGuesses(subject);
+}
+
+/** Several stacks are one real system, which may run on one machine. A single stack is checked for any swarm. */
+function secondMachineGuesses({ all, swarm }: Deployed): readonly Guess[] {
+  if (stackCount(all) < 2 || !isOneMachine(smallestSwarm(all, swarm.settings))) return [];
+  return [...managersGuess(swarm, all.filter(isOnManagers)), ...workersGuess(swarm)];
+}
+
+export function stackCount(services: readonly StackService[]): number {
+  return new Set(services.map(({ spec }) => stackOf(spec))).size;
+}
+
+function managersGuess(
+  { settings }: Subject['swarm'],
+  onManagers: readonly StackService[],
+): readonly Guess[] {
+  const text = withRiskOfOneMachine(msg('severalManagers'), onManagers);
+  return guess(settings.managers === undefined, text, ['managers'], 1);
+}
+
+function severalEligibleGuesses({ service, all, swarm }: Deployed): readonly Guess[] {
+  const { settings } = swarm;
   const spread = all.filter(needsSeveralMachines);
   const labels = labelsOf(service).filter((label) => !spread.flatMap(labelsOf).includes(label));
-  const hasManagersGuess =
-    isOnManagers(service) && settings.managers === undefined && !spread.some(isOnManagers);
+  const mayHaveOneManager = isOnManagers(service) && smallestSwarm(all, settings).managers === 1;
   return [
     ...labels.flatMap((label) => {
       const labelled = all.filter((each) => labelsOf(each).includes(label));
       const text = withRiskOfOneMachine(msg('severalLabelled', label), labelled);
       return guess(!settings.labels.has(label), text, ['labels', label], 1);
     }),
-    ...guess(
-      hasManagersGuess,
-      withRiskOfOneMachine(msg('severalManagers'), all.filter(isOnManagers)),
-      ['managers'],
-      1,
-    ),
+    ...(mayHaveOneManager ? managersGuess(swarm, all.filter(isOnManagers)) : []),
   ];
 }
 
@@ -197,8 +213,21 @@ export function ingressGuess({ isReal, settings }: Subject['swarm']): readonly G
  */
 export function roomGuess({ service, swarm }: Placed, finding: FindingName, error: string): readonly Guess[] {
   if (swarm.isReal) return [];
-  if (error.includes('insufficient resources'))
-    return acceptedGuess(service, finding, msg('machinesNoLarger'), 'our machines have room');
+  const placed = { service, swarm };
+  if (!error.includes('insufficient resources')) return moreMachinesGuess(placed);
+  return [
+    ...machineSizeGuesses(placed, finding),
+    ...(fitsOneMachine(placed) ? moreMachinesGuess(placed) : []),
+  ];
+}
+
+function fitsOneMachine({ service, swarm }: Placed): boolean {
+  const { cpus = 0, memory = 0 } = swarm.machineSize ?? {};
+  const { nanoCpus, memoryBytes } = service.spec.task.reservations;
+  return nanoCpus <= cpus * 1e9 && memoryBytes <= memory * 1024 ** 3;
+}
+
+function moreMachinesGuess({ service, swarm }: Placed): readonly Guess[] {
   // More machines do not help a task that belongs to one.
   if (
     service.spec.mode.kind === 'global' ||
@@ -217,6 +246,18 @@ export function roomGuess({ service, swarm }: Placed, finding: FindingName, erro
   const role = isOnManagers(service) ? 'managers' : 'workers';
   const text = msg('noMoreNodes', swarm[role], role);
   return guess(swarm.settings[role] === undefined, text, [role], swarm[role] + 2);
+}
+
+function machineSizeGuesses({ service, swarm }: Placed, finding: FindingName): readonly Guess[] {
+  const { settings, machineSize: { cpus = 0, memory = 0 } = {} } = swarm;
+  const { nanoCpus, memoryBytes } = service.spec.task.reservations;
+  const text = msg('machinesNoLarger');
+  // No setting has the generic resources of a machine.
+  if (nanoCpus + memoryBytes === 0) return acceptedGuess(service, finding, text, 'our machines have room');
+  return [
+    ...guess(nanoCpus > 0 && settings.cpus === undefined, text, ['cpus'], 2 * cpus),
+    ...guess(memoryBytes > 0 && settings.memory === undefined, text, ['memory'], `${Math.ceil(2 * memory)}g`),
+  ];
 }
 
 /** A guess that no setting describes. The user corrects it by accepting the finding. */

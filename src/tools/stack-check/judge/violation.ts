@@ -1,5 +1,6 @@
 // What the judges take and return. A judge looks at one service in one trial.
 
+import type { MachineSize } from '../../project/cluster/resources.ts';
 import type { Settings } from '../../project/load/settings.ts';
 import type { StackService } from '../../project/services/services.ts';
 import type { Message } from '../catalogue/message.ts';
@@ -11,6 +12,7 @@ import type { Trial } from '../trials/trials.ts';
 export interface Surroundings {
   readonly managers: number;
   readonly workers: number;
+  readonly machineSize: MachineSize | undefined;
   /** Whether it is a copy of the user's swarm. If not, all that the settings leave open is guessed. */
   readonly isReal: boolean;
   readonly settings: Settings;

@@ -22,13 +22,14 @@ import { occurrences, servicesIn } from '../finding.ts';
 import { combined, type FindingWithFix, type Fix } from '../fixes/fixed-result.ts';
 import { compactLines } from '../fixes/yaml-fragment.ts';
 import { type Fact, missingCells, type StackResult, verdictOf } from '../result.ts';
+import { answersEntry } from './answers.ts';
 import { limitsOf, unjudged, whyIncomplete } from './content.ts';
 import { fixSteps } from './finding-rows.ts';
 import { questionsOfCells } from './open-cells.ts';
-import { type Question, questionsOf } from './questions.ts';
+import { isSettledBy, type Question, questionsOf } from './questions.ts';
 
 /** A result before or after the search for fixes. */
-type Result = StackResult & { readonly weaknesses: readonly FindingWithFix[] };
+type Result = Omit<StackResult, 'weaknesses'> & { readonly weaknesses: readonly FindingWithFix[] };
 
 interface Context {
   readonly result: Result;
@@ -38,6 +39,7 @@ interface Context {
 }
 
 const maxErrors = 6;
+/** Those about the swarm are asked in any case, and count only if they have warnings. */
 const maxQuestions = 3;
 const maxListed = 3;
 /** A fix with more lines is left to `--verbose`, because a part of it could do harm. */
@@ -59,9 +61,9 @@ export function stackBrief(
     findings.filter(({ severity }) => severity === 'error'),
     causeOf,
   );
-  const questions = questionsOf(findings.filter(({ severity }) => severity === 'warning'));
-  const asked = questions.slice(0, maxQuestions);
-  const omitted = [...errors.slice(maxErrors), ...questions.slice(maxQuestions).map((each) => each.findings)];
+  const questions = questionsOf(result, t);
+  const asked = questions.slice(0, askedCount(questions));
+  const omitted = [...errors.slice(maxErrors), ...questions.slice(asked.length).map((each) => each.findings)];
   const verdict = verdictOf(result);
   const headlines = {
     violated: t.errorsAndQuestions(
@@ -78,11 +80,18 @@ export function stackBrief(
     table: tableOf(asked, context),
     entries: [
       ...errors.slice(0, maxErrors).map((alike) => errorEntry(alike, context)),
-      ...asked.map((question, i) => questionEntry(question, i + 1, context)),
+      ...asked.map((question, i) => questionEntry(question, i, context)),
+      ...answersEntry(asked, t),
     ],
-    notes: [...row(t.label('also'), namesText(omitted.flat(), context)), ...noteRows(context)],
+    notes: [...row(t.label('also'), namesText(omitted.flat(), context)), ...noteRows(asked, context)],
     footer: footerOf(context, lackingFlags),
   };
+}
+
+function askedCount(questions: readonly Question[]): number {
+  const firstOmitted = questions.filter(({ findings }) => findings.length > 0)[maxQuestions];
+  if (firstOmitted === undefined) return questions.length;
+  return Math.max(questions.indexOf(firstOmitted), questions.filter(({ topic }) => topic !== 'other').length);
 }
 
 function tableOf(asked: readonly Question<FindingWithFix>[], { result, t }: Context): Table {
@@ -119,42 +128,29 @@ function errorEntry(alike: Group<FindingWithFix>, context: Context): Entry {
   };
 }
 
-function questionEntry(question: Question<FindingWithFix>, number: number, context: Context): Entry {
+function questionEntry(question: Question<FindingWithFix>, index: number, context: Context): Entry {
   const { t } = context;
-  const [first, ...rest] = question.findings;
-  const alike = groupsOf(question.findings, causeOf)[0] ?? [first];
+  const numbers = question.affected.map((finding) => nameOf(finding, context));
+  const affected = row(t.label('affects'), numbers.length > 0 && t.list(numbers, maxListed));
+  const heading = {
+    tag: { text: t.questionNumber(index + 1), tone: 'partial' },
+    title: question.text,
+    question: index,
+  } as const;
+  const [alike, ...others] = groupsOf(question.findings, causeOf);
+  if (alike === undefined) return { ...heading, rows: affected };
+  const [first] = alike;
   const warning = row(t.label('if so'), t.about(nameOf(first, context), titleOf(first, context)));
-  const others = row(
-    t.label('also'),
-    namesText(
-      rest.filter((each) => !alike.includes(each)),
-      context,
-    ),
-  );
-  const code = { language: 'yaml', lines: compactLines(question.corrections) } as const;
-  const end = [...others, { label: t.label('if not'), text: t.answerInSettings(), code }];
+  const end = [...row(t.label('also'), namesText(others.flat(), context)), ...affected];
   const cause = [...warning, ...causeRows(alike, context)];
   return {
-    tag: { text: t.questionNumber(number), tone: 'partial' },
-    title: t.question(assumptionText(question, t)),
+    ...heading,
     rows: [...cause, ...fixRows(alike, context), ...end],
     shorter: [
       [...cause, ...fixHint(first, context), ...end],
       [...warning, ...sameRows(alike, context), ...end],
     ],
   };
-}
-
-/** A guess about an image or a role says "it", so it follows the names of its services. */
-function assumptionText(
-  { guesses, folder, corrections, findings }: Question<FindingWithFix>,
-  t: Catalogue,
-): string {
-  const [correction] = corrections;
-  if (folder !== undefined) return t.onSharedStorage(folder, correction?.value === 'local');
-  const text = t.semicolonSeparated(atMost(2, [...new Set(guesses.map((each) => each.text))], t.andMore));
-  if (correction?.at[0] !== 'images' && correction?.at[0] !== 'roles') return text;
-  return t.withDetail(text, t.list([...new Set(findings.flatMap(servicesIn))], maxListed));
 }
 
 /** Such as `error 2`, with the number that `--show` takes. */
@@ -239,8 +235,9 @@ const lastingOutages: readonly Fact['name'][] = [
   'one-manager',
 ];
 
-function noteRows({ result, t }: Context): readonly Row[] {
-  const { caveats, facts, weaknesses } = result;
+function noteRows(asked: readonly Question[], { result, t }: Context): readonly Row[] {
+  const { facts, weaknesses } = result;
+  const caveats = result.caveats.filter((caveat) => !asked.some((question) => isSettledBy(question, caveat)));
   const some = (label: string, texts: readonly string[]): readonly Row[] =>
     listRows(label, atMost(maxListed, texts, t.andMore));
   const untested = unjudged(missingCells(result), t).map(({ what, why }) => t.about(what, why));

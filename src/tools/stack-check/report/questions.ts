@@ -1,61 +1,247 @@
-// Folds the warnings of a check under the guesses on which they rest.
+// The questions of a check: the guesses on which its verdicts rest, each with the settings that answer it.
 
-import { type Group, groupsOf } from '../../../lab/base/groups.ts';
-import { type Finding, type Guess, occurrences } from '../finding.ts';
+import type { Group } from '../../../lab/base/groups.ts';
+import { atMost } from '../../brief/brief.ts';
+import type { Size } from '../../project/cluster/machines.ts';
+import { isOneMachine } from '../../project/cluster/size.ts';
+import { isIn } from '../../project/services/storage.ts';
+import { type Catalogue, english } from '../catalogue/english.ts';
+import { aboutLocalFiles } from '../causes.ts';
+import { type Finding, type Guess, occurrences, servicesIn } from '../finding.ts';
 import type { Change } from '../fixes/change.ts';
+import { labelsOf, stackCount } from '../judge/guesses.ts';
+import type { StackCaveat, StackResult } from '../result.ts';
+import { commonFolders } from './common-folders.ts';
 
-/** One kind of guess, such as that images have no health check of their own. */
-export interface Question<F extends Finding> {
-  readonly guesses: readonly Guess[];
-  /** The changes to `swarmlab.yml` that say otherwise. */
-  readonly corrections: readonly Change[];
-  /** Set if the guesses are about several paths in one folder, which one setting covers. */
-  readonly folder: string | undefined;
-  readonly findings: Group<F>;
+/** One guess, such as that images have no health check of their own. */
+export interface Question<F extends Finding = Finding> {
+  /** All but `other` are about the swarm. */
+  readonly topic: 'machines' | 'machine size' | 'labels' | 'storage' | 'other';
+  readonly text: string;
+  /** Each settles it. A number or a size in their changes may be replaced by the user's own. */
+  readonly answers: Group<Answer>;
+  /** The warnings that are reported under it. */
+  readonly findings: readonly F[];
+  /** The findings that are reported elsewhere, and depend on the answer too. */
+  readonly affected: readonly F[];
+  /** The caveats that it asks about. */
+  readonly caveats: readonly StackCaveat[];
 }
 
+export interface Answer {
+  readonly label: string;
+  /** To `swarmlab.yml`. */
+  readonly changes: readonly Change[];
+}
+
+type Result<F extends Finding> = Omit<StackResult, 'weaknesses'> & { readonly weaknesses: readonly F[] };
+
+/** What rests on one guess. */
+interface Basis {
+  readonly guesses: readonly Guess[];
+  readonly findings: readonly Finding[];
+  readonly caveats: readonly StackCaveat[];
+  readonly result: Result<Finding>;
+}
+
+type Wording = Pick<Question, 'topic' | 'text' | 'answers'>;
+
+/** The questions about the swarm in the order in which they are asked, by the ID of their caveats. */
+const swarmQuestions = {
+  'swarm-size': machinesQuestion,
+  'machine-size': sizeQuestion,
+  'node-label': labelsQuestion,
+  'local-path': localPathsQuestion,
+  'shared-path': sharedPathsQuestion,
+};
+
 /**
- * Each warning belongs to that of its guesses on which the most warnings rest.
- * @param warnings worst first, and so are the questions
+ * Those about the swarm come first, and then the others, worst first. For another language than English, pass its
+ * catalogue, and a result from `localizeResult`.
  */
-export function questionsOf<F extends Finding>(warnings: readonly F[]): readonly Question<F>[] {
-  const topics = warnings.flatMap((finding) => [...new Set(finding.guesses.map(topicOf))]);
-  const weight = (topic: string): number => topics.filter((other) => other === topic).length;
-  const mainTopic = ({ guesses }: Finding): string | undefined =>
-    guesses.map(topicOf).sort((a, b) => weight(b) - weight(a))[0];
-  return groupsOf(warnings, mainTopic).map((findings) => {
-    const all = occurrences<Finding>(findings).flatMap(({ guesses }) => guesses);
-    const own = all.filter((guess) => topicOf(guess) === mainTopic(findings[0]));
-    const guesses = groupsOf(own, ({ correction }) => correction).map(([first]) => first);
-    const changes = guesses.map(({ correction }) => correction);
-    const folder = commonFolder(changes);
-    const corrections =
-      folder === undefined
-        ? changes
-        : changes.slice(0, 1).map(({ value }) => ({ at: ['storage', folder], value }));
-    return { guesses, corrections, folder, findings };
+export function questionsOf<F extends Finding>(
+  result: Result<F>,
+  t: Catalogue = english,
+): readonly Question<F>[] {
+  const warnings = result.weaknesses.filter(({ severity }) => severity === 'warning');
+  const mainKeys = warnings.map((finding) => mainKeyOf(finding, warnings));
+  const wordings = new Map(Object.entries(swarmQuestions));
+  return [...new Set([...wordings.keys(), ...mainKeys])].flatMap((key) => {
+    const findings = warnings.filter((_, i) => mainKeys[i] === key);
+    const caveats = result.caveats.filter(({ id, answer }) => id === key && answer !== undefined);
+    const allowsOneMachine = caveats.some(
+      ({ id, answer = [] }) => id === 'swarm-size' && isOneMachine(sizeWith(answer, result)),
+    );
+    const resting = result.weaknesses.filter(
+      (finding) => keysOf(finding).includes(key) || (allowsOneMachine && needsSecondMachine(finding)),
+    );
+    if (resting.length === 0 && !caveats.some((each) => decidesVerdict(each, result))) return [];
+    const guesses = occurrences<Finding>(resting)
+      .flatMap((finding) => finding.guesses)
+      .filter((guess) => keyOf(guess) === key);
+    const wording = wordings.get(key) ?? otherQuestion;
+    return {
+      ...wording({ guesses, findings: resting, caveats, result }, t),
+      findings,
+      affected: resting.filter((finding) => !findings.includes(finding)),
+      caveats,
+    };
   });
 }
 
-/** Paths with this many leading folders in common are taken to be on one file system, as below `/mnt/data`. */
-const mountDepth = 2;
-
-function topicOf({ correction: { at, value }, message }: Guess): string {
-  const [setting, name = '', key] = at;
-  if (setting === 'storage') return JSON.stringify([setting, value, foldersOf(name)[0]]);
-  if (setting === 'accept') return JSON.stringify([setting, message.id]);
-  return JSON.stringify([setting, key]);
+/** Whether a caveat is gone once the question is answered. */
+export function isSettledBy({ caveats, topic, answers }: Question, caveat: StackCaveat): boolean {
+  if (caveats.includes(caveat)) return true;
+  if (topic !== 'storage' || caveat.id !== 'path-on-each-machine') return false;
+  return answers[0].changes.some(({ at }) => isIn(caveat.subject ?? '', at[1] ?? ''));
 }
 
-/** Empty for the name of a volume. */
-function foldersOf(name: string): readonly string[] {
-  return name.startsWith('/') ? name.split('/').slice(1) : [];
+/** Guesses with one key are one question. */
+function keyOf({ correction: { at, value }, message }: Guess): string {
+  const [setting = '', , key = ''] = at;
+  if (setting === 'managers' || setting === 'workers') return 'swarm-size';
+  if (setting === 'cpus' || setting === 'memory') return 'machine-size';
+  if (setting === 'labels') return 'node-label';
+  if (setting === 'storage') return value === 'shared' ? 'local-path' : 'shared-path';
+  return `${setting} ${setting === 'accept' ? message.id : key}`;
 }
 
-function commonFolder(changes: readonly Change[]): string | undefined {
-  if (changes.length < 2 || changes.some(({ at }) => at[0] !== 'storage')) return undefined;
-  const [first = [], ...others] = changes.map(({ at }) => foldersOf(at[1] ?? ''));
-  const end = first.findIndex((name, i) => others.some((other) => other[i] !== name));
-  const common = end < 0 ? first : first.slice(0, end);
-  return common.length < mountDepth ? undefined : `/${common.join('/')}`;
+function keysOf(finding: Finding): readonly string[] {
+  return [...new Set(occurrences([finding]).flatMap(({ guesses }) => guesses.map(keyOf)))];
+}
+
+/** A warning is reported under that of its guesses on which the most warnings rest. */
+function mainKeyOf({ guesses }: Finding, warnings: readonly Finding[]): string {
+  const weight = (key: string): number => warnings.filter((each) => keysOf(each).includes(key)).length;
+  return guesses.map(keyOf).sort((a, b) => weight(b) - weight(a))[0] ?? '';
+}
+
+/** A single stack is checked for any swarm, so its files that stay behind are an error. One machine has none. */
+function needsSecondMachine({ name, severity }: Finding): boolean {
+  return severity === 'error' && aboutLocalFiles.includes(name);
+}
+
+function sizeWith(changes: readonly Change[], { managers, workers }: Size): Size {
+  const values = new Map(changes.map(({ at, value }) => [at[0], Number(value)]));
+  return { managers: values.get('managers') ?? managers, workers: values.get('workers') ?? workers };
+}
+
+/** Whether a result that is no finding depends on the guess. */
+function decidesVerdict(
+  { id, kind, subject = '', answer = [], accepted }: StackCaveat,
+  { addresses, services }: Result<Finding>,
+): boolean {
+  if (accepted !== undefined) return false;
+  if (kind === 'condition') return true;
+  const surviving = addresses.filter(({ faults }) => faults.state === 'up' || faults.state === 'unknown');
+  // Several stacks are a real system, and not a file that may be deployed anywhere.
+  if (id === 'swarm-size') return stackCount(services) > 1 && addresses.length > 0;
+  if (id !== 'node-label' || answer.every(({ value }) => value === 1)) return false;
+  const labelled = services.filter((service) => labelsOf(service).includes(subject));
+  return surviving.some(({ route }) => route.some((stop) => labelled.some(({ name }) => name === stop.name)));
+}
+
+/** Of two changes to one setting, it keeps the last. */
+function distinct(changes: readonly Change[]): readonly Change[] {
+  const byKey = changes.map((change) => [JSON.stringify(change.adds ? change : change.at), change] as const);
+  return [...new Map(byKey).values()];
+}
+
+function correctionsOf({ guesses }: Basis): readonly Change[] {
+  return distinct(guesses.map(({ correction }) => correction));
+}
+
+function answersOf({ caveats }: Basis): readonly Change[] {
+  return caveats.flatMap(({ answer = [] }) => answer);
+}
+
+/** The first answer is the smallest swarm that the files allow, or one with the room that a warning lacks. */
+function machinesQuestion(basis: Basis, t: Catalogue): Wording {
+  const { managers, workers } = basis.result;
+  const smallest = answersOf(basis);
+  const assumed = (change: Change): number => (change.at[0] === 'managers' ? managers : workers);
+  const larger = correctionsOf(basis).filter((change) => Number(change.value) > assumed(change));
+  const answer = (changes: readonly Change[]): Answer => {
+    const size = sizeWith(changes, basis.result);
+    return { label: t.machines(size.managers, size.workers), changes };
+  };
+  const asAssumed = smallest.map((change) => ({ ...change, value: assumed(change) }));
+  const first = answer(larger.length > 0 ? distinct([...asAssumed, ...larger]) : smallest);
+  return {
+    topic: 'machines',
+    text: isOneMachine(basis.result) ? t.isItOneMachine() : t.howManyMachines(t.machines(managers, workers)),
+    answers: [first, ...[answer(asAssumed)].filter(({ label }) => label !== first.label)],
+  };
+}
+
+function sizeQuestion(basis: Basis, t: Catalogue): Wording {
+  const { cpus = 0, memory = 0 } = basis.result.machineSize ?? {};
+  const changes = distinct([...answersOf(basis), ...correctionsOf(basis)]);
+  return {
+    topic: 'machine size',
+    text: t.howLargeMachines(cpus, memory),
+    answers: [{ label: t.ownValues(), changes }],
+  };
+}
+
+function labelsQuestion(basis: Basis, t: Catalogue): Wording {
+  const assumed = answersOf(basis);
+  const counts = assumed.map(({ at, value }) => t.labelled(Number(value), at[1] ?? ''));
+  const [only] = basis.caveats.length === 1 ? basis.caveats : [];
+  return {
+    topic: 'labels',
+    text: t.howManyLabelled(
+      only !== undefined,
+      only?.text ?? t.semicolonSeparated(atMost(3, counts, t.andMore)),
+    ),
+    answers: [{ label: t.ownValues(), changes: distinct([...assumed, ...correctionsOf(basis)]) }],
+  };
+}
+
+/** A finding names one mount of its service. The next run would ask about the others. */
+function localPathsQuestion({ findings, result }: Basis, t: Catalogue): Wording {
+  const names = result.services
+    .filter(({ name }) => findings.flatMap(servicesIn).includes(name))
+    .flatMap(({ storage }) => storage)
+    .filter(({ scope, isScopeGuessed }) => scope === 'local' && isScopeGuessed)
+    .map(({ name }) => name);
+  return storageQuestion(names, false, t);
+}
+
+function sharedPathsQuestion(basis: Basis, t: Catalogue): Wording {
+  const names = [...answersOf(basis), ...correctionsOf(basis)].map(({ at }) => at[1] ?? '');
+  return storageQuestion(names, true, t);
+}
+
+function storageQuestion(names: readonly string[], isShared: boolean, t: Catalogue): Wording {
+  const folders = commonFolders(names);
+  const answer = (value: 'shared' | 'local'): Answer => ({
+    label: t.storageScope(value === 'shared'),
+    changes: folders.map((folder) => ({ at: ['storage', folder], value })),
+  });
+  const shown = folders.map((folder) => (folder === '.' ? t.projectFolder() : folder));
+  return {
+    topic: 'storage',
+    text: t.question(t.sharedByAll(t.list(shown, 3), folders.length === 1, isShared)),
+    answers: [answer('shared'), answer('local')],
+  };
+}
+
+/** A guess about an image or a role says "it", so it follows the names of its services. */
+function otherQuestion(basis: Basis, t: Catalogue): Wording {
+  const changes = correctionsOf(basis);
+  const texts = atMost(2, [...new Set(basis.guesses.map(({ text }) => text))], t.andMore);
+  const text = t.semicolonSeparated(texts);
+  const services = t.list([...new Set(basis.findings.flatMap(servicesIn))], 3);
+  const isAboutServices = changes.some(({ at }) => at[0] === 'images' || at[0] === 'roles');
+  const areFlags = changes.every(({ value }) => typeof value === 'boolean');
+  const opposite = changes.map((change) => ({ ...change, value: !change.value }));
+  return {
+    topic: 'other',
+    text: t.question(isAboutServices ? t.withDetail(text, services) : text),
+    answers: [
+      { label: t.yesOrNo(false), changes },
+      ...(areFlags ? [{ label: t.yesOrNo(true), changes: opposite }] : []),
+    ],
+  };
 }

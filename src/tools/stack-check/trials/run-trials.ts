@@ -50,11 +50,11 @@ export type Trials = Evaluation &
   WithNotSimulated &
   Pick<StackResult, 'managers' | 'workers' | 'tried' | 'comesUp' | 'services' | 'facts' | 'addresses'>;
 
-/** @param isReal whether the swarm is a copy of the user's */
+/** @param machineSize undefined if the swarm is a copy of the user's */
 export async function runTrials(
   settled: SettledSwarm,
   settings: Settings & TrialOptions,
-  isReal: boolean,
+  machineSize: Surroundings['machineSize'],
 ): Promise<Trials> {
   const { services, failed, starved, took } = settled;
   const up = services.filter(({ name }) => !failed.has(name));
@@ -98,7 +98,14 @@ export async function runTrials(
   );
   const managers = topology.managers.length;
   const workers = machines.length - managers;
-  const swarm = { managers, workers, isReal, settings, suppliedPaths };
+  const swarm = {
+    managers,
+    workers,
+    machineSize,
+    isReal: machineSize === undefined,
+    settings,
+    suppliedPaths,
+  };
   const setting = { settled, swarm, planned: [deployTrial, ...trials], without };
   sweep.onOutcome = (result) => {
     checkBaseline(result);

@@ -66,6 +66,8 @@ export type Label =
   | 'assumes'
   | 'if so'
   | 'if not'
+  | 'affects'
+  | 'answers'
   | 'only if'
   | 'not tested'
   | 'note'
@@ -151,7 +153,27 @@ export const report = {
   questionNumber: (n: number) => `question ${n}`,
   seeQuestion: (n: number) => `see question ${n}`,
   question: (assumption: string) => `Assumed: ${assumption}. Is that right?`,
-  answerInSettings: () => 'say so in swarmlab.yml, with your own values:',
+  machines: (managers: number, workers: number) =>
+    managers + workers === 1
+      ? 'one machine'
+      : `${count(managers, 'manager')} and ${count(workers, 'worker')}`,
+  howManyMachines: (assumed: string) => `How many machines are there? Assumed: ${assumed}.`,
+  isItOneMachine: () =>
+    'How many machines are there? Assumed: one, since every service is constrained to a manager. With more managers, services can move away from their data.',
+  howLargeMachines: (cpus: number, memory: number) =>
+    `How large is each machine? Assumed: ${count(cpus, 'CPU')} and ${memory} GiB of memory.`,
+  howManyLabelled: (isOne: boolean, assumed: string) =>
+    `How many machines have ${isOne ? 'this label' : 'these labels'}? Assumed: ${assumed}.`,
+  sharedByAll: (paths: string, isOne: boolean, isShared: boolean) =>
+    `${paths} ${isOne ? 'is' : 'are'} ${isShared ? '' : 'not '}shared by all machines`,
+  projectFolder: () => "the project's folder",
+  storageScope: (isShared: boolean): string => (isShared ? 'shared' : 'local'),
+  yesOrNo: (isYes: boolean): string => (isYes ? 'yes' : 'no'),
+  ownValues: () => 'your own values',
+  answerInSettings: () => 'Merge these lines into swarmlab.yml, with your own values:',
+  answersQuestions: (numbers: readonly string[]) =>
+    `question${numbers.length === 1 ? '' : 's'} ${numbers.join(', ')}`,
+  sharedOrLocal: () => 'shared or local',
   withFix: (result: string) => `with this fix, ${result}`,
   someOutagesLonger: () => 'some outages get longer',
   fixInVerbose: () => 'there is a tested one: --verbose has all its steps',

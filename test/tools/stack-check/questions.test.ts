@@ -1,0 +1,134 @@
+// The questions about the swarm: what the files show, what is asked, and that the printed answers settle it.
+
+import { describe, expect, test } from 'vitest';
+import { noColour } from '../../../src/lab/base/screen.ts';
+import { generateSetup } from '../../../src/tools/project/cluster/cluster.ts';
+import { noSettings, readSettings } from '../../../src/tools/project/load/settings.ts';
+import { openStack } from '../../../src/tools/project/load/stack-file.ts';
+import { chinese } from '../../../src/tools/stack-check/catalogue/chinese.ts';
+import { checkStack } from '../../../src/tools/stack-check/check.ts';
+import { commonFolders } from '../../../src/tools/stack-check/report/common-folders.ts';
+import { questionsOf } from '../../../src/tools/stack-check/report/questions.ts';
+import { reportText } from '../../../src/tools/stack-check/report/text.ts';
+import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
+import { graded, postgres } from './checks.ts';
+import { englishLines } from './chinese.ts';
+
+/** A stack for each text, named `a`, `b` and so on. */
+const stacksOf = (...texts: readonly string[]) =>
+  texts.map((text, i) => ({ stack: 'abc'.charAt(i), text, env: new Map() }));
+const where = (...constraints: readonly string[]) =>
+  `deploy: { placement: { constraints: [${constraints}] } }`;
+const database = (keys = '') =>
+  `volumes: { rows: {} }\nservices: { db: { ${postgres}, volumes: ['rows:/var/lib/postgresql/data'], ${keys} } }`;
+const site = (keys = '') => `services: { web: { image: nginx, ports: ['80:80'], ${keys} } }`;
+
+const check = (texts: readonly string[], yaml = '', groups: readonly TrialGroup[] = ['machine drained']) =>
+  checkStack(stacksOf(...texts), { ...readSettings(yaml, 'swarmlab.yml'), groups: new Set(groups) });
+const topics = (result: StackResult) => questionsOf(result).map(({ topic }) => topic);
+const options = { file: 'a.yml', args: '.', paint: noColour };
+const reportOf = (result: StackResult) => reportText({ ...result, mended: '' }, options);
+/** The lines below `answers`, with their indentation. */
+const printedAnswers = (result: StackResult) =>
+  /^answers .*\n((?: .*\n)+)/m.exec(reportOf(result))?.[1] ?? '';
+
+describe('the generated swarm', () => {
+  const clusterFor = (texts: readonly string[], settings = noSettings) =>
+    generateSetup(stacksOf(...texts).map(openStack), settings).cluster;
+  const onManager = where('node.role == manager');
+  const onNamed = where('node.role == manager', 'node.hostname == pi');
+
+  test.each([
+    ['all stacks are on the manager', [database(onManager), site(onManager)], 1],
+    ['all stacks are on one named manager', [database(onNamed), site(onNamed)], 1],
+    ['a single stack is on the managers', [database(onManager)], 6],
+    ['a service may run anywhere', [database(onManager), site()], 6],
+    ['one service chooses among the managers', [database(onNamed), site(onManager)], 6],
+  ])('if %s', (_, texts, machines) => {
+    const { managers, workers = 0 } = clusterFor(texts);
+    expect(managers + workers).toBe(machines);
+  });
+
+  test('gives every host name a machine, and a manager to the name of one', () => {
+    const pinned = (...hosts: readonly string[]) =>
+      hosts.map((host) => site(where(`node.hostname == ${host}`)));
+    const size = { ...noSettings, managers: 1, workers: 2 };
+    expect(clusterFor(pinned('pi-master', 'pi-a', 'pi-b'), size).names?.managers).toEqual(['pi-master']);
+    expect(clusterFor(pinned('x', 'y', 'z'), size).names).toEqual({ managers: ['z'], workers: ['y', 'x'] });
+  });
+
+  test('has one machine with the label of two servers in different stacks', () => {
+    const store = `volumes: { files: {} }\nservices: { s: { image: minio/minio, volumes: ['files:/data'], ${where('node.labels.disk == big')} } }`;
+    expect(Object.keys(clusterFor([store, store]).nodes ?? {})).toHaveLength(1);
+  });
+});
+
+describe('the number of machines', () => {
+  test('causes no error in several stacks, and the printed answer is one machine', async () => {
+    const texts = [database(), site()];
+    const guessed = await check(texts);
+    expect([graded(guessed), topics(guessed)]).toEqual([['warning data-left-behind a_db'], ['machines']]);
+    const answered = await check(texts, printedAnswers(guessed));
+    expect([answered.managers, answered.workers, graded(answered), topics(answered)]).toEqual([1, 0, [], []]);
+    const confirmed = await check(texts, 'managers: 1\nworkers: 1');
+    expect([graded(confirmed), topics(confirmed)]).toEqual([['error data-left-behind a_db'], []]);
+  });
+
+  test('is no excuse where the files need a second machine', async () => {
+    const result = await check([database(), site(where('node.role == worker'))], 'managers: 1');
+    expect(graded(result)).toEqual(['error data-left-behind a_db']);
+    expect(printedAnswers(result).trim()).toBe('workers: 1');
+  });
+
+  test('is asked if a pass rests on one machine, unless that is accepted', async () => {
+    const texts = [database(where('node.role == manager')), site(where('node.role == manager'))];
+    expect(reportOf(await check(texts, '', ['new image']))).toMatch(/^PASSED.*\nquestion 1 .*Assumed: one,/s);
+    expect(topics(await check(texts, 'accept: [{ caveat: swarm-size, reason: it is }]', []))).toEqual([]);
+  });
+});
+
+test('the printed answers to all questions are one valid file, with which none comes back', async () => {
+  const texts = [
+    `services:
+  books: { image: example/books, volumes: ['/mnt/pool/books:/x', './a:/a', './b/c:/b'], ${where('node.role == worker')} }
+  films: { image: example/films, volumes: ['/mnt/nfs/films:/y', '/mnt/nfs/art:/z'] }`,
+    database(
+      `deploy: { resources: { reservations: { memory: 6G } }, placement: { constraints: [node.labels.db == yes] } }`,
+    ),
+  ];
+  const guessed = await check(texts, 'managers: 1');
+  const answers = printedAnswers(guessed);
+  expect(topics(guessed)).toEqual(['machine size', 'labels', 'storage', 'storage']);
+  expect([...readSettings(answers, 'x').storage.keys()]).toEqual(['/mnt/pool/books', '.', '/mnt/nfs']);
+  expect(reportOf(guessed)).not.toContain('only if');
+  expect(
+    englishLines(reportText({ ...guessed, stack: 'a', mended: '' }, { ...options, catalogue: chinese })),
+  ).toEqual([]);
+  const answered = await check(texts, `    managers: 1\n${answers}`);
+  expect([graded(answered), topics(answered)]).toEqual([[], []]);
+});
+
+test('a label is asked about if an address survives only because several machines have it', async () => {
+  const texts = [site(where('node.labels.web == yes'))];
+  const guessed = await check(texts, 'managers: 1\nworkers: 2', ['machine lost']);
+  expect(printedAnswers(guessed).trim()).toBe('labels: { web=yes: 2 }');
+});
+
+test('a lack of room is an error only once the size and the number of the machines are known', async () => {
+  const texts = [site('deploy: { replicas: 2, resources: { reservations: { cpus: "3" } } }')];
+  const oneMachine = 'managers: 1\nworkers: 0\n';
+  const fitting = await check(texts, oneMachine, []);
+  expect([graded(fitting), printedAnswers(fitting).trim()]).toEqual([[], 'cpus: 16']);
+  expect(graded(await check(texts, 'managers: 1\ncpus: 2', []))).toEqual(['error never-comes-up web']);
+});
+
+test.each([
+  ['/mnt/pool/a /mnt/pool/b/c', '/mnt/pool'],
+  ['/mnt/a/x /mnt/b/x', '/mnt/a/x /mnt/b/x'],
+  ['/data/a /data/b', '/data'],
+  ['/var/lib/a /var/lib/b', '/var/lib/a /var/lib/b'],
+  ['./a ./a/b ../c', './a ../c'],
+  ['$DATA/a $DATA/b rows rows', '$DATA rows'],
+])('%s are asked about as %s', (names, folders) => {
+  expect(commonFolders(names.split(' '))).toEqual(folders.split(' '));
+});
