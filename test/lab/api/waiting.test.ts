@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { Lab } from '../../../src/lab/api/lab.ts';
 import { dockerHost } from '../../../src/lab/session/terminal.ts';
 import { docker } from '../../../src/simulation/docker/docker.ts';
+import { imageDigest } from '../../../src/simulation/model/images/image-behaviour.ts';
 import { runScenario } from '../../../src/tools/run/scenario.ts';
 import { CommandHarness } from '../commands/harness.ts';
 import { quietTerminal } from './terminal.ts';
@@ -80,6 +81,9 @@ test('lab wait and lab expect know how an update ended, failures, images and man
   stage.docker('service create -d --name web nginx:1');
   lab('wait converged web');
   lab('expect image web nginx:1');
+  stage.docker(`service create -d --name pinned nginx@${imageDigest('nginx:1')}`);
+  lab('wait image pinned nginx:1');
+  lab('expect --not image pinned nginx:2');
   lab('image nginx:2 --start-error no');
   stage.docker('service update -d --image nginx:2 web');
   lab('wait failed web');

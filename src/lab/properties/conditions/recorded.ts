@@ -1,8 +1,10 @@
 // Probes of what the managers have recorded in their store. That can lag behind what really runs.
 
+import { digestOf } from '../../../simulation/agent/registry.ts';
+import { registryHost } from '../../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { tryParseImage } from '../../../simulation/model/images/image.ts';
-import { imageName } from '../../../simulation/model/images/image-behaviour.ts';
+import { behaviourOf, imageName, repositoryOf } from '../../../simulation/model/images/image-behaviour.ts';
 import {
   cachedUntilChange,
   finishedUpdateBlocker,
@@ -105,7 +107,7 @@ export function failedProbe({ service }: ConditionOf<'failed'>, { inspector, swa
 export function imageProbe(condition: ConditionOf<'image'>, host: PropertyHost): Probe {
   const { service, image } = condition;
   const { inspector, swarm } = host;
-  const isWanted = (other: string): boolean => isImage(other, image);
+  const isWanted = (other: string): boolean => isImage(other, image) || isDigestOf(other, image, swarm);
   const images = cachedUntilChange(swarm, () => {
     if (readsFrozenRecords(condition, host)) noteStaleRecords(condition, host);
     return [...new Set(inspector.running(service).map((task) => task.image))];
@@ -136,6 +138,17 @@ function isImage(actual: string, wanted: string): boolean {
   if (one === undefined || other === undefined) return actual === wanted;
   return (
     imageName(actual) === imageName(wanted) && (other.digest ?? one.digest) === (one.digest ?? other.digest)
+  );
+}
+
+/** Whether `actual` has no tag, and is the digest that the registry has for `wanted`. */
+function isDigestOf(actual: string, wanted: string, { world }: Swarm): boolean {
+  const image = tryParseImage(actual);
+  if (image === undefined || image.tag !== undefined || tryParseImage(wanted) === undefined) return false;
+  const registry = world.configOf(registryHost);
+  if (registry.role !== 'registry' || repositoryOf(actual) !== repositoryOf(wanted)) return false;
+  return (
+    image.digest === digestOf(registry.state, wanted, behaviourOf(registry.images, registryHost, wanted))
   );
 }
 
