@@ -54,10 +54,11 @@ export async function playProblems(lesson: Lesson, seeds: readonly string[]): Pr
     };
     const main = new Playthrough(lesson, seed, report);
     if (!(await main.play({ step: 0 }, []))) continue;
-    for (const repair of variantOf(lesson, seed).steps[0]?.wrongRepairs ?? []) {
-      if (!tried.has(repair.line)) await new Playthrough(lesson, seed, report).tryWrongRepair(repair);
-      tried.add(repair.line);
-    }
+    for (const [step, { wrongRepairs }] of variantOf(lesson, seed).steps.entries())
+      for (const repair of wrongRepairs.filter(({ line }) => !tried.has(line))) {
+        await new Playthrough(lesson, seed, report).tryWrongRepair(repair, { step }, main.endTimes);
+        tried.add(repair.line);
+      }
     for (const { position } of whatIfsOf(lesson))
       await new Playthrough(lesson, seed, report).play(position, main.endTimes);
   }
@@ -137,9 +138,17 @@ class Playthrough {
   }
 
   /** Its commands must succeed, and the goal must not be reached, at once or by waiting. */
-  async tryWrongRepair({ line, commands }: CommandBlock): Promise<void> {
+  async tryWrongRepair(
+    { line, commands }: CommandBlock,
+    position: Position,
+    endTimes: readonly number[],
+  ): Promise<void> {
     const player = this.#player;
-    await player.open();
+    await player.open(position, { endTimes });
+    while (player.nextBlock !== undefined) {
+      player.runNext();
+      await player.finishCommands();
+    }
     [this.#output, this.#failures] = ['', []];
     this.#queue(commands);
     for (const { text } of commands) {
@@ -205,6 +214,7 @@ class Playthrough {
       if (block.kind === 'proof') this.#prove(block);
       if (block.kind !== 'commands') continue;
       if (this.#player.state.phase === 'working') this.#verifyNotDone(block);
+      if (block === solutionOf(this.#player.section)[0]) this.#verifyNeedsSolution();
       [this.#output, this.#failures] = ['', []];
       this.#queue(block.commands);
       this.#player.runNext();
@@ -256,6 +266,13 @@ class Playthrough {
     if (block === commandBlocks(section.before)[0])
       this.#fail(condition.line, 'the step is done before it starts');
     else this.#fail(block?.line ?? condition.line, 'the step is done before these commands run');
+  }
+
+  /** Doing nothing is one more wrong solution of a task that names some. */
+  #verifyNeedsSolution(): void {
+    const { section, goal, isRepair } = this.#player;
+    if (isRepair || section.wrongRepairs.length === 0 || !goal.isOnItsWay()) return;
+    this.#fail(section.line, `the task is done within ${formatDuration(lookAhead)} without a command`);
   }
 
   #unreachable(unmet: Unmet | undefined): false {

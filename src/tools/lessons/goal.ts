@@ -37,7 +37,7 @@ export class Goal {
   readonly #sandbox: Sandbox;
   readonly #safeguard: Safeguard | undefined;
 
-  /** @param safeguard set for the repair of an exercise, which must also last */
+  /** @param safeguard set for the repair of an exercise and for a guarded step, whose goal must also last */
   constructor(section: Section, sandbox: Sandbox, safeguard: Safeguard | undefined) {
     this.#conditions = section.until;
     this.#mustSurviveRestart = section.mustSurviveRestart;
@@ -66,6 +66,12 @@ export class Goal {
     return source === undefined
       ? failure
       : { ...failure, found: this.#sandbox.condition(source).output.trimEnd() };
+  }
+
+  /** For each condition, whether it holds now. */
+  checklist(): boolean[] {
+    this.#sandbox.refresh();
+    return this.#conditions.map(({ text }) => this.#sandbox.condition(text).succeeded);
   }
 
   /** Whether a repair has destroyed something for good. */

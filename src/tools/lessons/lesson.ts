@@ -82,10 +82,12 @@ export interface Section {
   readonly until: readonly SourceLine[];
   /** `sh until restarted`: the goal must be reached again after every task has been killed. */
   readonly mustSurviveRestart: boolean;
+  /** `sh until guarded`: the goal must last, and the step must do no damage, like the repair of an exercise. */
+  readonly isGuarded: boolean;
   /** Shown when the section has ended. Its commands run automatically. */
   readonly after: readonly Block[];
   readonly hints: readonly (readonly Prose[])[];
-  /** Commands that must not count as a repair. Only the checker runs them. */
+  /** Commands that must not reach the goal. Only the checker runs them. */
   readonly wrongRepairs: readonly CommandBlock[];
 }
 

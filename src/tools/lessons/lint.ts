@@ -11,6 +11,7 @@ import {
   type SourceLine,
 } from './lesson.ts';
 import { subjectLine } from './subject.ts';
+import { isTask } from './task.ts';
 
 export interface Problem {
   readonly line: number;
@@ -28,7 +29,8 @@ export function shapeProblems(lesson: Lesson): Problem[] {
     if (at !== undefined) problems.push({ line: at.line, message });
   };
   const questions = sectionsOf(lesson).flatMap((section) => questionOf(section) ?? []);
-  report(steps[maxSteps], `a lesson has at most ${maxSteps} steps; split it in two`);
+  const guided = isTask(lesson, { step: steps.length - 1 }) ? steps.slice(0, -1) : steps;
+  report(guided[maxSteps], `a lesson has at most ${maxSteps} steps and a closing task; split it in two`);
   report(
     questions.find(({ choices }) => choices.length < 2),
     'a question needs at least two choices',
@@ -103,13 +105,14 @@ function skeletonOf({ intro, steps, variables }: Lesson): SourceLine[] {
   };
   const ofSection = (
     kind: string,
-    { line, view, subjects, before, until, mustSurviveRestart, after, hints }: Section,
+    { line, view, subjects, before, until, mustSurviveRestart, isGuarded, after, hints }: Section,
   ): SourceLine[] => [
     { line, text: `a ${kind} with ${hints.length} ${hints.length === 1 ? 'hint' : 'hints'}` },
     ...subjects.map((subject) => ({ line, text: `the subject \`${subjectLine(subject)}\`` })),
     { line, text: `the view \`${view}\`` },
     ...before.flatMap(ofBlock),
     ...labelled(mustSurviveRestart ? 'the `until restarted` condition' : 'the condition', until),
+    ...(isGuarded ? [{ line, text: 'a guarded goal' }] : []),
     ...after.flatMap(ofBlock),
   ];
   return [

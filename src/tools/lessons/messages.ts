@@ -5,9 +5,7 @@ import type { Language } from './lesson.ts';
 const english = {
   course: 'How a swarm behaves: a course',
   exercises: 'Exercises: find the fault and repair it',
-  finalTest: 'Final test',
-  testOffer:
-    'Ten questions and exercises: `swarmlab learn test`. Save your progress with `swarmlab learn --export FILE`.',
+  testOffer: 'Final test: `swarmlab learn test`',
   testUsage:
     'Only your first answer counts. An exercise counts if you repair it before its last hint. `exit` interrupts the test.',
   testItem: (item: number, items: number) => `Final test, ${item} of ${items}`,
@@ -26,7 +24,10 @@ const english = {
     `Try it with another fault: \`swarmlab learn ${name} --seed ${seed}\``,
   exerciseUsage:
     'Find the cause with docker commands. Any repair counts that keeps the services and their data. `help` lists the lesson commands.',
-  yourTurn: 'Type your own commands. Enter lets time pass and checks the goal, and `hint` gives a hint.',
+  yourTurn:
+    'Type your own commands. Enter lets time pass and checks the goal. `hint` gives a hint, and `skip` plays a solution.',
+  goal: 'Goal:',
+  price: 'The price of this repair:',
   repaired: 'Repaired.',
   solution: 'One solution:',
   reason: 'Reason: ',
@@ -39,6 +40,7 @@ const english = {
     ['1, 2, 3', 'answer the question, or pick a what-if branch'],
     ['hint', 'show a hint'],
     ['why', 'show what the step expects, and what is there'],
+    ['evidence', 'show the events behind the result of a step'],
     ['solution', 'show the solution of a task or an exercise'],
     ['show', 'show the step again'],
     ['again', 'restart the step'],
@@ -60,7 +62,9 @@ const english = {
   incorrect: 'Your prediction was wrong. What happened: ',
   outcome: 'What happened: ',
   noOutcome: 'None of the choices is true in your swarm. Type `again` to restart the step.',
-  provedAt: (time: string) => `The decisive moment is at ${time}.`,
+  enterOrEvidence: 'Press Enter to continue, or type `evidence` to see the events behind this.',
+  noEvidence: 'There is no evidence to show here. `lab story` lists everything that has happened.',
+  moreEvidence: (command: string) => `\`${command}\` has the details.`,
   hint: 'Hint: ',
   noHint: 'There are no more hints. `why` shows what the step expects, and `skip` plays it.',
   notDone: 'The step is not done yet.',
@@ -77,9 +81,7 @@ export type Messages = typeof english;
 const chinese: Messages = {
   course: 'Swarm 如何工作：入门课程',
   exercises: '练习：找出故障并修复',
-  finalTest: '结业测验',
-  testOffer:
-    '十道题目和练习：`swarmlab learn test --lang zh`。用 `swarmlab learn --export 文件名` 导出学习进度。',
+  testOffer: '结业测验：`swarmlab learn test --lang zh`',
   testUsage: '每题只计第一次作答。练习须在查看最后一条提示之前修复才得分。输入 `exit` 可以中断测验。',
   testItem: (item, items) => `结业测验，第 ${item} 题（共 ${items} 题）`,
   earlierCommands: '此前已经运行了这些命令：',
@@ -96,7 +98,9 @@ const chinese: Messages = {
   anotherVariant: (name, seed) => `换一个故障再练：\`swarmlab learn ${name} --seed ${seed} --lang zh\``,
   exerciseUsage:
     '用 docker 命令找出原因。只要保留服务及其数据，任何修复方法都算数。输入 `help` 查看课程命令。',
-  yourTurn: '请自己输入命令。按回车让时间继续并检查目标，输入 `hint` 查看提示。',
+  yourTurn: '请自己输入命令。按回车让时间继续并检查目标，输入 `hint` 查看提示，输入 `skip` 跳过并观看解法。',
+  goal: '目标：',
+  price: '这样修复的代价：',
   repaired: '修好了。',
   solution: '参考解法：',
   reason: '原因：',
@@ -109,6 +113,7 @@ const chinese: Messages = {
     ['1, 2, 3', '回答问题，或选择一个假设分支'],
     ['hint', '显示提示'],
     ['why', '对比这一步的目标和当前状态'],
+    ['evidence', '显示这一步的结果是怎样发生的'],
     ['solution', '显示任务或练习的参考解法'],
     ['show', '重新显示这一步'],
     ['again', '重做这一步'],
@@ -130,7 +135,9 @@ const chinese: Messages = {
   incorrect: '预测有误。实际结果：',
   outcome: '实际结果：',
   noOutcome: '在你的集群里，没有一个选项成立。输入 `again` 重做这一步。',
-  provedAt: (time) => `关键时刻是 ${time}。`,
+  enterOrEvidence: '按回车继续，或输入 `evidence` 查看事情的经过。',
+  noEvidence: '这里没有可以显示的经过。`lab story` 会列出发生过的所有事情。',
+  moreEvidence: (command) => `详情见 \`${command}\`。`,
   hint: '提示：',
   noHint: '没有更多提示了。输入 `why` 查看这一步的目标，输入 `skip` 观看演示。',
   notDone: '这一步还没有完成。',

@@ -1,5 +1,6 @@
 // Finds the lines of `lab explain` and `lab story` that start with a virtual time.
 
+import { formatTime } from '../../lab/base/time.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 
 export interface Moment {
@@ -10,6 +11,11 @@ export interface Moment {
 
 /** A time such as `01:02.345` or `1:00:02.345`, and its text with the indented rows that continue it, except tables. */
 const timedLine = /^ *(?:(\d+):)?(\d\d):(\d\d)\.(\d{3})(.*(?:\n +(?![\s\d]*\d:\d\d|.*\S {2})\S.*)*)/gm;
+
+/** A virtual time in whole seconds, such as `01:02`. */
+export function clockTime(at: number): string {
+  return formatTime(at).slice(0, -'.000'.length);
+}
 
 export function momentsIn(output: string): Moment[] {
   return [...output.matchAll(timedLine)].map(([, hours = 0, minutes, seconds, milliseconds, text = '']) => ({

@@ -80,6 +80,7 @@ interface Draft {
   readonly before: Block[];
   readonly until: SourceLine[];
   mustSurviveRestart: boolean;
+  isGuarded: boolean;
   readonly after: Block[];
   readonly hints: Prose[][];
   readonly wrongRepairs: CommandBlock[];
@@ -94,6 +95,7 @@ function draft(line: number, title: readonly Inline[]): Draft {
     before: [],
     until: [],
     mustSurviveRestart: false,
+    isGuarded: false,
     after: [],
     hints: [],
     wrongRepairs: [],
@@ -160,14 +162,14 @@ class Parser {
       showsRaft: /\braft\b/i.test(text),
     };
     const others = lesson.steps.flatMap((step, i) => [
-      ...(i === 0 && isExercise(lesson) ? [] : [step]),
+      ...((i === 0 && isExercise(lesson)) || solutionOf(step).length > 0 ? [] : [step]),
       ...step.whatIfs,
     ]);
     const [misplaced] = others.flatMap(({ wrongRepairs }) => wrongRepairs);
     if (misplaced !== undefined)
       this.fail(
         misplaced.line,
-        'a wrong repair belongs in the first step of an exercise, or in one of its causes',
+        'a wrong repair belongs in a step that has a solution, or in a cause of an exercise',
       );
     return lesson;
   }
@@ -239,7 +241,7 @@ class Parser {
       } else if (flags.join(' ') === 'wrong') {
         this.#requireStep(section, line, 'a wrong repair');
         section.wrongRepairs.push({ kind: 'commands', line, commands, expected: [] });
-      } else if (!['until', 'until restarted'].includes(flags.join(' ')))
+      } else if (!/^until(?: guarded)?(?: restarted)?$/.test(flags.join(' ')))
         this.fail(
           line,
           `unknown block \`${token.lang}\`; write \`sh\`, \`sh until\`, \`sh hidden\`, \`sh solution\` or \`sh wrong\``,
@@ -248,6 +250,7 @@ class Parser {
         this.#requireStep(section, line, 'an `until` block');
         if (section.until.length > 0) this.fail(line, 'a step has only one `until` block; merge the two');
         section.mustSurviveRestart = flags.includes('restarted');
+        section.isGuarded = flags.includes('guarded');
         section.until.push(...commands.map(withComment));
       }
     } else if (language === 'vary') this.#vary(token.text, line + 1);
@@ -374,7 +377,7 @@ function isSolution(block: Block): boolean {
 
 /** Without an `until` block, what follows the last command or question is shown once the section has ended. */
 function sectionOf(section: Draft, picture: Picture): Section {
-  const { line, title, before, until, mustSurviveRestart, hints, wrongRepairs } = section;
+  const { line, title, before, until, mustSurviveRestart, isGuarded, hints, wrongRepairs } = section;
   const blocks = blocksIn(section);
   const last = before.findLastIndex(({ kind }) => kind === 'commands' || kind === 'question') + 1;
   const end = until.length > 0 || last === 0 ? before.length : last;
@@ -386,6 +389,7 @@ function sectionOf(section: Draft, picture: Picture): Section {
     before: [...shown(blocks.slice(0, end)), ...blocks.filter(isSolution)],
     until,
     mustSurviveRestart,
+    isGuarded,
     after: shown(blocks.slice(end)),
     hints,
     wrongRepairs,
@@ -394,7 +398,7 @@ function sectionOf(section: Draft, picture: Picture): Section {
 
 /** All text of a cause is shown at the end. A proof above its solution is about the broken swarm. */
 function causeOf(section: Draft, picture: Picture): Cause {
-  const { line, title, until, mustSurviveRestart, hints, wrongRepairs } = section;
+  const { line, title, until, mustSurviveRestart, isGuarded, hints, wrongRepairs } = section;
   const blocks = blocksIn(section);
   const solutionAt = blocks.findLastIndex(isSolution);
   const before = blocks.filter((block, i) => isSolution(block) || (block.kind === 'proof' && i < solutionAt));
@@ -407,6 +411,7 @@ function causeOf(section: Draft, picture: Picture): Cause {
     before,
     until,
     mustSurviveRestart,
+    isGuarded,
     after,
     hints,
     wrongRepairs,

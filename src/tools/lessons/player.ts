@@ -23,9 +23,11 @@ import {
   sectionAt,
   solutionOf,
 } from './lesson.ts';
+import { type Price, pricesOf, type Survey, surveyOf } from './price.ts';
 import { reasonFor } from './reason.ts';
 import { Safeguard } from './safeguard.ts';
 import { Sandbox } from './sandbox.ts';
+import { isRepair } from './task.ts';
 import { variantOf } from './variant.ts';
 
 /**
@@ -46,6 +48,8 @@ export interface PlayerState {
   /** The index of the learner's choice. */
   readonly answer?: number | 'skipped';
   readonly grade?: Grade;
+  /** What the repair of an exercise has given up. Set when it ends. */
+  readonly prices?: readonly Price[];
 }
 
 /** Why a step is not done. In a step without a goal, `expected` is the next command to run. */
@@ -92,8 +96,10 @@ export class LessonPlayer {
   #hasOwnCommands = false;
   /** The suggested block that ran last, unless the learner has entered another command since. */
   #running: BlockRun | undefined;
-  /** Set during the repair of an exercise. */
+  /** Set during the repair of an exercise, and during a guarded step. */
   #safeguard: Safeguard | undefined;
+  /** The broken swarm of an exercise. Set during its repair. */
+  #broken: Survey | undefined;
 
   /** Call `open` next. */
   constructor(lesson: Lesson, host: LessonHost) {
@@ -196,8 +202,7 @@ export class LessonPlayer {
 
   /** Whether the section is the repair of an exercise. */
   get isRepair(): boolean {
-    const { step, whatIf } = this.#state.position;
-    return step === 0 && whatIf === undefined && isExercise(this.lesson);
+    return isRepair(this.lesson, this.#state.position);
   }
 
   /** Whether the cause of an exercise must not be shown: it is not solved, and its last hint is not out. */
@@ -208,6 +213,11 @@ export class LessonPlayer {
 
   get goal(): Goal {
     return new Goal(this.#section, this.#sandbox, this.#safeguard);
+  }
+
+  /** For each line of the goal, whether it holds now. Call it at a prompt. */
+  checklist(): boolean[] {
+    return this.#state.phase === 'working' ? this.goal.checklist() : this.#section.until.map(() => true);
   }
 
   /** The block that `runNext` runs. */
@@ -390,7 +400,9 @@ export class LessonPlayer {
     this.#hasOwnCommands = false;
     this.#running = undefined;
     const solution = solutionOf(this.#section).flatMap(({ commands }) => commands.map(({ text }) => text));
-    this.#safeguard = this.isRepair ? new Safeguard(this.#host.session, solution) : undefined;
+    const { session } = this.#host;
+    this.#safeguard = this.isRepair || this.#section.isGuarded ? new Safeguard(session, solution) : undefined;
+    this.#broken = this.isRepair ? surveyOf(session.swarm) : undefined;
     this.#lockExplanations();
   }
 
@@ -438,6 +450,8 @@ export class LessonPlayer {
       this.#state = { ...this.#state, phase: 'differs', grade: { ...grade, isCorrect: undefined } };
     } else
       this.#state = { ...this.#state, phase: 'showing', commandsRun: commandCount, ...(grade && { grade }) };
+    if (this.#broken !== undefined)
+      this.#state = { ...this.#state, prices: pricesOf(this.#broken, surveyOf(this.#host.session.swarm)) };
     this.#running = undefined;
     this.#lockExplanations();
   }

@@ -25,11 +25,11 @@ export class LessonPrinter {
 
   /** A message of the player, in which backticks mark code, followed by text of the lesson. */
   message(message: string, colour?: Colour, content: readonly Inline[] = []): void {
-    this.#rows(inlineRows([...inlineOf(Lexer.lexInline(message)), ...content], this.#style, colour));
+    this.verbatim(inlineRows([...inlineOf(Lexer.lexInline(message)), ...content], this.#style, colour));
   }
 
   prose(label: string, prose: readonly Prose[]): void {
-    this.#rows(labelledRows(label, this.#style, (style) => proseRows(prose, style)));
+    this.verbatim(labelledRows(label, this.#style, (style) => proseRows(prose, style)));
   }
 
   block(block: Block): void {
@@ -41,7 +41,7 @@ export class LessonPrinter {
   /** Commands are never wrapped, so that they can be copied. */
   commands(commands: readonly SourceLine[]): void {
     const lines = commands.flatMap(({ text }) => text.split('\n'));
-    this.#rows(lines.map((line) => `    ${this.#style.paint('cyan', line)}`));
+    this.verbatim(lines.map((line) => `    ${this.#style.paint('cyan', line)}`));
   }
 
   numbered(items: readonly (readonly Inline[])[]): void {
@@ -49,7 +49,7 @@ export class LessonPrinter {
   }
 
   labelled(items: readonly (readonly [label: string, content: readonly Inline[] | string])[]): void {
-    this.#rows(
+    this.verbatim(
       items.flatMap(([label, content]) =>
         labelledRows(label, this.#style, (style) => inlineRows(content, style)),
       ),
@@ -61,7 +61,8 @@ export class LessonPrinter {
     this.#out(`${text.replace(/^/gm, '    ')}\n`);
   }
 
-  #rows(rows: readonly string[]): void {
+  /** Rows that are not wrapped. */
+  verbatim(rows: readonly string[]): void {
     this.#out(`\n${rows.join('\n')}\n`);
   }
 }

@@ -1,5 +1,6 @@
-// What every repair of an exercise must leave working, whatever its commands: the services that ran, their applications,
-// the data in their volumes, and the workers. A service is known by its name, so it may be removed and created again.
+// What the repair of an exercise or a guarded step must leave working, whatever its commands: the services that ran,
+// their applications, the data in their volumes, and the workers. A service is known by its name, so it may be removed
+// and created again.
 
 import { ContainerTracker, runningContainersOn } from '../../lab/observe/running.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -25,7 +26,7 @@ export type Damage =
   | { readonly kind: 'workers given up'; readonly workers: readonly string[] }
   | { readonly kind: 'data lost'; readonly volume: string };
 
-/** Whether only a restart of the exercise undoes the damage. */
+/** Whether only a restart of the step undoes the damage. */
 export function isPermanent({ kind }: Damage): boolean {
   return kind === 'swarm replaced' || kind === 'data lost';
 }

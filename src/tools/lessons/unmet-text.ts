@@ -1,7 +1,7 @@
 // Tells a learner what a step expects and what is there, for the terminal and the playground.
 
 import { fileTest, goalText } from './goal-text.ts';
-import type { Inline, Language } from './lesson.ts';
+import type { Inline, Language, SourceLine } from './lesson.ts';
 import type { Unmet } from './player.ts';
 import { type Damage, isPermanent } from './safeguard.ts';
 
@@ -21,8 +21,8 @@ const sentences = {
     noFile: 'There is no such file.',
     relapse: 'That is true now, but it does not last.',
     restart: 'That is true now, but no longer once the tasks are restarted.',
-    unharmed: 'The repair keeps every service, its application and its data.',
-    startAgain: ' That cannot be undone, so restart the exercise.',
+    unharmed: 'Every service keeps its application and its data, and still runs.',
+    startAgain: ' That cannot be undone, so start again.',
   },
   zh: {
     notRun: '这条命令还没有运行。',
@@ -31,8 +31,8 @@ const sentences = {
     noFile: '没有这个文件。',
     relapse: '此刻成立，但不能持续。',
     restart: '此刻成立，但任务重启之后就不再成立。',
-    unharmed: '修复时保留所有服务、它们的应用及数据。',
-    startAgain: '这无法撤销，请重新开始练习。',
+    unharmed: '所有服务照常运行，应用和数据都不变。',
+    startAgain: '这无法撤销，请重新开始。',
   },
 };
 
@@ -57,10 +57,15 @@ export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): U
   const later = isAfterRestart ? restart : isLater && relapse;
   const sentence = later ?? (found === '' ? nothing : unmet.observation?.[language]);
   return {
-    expected: expected.comment === undefined ? goalText(expected.text)[language] : withCode(expected.comment),
+    expected: conditionText(expected, language),
     found: sentence === undefined ? { kind: 'output', text: found } : { kind: 'sentence', text: sentence },
     isInvalid,
   };
+}
+
+/** A line of a goal as a sentence. */
+export function conditionText({ text, comment }: SourceLine, language: Language): readonly Inline[] {
+  return comment === undefined ? goalText(text)[language] : withCode(comment);
 }
 
 /** Text in backticks becomes code. */

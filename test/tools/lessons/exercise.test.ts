@@ -249,7 +249,7 @@ describe('shortcuts', () => {
       expect.stringMatching(/^the command fails/),
     ]);
     expect(() => parse(`# A\n\nText.\n\n## B\n\n${fence('sh wrong', 'true')}`)).toThrow(
-      'belongs in the first step of an exercise',
+      'belongs in a step that has a solution',
     );
   });
 

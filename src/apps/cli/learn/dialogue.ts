@@ -1,8 +1,8 @@
 // The dialogue of `swarmlab learn`: shows a lesson step by step, and handles the lesson commands.
 
-import { formatTime } from '../../../lab/base/time.ts';
 import type { Console } from '../../../lab/shell/console.ts';
 import { formatDuration, second } from '../../../simulation/model/duration.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
 import { differenceText } from '../../../tools/lessons/difference-text.ts';
 import {
   commandBlocks,
@@ -11,13 +11,14 @@ import {
   type Lesson,
   type Position,
   questionOf,
-  solutionOf,
   whatIfsOf,
 } from '../../../tools/lessons/lesson.ts';
 import type { Messages } from '../../../tools/lessons/messages.ts';
 import type { LessonPlayer } from '../../../tools/lessons/player.ts';
 import { LessonPrinter } from '../../../tools/lessons/printer.ts';
-import { unmetText } from '../../../tools/lessons/unmet-text.ts';
+import { isTask } from '../../../tools/lessons/task.ts';
+import { conditionText, unmetText } from '../../../tools/lessons/unmet-text.ts';
+import { StepResult } from './result.ts';
 import { LessonShell } from './shell.ts';
 
 export interface DialogueOptions {
@@ -37,7 +38,10 @@ export class LessonDialogue {
   readonly #options: DialogueOptions;
   readonly #words: Messages;
   readonly #print: LessonPrinter;
+  readonly #result: StepResult;
   #shell: LessonShell;
+  /** Which lines of a task's goal held when it was last shown. */
+  #checklist: readonly boolean[] = [];
   /** The lesson or a what-if branch has ended. */
   #isFreePlay = false;
   /** The learner has left an item of the final test for the next. */
@@ -48,6 +52,7 @@ export class LessonDialogue {
     this.#options = options;
     this.#words = words;
     this.#print = new LessonPrinter(console.out, console.screen);
+    this.#result = new StepResult(this.#print, words, console.out);
     this.#shell = new LessonShell(lesson, seed, console);
   }
 
@@ -88,6 +93,7 @@ export class LessonDialogue {
       if (state.phase !== 'working' || (await this.#endIfReached())) continue;
       if (this.#player.isStuck) this.#explain();
       else if (hasRunBlock) this.#suggest();
+      else this.#showGoal();
     }
     return true;
   }
@@ -113,6 +119,7 @@ export class LessonDialogue {
     } else if (line === 'again') await this.#goTo(position);
     else if (line === 'skip') await this.#skip();
     else if (line === 'why') this.#explain();
+    else if (line === 'evidence') this.#result.showEvidence();
     else if (line === 'show') this.#showSection();
     else if (line === 'solution') {
       this.#player.revealSolution();
@@ -196,6 +203,7 @@ export class LessonDialogue {
   }
 
   async #startSection(): Promise<void> {
+    this.#result.clear();
     this.#showSection();
     const hasCommands = this.#player.nextBlock !== undefined;
     if (!(await this.#endIfReached()) && (this.#player.isAsking || !hasCommands)) this.#suggest();
@@ -209,7 +217,24 @@ export class LessonDialogue {
     const label = whatIf === undefined ? number : this.#words.whatIf;
     this.#print.message(label, 'bold', section.title);
     for (const block of section.before) this.#print.block(block);
-    this.#options.console.out('\n');
+    this.#checklist = [];
+    this.#showGoal();
+  }
+
+  /** Lists the goal of a task, unless that would repeat the last list. */
+  #showGoal(): void {
+    const player = this.#player;
+    const { lesson, section, state } = player;
+    if (!isTask(lesson, state.position)) return;
+    const checklist = player.checklist();
+    if (equalData(checklist, this.#checklist)) return;
+    this.#checklist = checklist;
+    this.#print.labelled([
+      ['', this.#words.goal],
+      ...section.until.map(
+        (line, i) => [checklist[i] ? '  [✓] ' : '  [ ] ', conditionText(line, lesson.language)] as const,
+      ),
+    ]);
   }
 
   /** Says what Enter does next. */
@@ -217,7 +242,8 @@ export class LessonDialogue {
     const { isAsking, nextBlock, state, isSolutionHidden } = this.#player;
     const words = this.#words;
     if (this.#isFreePlay) this.#print.message(words.freePlay, 'dim');
-    else if (state.phase === 'done') this.#print.message(words.enterToContinue, 'dim');
+    else if (state.phase === 'done')
+      this.#print.message(this.#result.hasEvidence ? words.enterOrEvidence : words.enterToContinue, 'dim');
     else if (state.phase === 'differs') this.#print.message(words.enterToRepeat, 'dim');
     else if (isAsking)
       this.#print.message(this.#options.isTest ? words.askTestAnswer : words.askAnswer, 'dim');
@@ -259,34 +285,16 @@ export class LessonDialogue {
     return true;
   }
 
-  /** Runs and prints what follows `until`. The grade comes after the first commands, which prove it. */
+  /** Shows the result, and then says how to go on. */
   async #showResult(): Promise<void> {
     const player = this.#player;
-    const { after, until } = player.section;
     if (player.state.phase === 'differs') return this.#showDifference();
-    if (until.length > 0)
-      this.#print.message(player.isRepair ? this.#words.repaired : this.#words.stepDone, 'green');
-    this.#showGrade();
-    for (const block of after) {
-      if (block.kind !== 'commands') this.#print.block(block);
-      else {
-        this.#options.console.out('\n');
-        await this.#shell.runNext();
-      }
-    }
-    this.#shell.highlights = [];
-    await player.poll();
-    const solution = solutionOf(player.section).flatMap(({ commands }) => commands);
-    if (solution.length > 0) {
-      this.#print.message(this.#words.solution, 'bold');
-      this.#print.commands(solution);
-    }
-    const { position, grade } = player.state;
-    const decisive = grade?.moments.at(-1);
-    if (decisive !== undefined) this.#print.message(this.#words.provedAt(formatTime(decisive.at)), 'dim');
-    if (position.whatIf !== undefined) return this.#offerWhatIfs();
-    const isLast = position.step + 1 === player.lesson.steps.length;
-    if (isLast && !this.#options.isTest) this.#finish();
+    await this.#result.show(this.#shell);
+    const { step, whatIf } = player.state.position;
+    const isEnd = whatIf !== undefined || step + 1 === player.lesson.steps.length;
+    // On a screen, the ending would push the result out of sight.
+    const { isTest, console } = this.#options;
+    if (isEnd && !isTest && console.screen === undefined) this.#finish();
     else this.#suggest();
   }
 
@@ -298,27 +306,11 @@ export class LessonDialogue {
     this.#suggest();
   }
 
-  #showGrade(): void {
-    const { section, state } = this.#player;
-    if (state.grade === undefined) return;
-    const words = this.#words;
-    const { right, isCorrect } = state.grade;
-    const index = isCorrect === true && typeof state.answer === 'number' ? state.answer : right[0];
-    const content = index === undefined ? undefined : questionOf(section)?.choices[index]?.content;
-    if (content === undefined) this.#print.message(words.noOutcome, 'yellow');
-    else if (isCorrect === undefined) this.#print.message(words.outcome, 'bold', content);
-    else
-      this.#print.message(isCorrect ? words.correct : words.incorrect, isCorrect ? 'green' : 'red', content);
-  }
-
   #finish(): void {
-    const { takeaway } = this.#player.lesson;
-    if (takeaway.length > 0) this.#print.prose(this.#words.takeaway, takeaway);
-    this.#offerWhatIfs();
-  }
-
-  #offerWhatIfs(): void {
-    const titles = whatIfsOf(this.#player.lesson).map(({ section }) => section.title);
+    const { lesson, state } = this.#player;
+    if (state.position.whatIf === undefined && lesson.takeaway.length > 0)
+      this.#print.prose(this.#words.takeaway, lesson.takeaway);
+    const titles = whatIfsOf(lesson).map(({ section }) => section.title);
     this.#isFreePlay = true;
     if (titles.length > 0) {
       this.#print.message(this.#words.whatIfs);

@@ -37,7 +37,8 @@ import { nextSeed } from '../../../tools/lessons/seeds.ts';
 import { hasVariants } from '../../../tools/lessons/variant.ts';
 import { checkLessons } from './check.ts';
 import { type DialogueOptions, LessonDialogue } from './dialogue.ts';
-import { type CourseEntry, course, fileIn, findInCourse, isFolder, readLesson } from './lesson-files.ts';
+import { course, fileIn, findInCourse, isFolder, readLesson } from './lesson-files.ts';
+import { courseList } from './list.ts';
 import { readProgress, updateProgress } from './progress.ts';
 
 export interface LearnFlags {
@@ -83,38 +84,7 @@ function listLessons(language: Language): void {
     rows: () => stdout.rows || 24,
     paint: painter(stdout),
   };
-  const printer = new LessonPrinter((text) => stdout.write(text), screen);
-  const words = messages[language];
-  const { lessons, tests } = readProgress();
-  const list = (heading: string, entries: readonly CourseEntry[]): void => {
-    printer.message(heading, 'bold');
-    printer.labelled(
-      entries.map(({ id, name, folder }) => {
-        const { title, steps } = readLesson(fileIn(folder, language));
-        const { step = 1, done = false } = lessons.get(name) ?? {};
-        const isStarted = step > 1 && step <= steps.length;
-        const status = done ? words.done : isStarted ? words.atStep(step, steps.length) : '';
-        return [`${done ? '✓' : ' '} ${id.padStart(3)}  `, status === '' ? title : `${title} [${status}]`];
-      }),
-    );
-  };
-  const entries = course();
-  list(
-    words.course,
-    entries.filter(({ isExercise }) => !isExercise),
-  );
-  list(
-    words.exercises,
-    entries.filter(({ isExercise }) => isExercise),
-  );
-  const score = tests
-    .filter((test) => nextItem(test) === undefined)
-    .map(scoreOf)
-    .at(-1);
-  printer.message(words.finalTest + (score ? ` [${words.score(score.points, score.of)}]` : ''), 'bold');
-  printer.message(words.testOffer);
-  const next = entries.find(({ name }) => lessons.get(name)?.done !== true);
-  printer.message(next === undefined ? words.courseDone : words.start(next.id));
+  stdout.write(courseList(readProgress(), language, stdout.isTTY ? screen : undefined));
 }
 
 async function playLesson(name: string, language: Language, flags: LearnFlags): Promise<void> {

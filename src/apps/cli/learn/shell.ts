@@ -9,6 +9,7 @@ import type { Console } from '../../../lab/shell/console.ts';
 import { realWallClock } from '../../../lab/shell/shell-loop.ts';
 import { createHost, firstMachine, type LessonHost } from '../../../tools/lessons/host.ts';
 import { type Lesson, matchesOutput, type Position, type SourceLine } from '../../../tools/lessons/lesson.ts';
+import { clockTime } from '../../../tools/lessons/moments.ts';
 import { LessonPlayer } from '../../../tools/lessons/player.ts';
 
 /** Virtual microseconds per wall-clock millisecond: a minute per second, as in `swarmlab shell`. */
@@ -26,6 +27,8 @@ export class LessonShell {
   /** Whether the console has already shown the line that the terminal reads next. */
   #isEchoed = false;
   #isInterrupted = false;
+  /** Collects the output that is not shown. */
+  #hiddenOutput: string[] | undefined;
 
   constructor(lesson: Lesson, seed: string, console: Console) {
     this.#console = console;
@@ -70,7 +73,7 @@ export class LessonShell {
   ask(): Promise<Answer> {
     const { paint = noColour } = this.#console.screen ?? {};
     this.#isInterrupted = false;
-    const time = this.player.isAtPrompt ? `${paint('dim', formatTime(this.now))} ` : '';
+    const time = this.player.isAtPrompt ? `${paint('dim', clockTime(this.now))} ` : '';
     const isSecret = this.#host.terminals.isSecretAt(firstMachine(this.#host.session));
     return this.#console.ask(time + this.#prompt, isSecret);
   }
@@ -99,6 +102,15 @@ export class LessonShell {
     if (!this.player.isAtPrompt) await this.enter(await this.ask());
   }
 
+  /** Like `runNext`, but shows nothing. @returns the output */
+  async runNextHidden(): Promise<string> {
+    const output: string[] = [];
+    this.#hiddenOutput = output;
+    await this.runNext();
+    this.#hiddenOutput = undefined;
+    return output.join('');
+  }
+
   /** Waits for the step's goal, or for Ctrl-C. */
   wait(): Promise<boolean> {
     return this.player.wait(() => !this.#isInterrupted);
@@ -113,13 +125,16 @@ export class LessonShell {
     const isShown =
       this.#isOpen && !(isTyped && this.#isEchoed) && !(this.#isInterrupted && text === `${interruptLine}\n`);
     if (isTyped) this.#isEchoed = false;
-    if (!isShown) return;
+    this.#hiddenOutput?.push(text);
+    if (!isShown || this.#hiddenOutput !== undefined) return;
     const { paint = noColour } = this.#console.screen ?? {};
     const highlighted = (line: string): string =>
       !isTyped && this.highlights.some((each) => matchesOutput(each.text, line))
         ? paint('yellow', line)
         : line;
-    this.#console.out(text.replace(/.+/g, highlighted));
+    // The echo of a line has the time of the prompt in `ask`.
+    const shown = isTyped ? text.replace(formatTime(this.now), clockTime(this.now)) : text;
+    this.#console.out(shown.replace(/.+/g, highlighted));
   }
 
   /** Follows the wall clock while a command runs on a screen, and lets the console handle Ctrl-C. */

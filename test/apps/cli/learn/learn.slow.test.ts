@@ -39,6 +39,8 @@ test('a lesson is played to its end over a damaged progress file, and is then li
     '',
     '',
     'skip',
+    '',
+    'skip',
     '1',
     '',
   ];
@@ -47,10 +49,10 @@ test('a lesson is played to its end over a damaged progress file, and is then li
   const parts = [
     'Expected: `manager1` is a node of the swarm',
     'Hint: ',
-    'Step 2 of 4',
-    'Step 2 of 4',
+    'Step 2 of 5',
+    'Step 2 of 5',
     'prediction was wrong',
-    'decisive moment',
+    'Goal:',
     'Takeaway: ',
     'What-if: ',
     'Complete',
