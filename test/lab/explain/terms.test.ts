@@ -14,8 +14,7 @@ test.each(['en', 'zh'])('every term that a lesson in %s introduces in bold has a
     ])
     .map(([, term = '']) => term.replace(/（.*/, ''));
   expect(bold.length).toBeGreaterThan(50);
-  const buttons = ['Next message', '下一条消息'];
-  expect(bold.filter((term) => !buttons.includes(term) && explainTerm(term) === undefined)).toEqual([]);
+  expect(bold.filter((term) => explainTerm(term) === undefined)).toEqual([]);
 });
 
 test('a term is defined in either language, unless something in the swarm has its name', () => {

@@ -310,7 +310,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
         }
       },
     );
-    await page.locator('button.typed').click();
+    await chooseMore(page, en.solve);
     await button(page, plainText(whatIf?.section.title ?? [])).click();
     await atSection(page, whatIf?.section);
     expect(page.url()).toMatch(/&what-if=1$/);
