@@ -146,3 +146,55 @@ test.each([
   },
   60_000,
 );
+
+const leader = "$(docker node ls --format '{{.Hostname}} {{.ManagerStatus}}' | awk '/Leader/ {print $1}')";
+
+const otherSolutions: readonly (readonly [lesson: number, commands: string])[] = [
+  [1, 'docker service create -d --name api nginx:1.28; docker service scale -d api=3'],
+  [5, 'lab node add worker5'],
+  [
+    7,
+    'docker node update --availability active worker2; docker service update -d --update-order start-first --constraint-add node.hostname==worker2 web; lab wait 1m; docker node update --availability drain worker1',
+  ],
+  [
+    2,
+    'docker node demote worker2; lab wait 10s; docker node rm --force worker2; ssh worker2 docker swarm leave --force',
+  ],
+  [
+    4,
+    'docker service create -d --name report --mode replicated-job --replicas 4 --max-concurrent 1 alpine echo sent',
+  ],
+  [6, 'lab heal; lab wait 1m; docker service scale -d web=2; lab wait 10s; docker service scale -d web=4'],
+  [
+    10,
+    `ssh worker2 'docker run --rm -v data:/data alpine sh -c "echo 3 apples > /data/orders"'; ${recreate('db', '--constraint node.hostname==worker2 --mount src=data,dst=/data alpine sleep infinity')}`,
+  ],
+  [
+    11,
+    'docker service update --secret-rm db_password app; docker secret rm db_password; printf plum | docker secret create db_password -; docker service update -d --secret-add db_password app',
+  ],
+  [
+    12,
+    `sed -i s/=2/=3/ app/Dockerfile; docker build -t ${image} app; docker push ${image}; docker service update -d --image ${image} app`,
+  ],
+  [14, 'docker service update -d --health-retries 20 --image app:5 web'],
+  [15, 'docker service update -d --update-monitor 45s --update-parallelism 0 --image app:4 app'],
+  [17, `ssh ${leader} systemctl stop docker; lab wait 1m; docker --context manager1 service scale -d web=5`],
+  [
+    22,
+    `old=${leader}; lab isolate $old; echo a | docker --context $old config create banner - & lab wait 1m; lab heal`,
+  ],
+  [23, 'lab crash manager2; lab wait 1m; lab restart manager1; lab timeout manager3'],
+];
+
+test.each(otherSolutions.slice(0, isFullRun ? undefined : 3))(
+  'the task of lesson %i accepts `%s`',
+  async (number, commands) => {
+    const folder = lessons.find((each) => each.number === number)?.folder ?? '';
+    const lesson = readLesson(join(folder, 'en.md'));
+    const { player, type } = await open(lesson, { step: lesson.steps.length - 1 });
+    await type(commands);
+    expect(await player.wait(), player.unmet()?.expected.text).toBe(true);
+  },
+  60_000,
+);
