@@ -21,6 +21,11 @@ export const program: LabCommand = {
     { name: 'memory', kind: string, usage: 'Memory that it uses, such as 900m, or "heap" for that of -Xms' },
     { name: 'ends-after', kind: time, usage: 'It is a job, and exits with 0 after this time' },
     { name: 'requires', kind: string, usage: 'It exits unless one of these variables is set (repeatable)' },
+    {
+      name: 'refuses',
+      kind: string,
+      usage: 'Variable, flag or mount target with which it exits, unless --requires is met (repeatable)',
+    },
     { name: 'needs', kind: string, usage: 'Service without which it exits at startup (repeatable)' },
     {
       name: 'starts-alone',
@@ -65,6 +70,7 @@ export const program: LabCommand = {
       ...(flags.changed('memory') && { memory: flags.text('memory') }),
       ...(flags.changed('ends-after') && { endsAfter: flags.text('ends-after') }),
       requires: flags.list('requires'),
+      refuses: flags.list('refuses'),
       needs: flags.list('needs'),
       startsAlone: flags.on('starts-alone'),
       ...(proxy && { proxy }),

@@ -47,6 +47,8 @@ export interface ProgramScript extends Pick<ImageScript, 'stop' | 'needs'> {
   readonly endsAfter?: string;
   /** It exits at startup unless one of these variables is set. */
   readonly requires?: readonly string[];
+  /** It exits at startup with one of these, unless `requires` is met: `NAME`, `NAME=VALUE`, `--flag` or the target of a mount. */
+  readonly refuses?: readonly string[];
   /** Its command and its health check count as working, even if they can be run. */
   readonly alwaysWorks?: boolean;
   /** The paths in its container that `keeps its data` is about. */
@@ -75,6 +77,7 @@ const check = options<ProgramScript>({
   memory: text,
   endsAfter: time,
   requires: list(text),
+  refuses: list(text),
   needs: list(text),
   startsAlone: boolean,
   proxy: oneOf(...productNames),
@@ -99,6 +102,7 @@ export function serviceProgram(script: ProgramScript): ServiceProgram {
     startsWhenReady = false,
     alwaysWorks = false,
     requires = [],
+    refuses = [],
     data = [],
     sharedData = [],
     peers = [],
@@ -124,6 +128,7 @@ export function serviceProgram(script: ProgramScript): ServiceProgram {
     startsWhenReady,
     alwaysWorks,
     requires,
+    ...(refuses.length > 0 && { refuses }),
     data,
     sharedData,
     peers,

@@ -418,6 +418,7 @@ function invocationOf(config: ContainerConfig, image: ImageConfig, hasFiles: boo
   return {
     argv,
     env,
+    mounts: mounts.map(({ target }) => target),
     healthTest: healthCheck?.test ?? [],
     hasKnownPort: !hasSettings && serverOf(image)?.ports?.length === 1,
   };

@@ -284,22 +284,22 @@ function serviceAssumptions(
   return [...new Map(all.map((assumption) => [inEnglish(assumption.text), assumption])).values()];
 }
 
-function startConditions({
-  name,
-  image,
-  profile,
-  storage,
-  missingVariables: [variable],
-}: StackService): readonly Assumption<Message>[] {
+function startConditions({ name, image, profile, refusal }: StackService): readonly Assumption<Message>[] {
   const { respondsWithin } = profile.stated;
-  const volume = storage.find(({ holdsData }) => holdsData);
   const conditions: Assumption<Message>[] = [];
-  if (variable !== undefined && volume !== undefined)
+  if (refusal?.unlessDataIn !== undefined)
     conditions.push({
       id: 'existing-data',
       subject: name,
       about: 'variable',
-      text: msg('existingData', volume.name, name, variable, image),
+      text: msg(
+        'existingData',
+        refusal.unlessDataIn,
+        name,
+        refusal.refuses[0] ?? '',
+        refusal.requires[0] ?? '',
+        image,
+      ),
       isCondition: true,
     });
   const usual = rowOf(profile).respondsAfter;

@@ -7,7 +7,7 @@ import { second } from '../../simulation/model/duration.ts';
 import { attempt } from '../../simulation/model/failure.ts';
 import { violationsOf } from '../campaign/outcome.ts';
 import type { CampaignSummary } from '../campaign/summary.ts';
-import { indispensable, isPlainPort, type ProjectAddress } from '../project/routes/addresses.ts';
+import { dataStops, indispensable, isPlainPort, type ProjectAddress } from '../project/routes/addresses.ts';
 import {
   type AddressAnswer,
   availabilityOf,
@@ -100,7 +100,8 @@ function sectionOf(
   });
   const items = addresses.map((address): AddressAnswer => {
     const data = stated.flatMap(({ condition, losesData, episodes }) => {
-      const stop = condition.kind === 'keeps its data' && serviceCalled(condition.service, address.route);
+      const stop =
+        condition.kind === 'keeps its data' && serviceCalled(condition.service, dataStops(address));
       return stop && episodes.length > 0 ? { name: stop.name, losesData } : [];
     });
     const own = stated.filter(({ condition }) => isAbout(condition, address, addresses));

@@ -42,6 +42,7 @@ export function byCause(
     if (
       name === 'network-full' ||
       name === 'stale-addresses' ||
+      name === 'ambiguous-name' ||
       (name === 'never-back' && cause.includes('condition'))
     )
       return [{ key: why }];

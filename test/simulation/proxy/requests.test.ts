@@ -93,11 +93,13 @@ test.each([
 });
 
 test.each([
-  ['Host(`shop.test`) && PathPrefix(`/api`)', '404'],
-  // An alternative, and a maintenance page.
-  ['Host(`shop.test`)', 'ok'],
-  ['PathPrefix(`/`)', 'ok'],
-])('another service answers in the place of one without tasks and with %s: %s', (rule, answer) => {
+  ['Host(`shop.test`) && PathPrefix(`/api`)', {}, ['ok', '404']],
+  // Another release, two maintenance pages, and a site with a fallback page.
+  ['Host(`shop.test`)', { image: 'app:2' }, ['ok', 'ok']],
+  ['PathPrefix(`/`)', { image: 'page' }, ['ok', 'ok']],
+  ['Host(`shop.test`)', { image: 'page', replicas: 0 }, ['ok', 'ok']],
+  ['Host(`shop.test`)', { image: 'site' }, ['404', '404']],
+])('another service answers in the place of one without tasks and with %s, %j: %j', (rule, keys, answers) => {
   play(cluster, (lab) => {
     const labels = {
       'traefik.http.routers.api.rule': rule,
@@ -105,9 +107,9 @@ test.each([
       'traefik.http.services.api.loadbalancer.server.port': '80',
     };
     site(lab, 'traefik-3', traefik);
-    lab.service.create('api', { ...on('nowhere'), labels });
+    lab.service.create('api', { ...on('nowhere'), labels, ...keys });
     lab.wait('16s');
-    expect([ask(lab), ask(lab, `${url}/api`)]).toEqual(['ok', answer]);
+    expect([ask(lab), ask(lab, `${url}/api`)]).toEqual(answers);
   });
 });
 

@@ -53,6 +53,13 @@ test.each([
     web(`${rule('Host(`$DOMAIN`) && PathPrefix(`/x`)')}, ${port}, traefik.http.routers.w.tls=true`),
     ['https://domain/x edge web'],
   ],
+  [
+    traefik,
+    web(
+      `${rule('HostRegexp(`.+`)')}, ${port}, traefik.http.routers.w.priority=1, traefik.http.routers.w.middlewares=errors`,
+    ),
+    ['edge:80 edge', noRoutes],
+  ],
   [traefik, web(`${labels}, traefik.enable=false`), ['edge:80 edge', noRoutes]],
   [
     traefik,

@@ -10,6 +10,7 @@ const text = `
 services:
   db:
     image: postgres:18
+    entrypoint: /own.sh
     volumes: ['data:/var/lib/postgresql/data']   # since 2019
   web:
     image: shop/web

@@ -1,5 +1,6 @@
 // Rows of the table of well-known images: databases and object stores.
 
+import { mariadbRefusals, mongoRefusals, mysqlRefusals, postgresRefusals } from './refusals.ts';
 import { type Build, bitnami, healthCheck, member, type Rows, script } from './row.ts';
 
 const database = { writer: 'single', isDatabase: true } as const;
@@ -101,6 +102,7 @@ export const databases: Rows = {
         cmd: ['postgres'],
         ports: [5432],
         requires: 'POSTGRES_PASSWORD POSTGRES_HOST_AUTH_METHOD',
+        refuses: postgresRefusals,
         healthCommand: 'pg_isready -h 127.0.0.1 -p {port}',
         variants: [
           // Images from before 2020 start without a password. An exact version may be that old.
@@ -111,8 +113,8 @@ export const databases: Rows = {
           ...postgresVolumes,
         ],
       },
-      'postgis/postgis': { variants: postgresVolumes },
-      'pgvector/pgvector': postgresExtension,
+      'postgis/postgis': { refuses: postgresRefusals, variants: postgresVolumes },
+      'pgvector/pgvector': { ...postgresExtension, refuses: postgresRefusals },
       'tensorchord/pgvecto-rs': postgresExtension,
       'timescale/timescaledb': postgresExtension,
       'citusdata/citus': { healthCheck: healthCheck('./pg_healthcheck', { interval: 4, startPeriod: 6 }) },
@@ -145,6 +147,7 @@ export const databases: Rows = {
         cmd: ['mongod'],
         ports: [27_017],
         volumes: ['/data/configdb', '/data/db'],
+        refuses: mongoRefusals,
         healthTool: 'bash',
       },
       'percona/percona-server-mongodb': { volumes: ['/data/db'] },
@@ -171,6 +174,7 @@ export const databases: Rows = {
         ports: [3306, 33_060],
         volumes: mysql.data,
         requires: mysqlPasswords,
+        refuses: mysqlRefusals,
         healthCommand: 'mysqladmin ping -h 127.0.0.1 -P {port}',
       },
       'library/percona': percona,
@@ -198,6 +202,7 @@ export const databases: Rows = {
         ports: [3306],
         volumes: mysql.data,
         requires: `MARIADB_ROOT_PASSWORD MARIADB_ROOT_PASSWORD_HASH MARIADB_ALLOW_EMPTY_ROOT_PASSWORD MARIADB_RANDOM_ROOT_PASSWORD ${mysqlPasswords}`,
+        refuses: mariadbRefusals,
         healthTool: 'bash',
       },
     },

@@ -13,6 +13,10 @@ const cadvisor: Build = {
 const redisCommander: Build = {
   healthCheck: healthCheck(['/redis-commander/bin/healthcheck.js'], { interval: 60, timeout: 2 }),
 };
+const gitea: Build = {
+  volumes: ['/data'],
+  variants: [[/rootless/, { volumes: ['/etc/gitea', '/var/lib/gitea'] }]],
+};
 const gitlab: Build = {
   volumes: ['/etc/gitlab', '/var/log/gitlab', '/var/opt/gitlab'],
   healthCheck: healthCheck('/opt/gitlab/bin/gitlab-healthcheck --fail', {
@@ -236,11 +240,14 @@ export const operations: Rows = {
     builds: { 'jenkins/jenkins': { volumes: ['/var/jenkins_home'] } },
   },
   gitea: {
-    names: 'gitea',
-    sources: ['go-gitea/gitea/Dockerfile'],
+    // Forgejo is a fork of Gitea.
+    names: 'gitea forgejo/forgejo',
+    sources: ['go-gitea/gitea/Dockerfile', 'go-gitea/gitea/Dockerfile.rootless'],
     respondsAfter: '8s',
     ...durable,
-    builds: { 'gitea/gitea': { volumes: ['/data'], variants: [[/rootless/, { volumes: [] }]] } },
+    dataOptions: 'GITEA_WORK_DIR',
+    dataOf: [[/^(?:gitea|library|go-gitea|forgejo)\/\w+:.*rootless/, ['/var/lib/gitea']]],
+    builds: { 'gitea/gitea': gitea, 'forgejo/forgejo': gitea },
   },
   gitlab: {
     names: 'gitlab gitlab-ce gitlab-ee',
@@ -275,20 +282,6 @@ export const operations: Rows = {
         entrypoint: ['/opt/keycloak/bin/kc.sh'],
         ports: [8080, 8443, 9000],
         healthTool: 'bash',
-      },
-    },
-  },
-  vaultwarden: {
-    names: 'vaultwarden/server',
-    sources: ['dani-garcia/vaultwarden/docker/Dockerfile.debian'],
-    respondsAfter: '3s',
-    data: ['/data'],
-    needsVolume: true,
-    dataOptions: 'DATA_FOLDER',
-    builds: {
-      'vaultwarden/server': {
-        volumes: ['/data'],
-        healthCheck: healthCheck(['/healthcheck.sh'], { interval: 60, timeout: 10 }),
       },
     },
   },

@@ -1,5 +1,6 @@
 // Rows of the table of well-known images: caches and queues.
 
+import { rabbitRefusals } from './refusals.ts';
 import { type Build, bitnami, durableMember, either, healthCheck, member, type Rows, script } from './row.ts';
 
 const rabbitPorts = [4369, 5671, 5672, 15_691, 15_692, 25_672];
@@ -85,6 +86,7 @@ export const queues: Rows = {
         cmd: ['rabbitmq-server'],
         ports: rabbitPorts,
         volumes: ['/var/lib/rabbitmq'],
+        refuses: rabbitRefusals,
         ...either,
         variants: [[/management/, { ports: [...rabbitPorts, 15_671, 15_672] }]],
       },

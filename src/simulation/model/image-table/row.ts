@@ -15,6 +15,20 @@ export type Writer = 'single' | 'own' | 'any';
 /** An image that holds the BusyBox tools and no other programs. `old-alpine` is Alpine up to 3.10. */
 export type BaseImage = 'alpine' | 'old-alpine' | 'busybox';
 
+/** Settings with which a server exits at its start. */
+export interface RefusalRule {
+  /** `also in a file`: it exits only if `NAME_FILE` is set too. */
+  readonly reason: 'removed' | 'root user' | 'also in a file' | 'unpaired' | 'old data directory';
+  /** Space-separated, and one is enough: `NAME`, `NAME=VALUE`, `--flag`, or the target of a mount. */
+  readonly settings: string;
+  /** A variable with which it accepts them. */
+  readonly unless?: string;
+  /** Default: all. An image without a tag has `latest`. */
+  readonly tags?: RegExp;
+  /** It accepts them if it has data from an earlier run. */
+  readonly isOnlyWithoutData?: true;
+}
+
 /** What holds for one repository. */
 export interface Build {
   readonly entrypoint?: readonly string[];
@@ -34,6 +48,7 @@ export interface Build {
   readonly repositories?: string;
   /** Space-separated variables. Without data from an earlier run, it exits unless one of them is set. */
   readonly requires?: string | undefined;
+  readonly refuses?: readonly RefusalRule[];
   /** Replaces that of its row. */
   readonly persistsWith?: RegExp;
   /**
@@ -58,12 +73,19 @@ export interface ImageKind {
    * publishers match only by their name.
    */
   readonly sources: readonly [string, ...string[]];
-  /** From the slowest third of the observed times. No source states it. */
-  readonly respondsAfter: string;
+  /** From the slowest third of the observed times. No source states it. Default: that of an unknown image. */
+  readonly respondsAfter?: string;
   readonly stopsIn?: string;
 
   /** The data directories. Empty for a stateless image, absent if they vary. */
   readonly data?: readonly string[];
+  /**
+   * The directory of its SQLite database, or of a similar one in a file. Only that needs a single writer, and its
+   * other mounts may hold data too.
+   */
+  readonly embeddedDatabase?: string;
+  /** The options with which it uses a database server instead. A value may be the stand-in for a variable. */
+  readonly databaseServerWith?: RegExp;
   /** Each data directory needs a mount. Otherwise they are alternatives. */
   readonly needsAllData?: true;
   /** Space-separated flags and variables that move the data directory. */
@@ -137,7 +159,7 @@ export interface ImageKind {
   readonly fixedApi?: readonly [tag: RegExp, version: string];
   /** A mount at such a path may replace its options. */
   readonly settingsFile?: RegExp;
-  /** Its clients answer without it: it monitors, administers or only caches. */
+  /** Its clients answer without it: it monitors, administers, notifies, converts documents or only caches. */
   readonly isOptional?: true;
 
   /** By the path of the repository, such as `library/nginx`. */

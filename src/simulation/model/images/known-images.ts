@@ -1,5 +1,6 @@
 // Looks images up in the table of well-known images, which the containers and the stack check both read.
 
+import { applications } from '../image-table/applications.ts';
 import { baseBuilds } from '../image-table/base.ts';
 import { databases } from '../image-table/databases.ts';
 import { operations } from '../image-table/operations.ts';
@@ -8,11 +9,11 @@ import type { Build, ImageKind } from '../image-table/row.ts';
 import { webServers } from '../image-table/web.ts';
 import { parseImage } from './image.ts';
 
-export type { BaseImage, Build, ImageKind, Writer } from '../image-table/row.ts';
+export type { BaseImage, Build, ImageKind, RefusalRule, Writer } from '../image-table/row.ts';
 
 /** By kind. The first match wins, so that `postgres-exporter` is no database. */
 export const knownImages: ReadonlyMap<string, ImageKind> = new Map(
-  [operations, webServers, databases, queues].flatMap((rows) => Object.entries(rows)),
+  [operations, webServers, databases, queues, applications].flatMap((rows) => Object.entries(rows)),
 );
 
 /** The publishers of the original images. */
@@ -40,17 +41,20 @@ export function buildOf(image: string): Build | undefined {
 }
 
 /**
- * The variables of which a build needs one, if none of them is set; otherwise empty. Each may also name a file. The
- * entrypoint checks them only before it starts the server.
+ * An entrypoint checks its settings only before it starts the server.
  * @param args the arguments of the image's own entrypoint
  */
+export function checksSettings({ cmd }: Build, [first]: readonly string[]): boolean {
+  return first === undefined || first.startsWith('-') || first === cmd?.[0];
+}
+
+/** The variables of which a build needs one, if none of them is set; otherwise empty. Each may also name a file. */
 export function missingVariables(
-  { requires, cmd }: Build,
-  [first]: readonly string[],
+  build: Build,
+  args: readonly string[],
   env: readonly string[],
 ): readonly string[] {
-  const startsServer = first === undefined || first.startsWith('-') || first === cmd?.[0];
-  const names = (startsServer && requires?.split(' ')) || [];
+  const names = (checksSettings(build, args) && build.requires?.split(' ')) || [];
   const given = env.flatMap((entry) => /^(\w+?)(?:_FILE)?=./s.exec(entry)?.[1] ?? []);
   return names.some((name) => given.includes(name)) ? [] : names;
 }

@@ -19,9 +19,11 @@ export interface ServiceProgram {
   readonly endsAfter?: number;
   /** It exits at startup unless one of these variables is set. Empty if it needs none. */
   readonly requires: readonly string[];
+  /** It exits at startup if it has one of these settings. Only then does `requires` count, as the exception. */
+  readonly refuses?: readonly string[];
   readonly needs?: NonNullable<ImageBehaviour['needs']>;
   readonly proxy?: ProxyProgram;
-  /** Its command and health check count as working, and it requires no variable. */
+  /** Its command and health check count as working, and it accepts any settings. */
   readonly alwaysWorks: boolean;
   /** The paths in its container whose files it needs later. `/` stands for the container's own files. */
   readonly data: readonly string[];
@@ -35,6 +37,8 @@ export interface ServiceProgram {
 export interface ProgramInput {
   readonly argv: readonly string[];
   readonly env: readonly string[];
+  /** The targets of its mounts. */
+  readonly mounts: readonly string[];
   /** `CMD` with its arguments, or `CMD-SHELL` with a script. */
   readonly healthTest: readonly string[];
   /** It is a well-known server with one port, and has no settings that could open another. */
@@ -67,15 +71,31 @@ export function programBehaviour(
 }
 
 /** Undefined if the command decides. */
-function runOf(
-  { requires, endsAfter, alwaysWorks, startup }: ServiceProgram,
-  { argv, env }: ProgramInput,
-): ImageBehaviour['run'] {
-  const isSet = (name: string): boolean => env.some((entry) => entry.replace(/(?:_FILE)?=.*/s, '') === name);
-  if (!alwaysWorks && requires.length > 0 && !requires.some(isSet))
+function runOf(program: ServiceProgram, invocation: ProgramInput): ImageBehaviour['run'] {
+  const { endsAfter, alwaysWorks, startup } = program;
+  if (!alwaysWorks && refusesToStart(program, invocation))
     return { kind: 'exit', after: Math.min(second, Math.floor(startup / 2)), code: 1 };
-  if (!alwaysWorks && consistsOf(argv, [selfContained])) return undefined;
+  if (!alwaysWorks && consistsOf(invocation.argv, [selfContained])) return undefined;
   return endsAfter === undefined ? { kind: 'forever' } : { kind: 'exit', after: endsAfter, code: 0 };
+}
+
+type Settings = Pick<ProgramInput, 'argv' | 'env' | 'mounts'>;
+
+function refusesToStart({ requires, refuses }: ServiceProgram, settings: Settings): boolean {
+  if (requires.some((name) => namesVariable(settings.env, name))) return false;
+  return refuses?.some((each) => hasSetting(settings, each)) ?? requires.length > 0;
+}
+
+/** Whether there is an entry for `NAME` or `NAME_FILE`, even without a value. */
+export function namesVariable(env: readonly string[], name: string): boolean {
+  return env.some((entry) => [name, `${name}_FILE`].includes(entry.replace(/=.*/s, '')));
+}
+
+/** @param setting `NAME` for any value but an empty one, `NAME=VALUE`, `--flag`, or the target of a mount */
+export function hasSetting({ argv, env, mounts }: Settings, setting: string): boolean {
+  if (setting.startsWith('/')) return mounts.some((target) => target.replace(/\/+$/, '') === setting);
+  if (setting.startsWith('-')) return argv.some((word) => word.replace(/=.*/s, '') === setting);
+  return env.some((entry) => (setting.includes('=') ? entry : /^([^=]+)=./s.exec(entry)?.[1]) === setting);
 }
 
 // A simulated container lacks the files, processes and secrets of the real one. Only these commands need none.

@@ -4,6 +4,7 @@ import { second } from '../duration.ts';
 import { lookupLabel } from '../labels.ts';
 import { anyHost, isWebAddress, parseWebAddress, type WebAddress } from '../networking/web-address.ts';
 import type { Labels } from '../spec.ts';
+import { caddyMiddlewares, middlewaresIn } from './caddy-imports.ts';
 import { flagsIn, intervalIn, isTrue, listIn, variablesIn } from './options.ts';
 import type { Exposure, ProxyInput, ProxySettings, Router } from './types.ts';
 
@@ -15,12 +16,13 @@ export function caddySettings({ argv, env }: ProxyInput): ProxySettings {
   ]);
   const unread = [
     (options.get('mode') ?? 'standalone') !== 'standalone' && 'a controller configures it',
-    (options.has('docker-sockets') || env.some((entry) => entry.startsWith('DOCKER_HOST=tcp'))) &&
-      'it watches another engine',
+    options.has('docker-sockets') && 'it watches another engine',
     (options.get('label-prefix') ?? 'caddy') !== 'caddy' && 'its labels have another prefix',
     options.has('envfile') && 'its settings are in a file',
   ].find(Boolean);
+  const apiHost = env.map((entry) => /^DOCKER_HOST=tcp:\/\/([^:/]+)/.exec(entry)?.[1]).find(Boolean);
   return {
+    ...(apiHost !== undefined && { apiHost }),
     interval: intervalIn(options.get('polling-interval'), 30 * second),
     entryPoints: [],
     exposesByDefault: true,
@@ -30,7 +32,7 @@ export function caddySettings({ argv, env }: ProxyInput): ProxySettings {
   };
 }
 
-/** Undefined if the labels have no `reverse_proxy`. */
+/** Undefined if the labels have no `reverse_proxy`, and define nothing that one may use. */
 export function caddyExposure(
   settings: ProxySettings,
   service: string,
@@ -39,7 +41,8 @@ export function caddyExposure(
   const directives = labels.filter(([key]) =>
     /^caddy(?:_\d+)?\.(?:.*\.)?(?:\d+_)?reverse_proxy(?:_\d+)?$/.test(key),
   );
-  if (directives.length === 0) return undefined;
+  const middlewares = caddyMiddlewares(service, labels);
+  if (directives.length + middlewares.length === 0) return undefined;
   const network = lookupLabel(labels, 'caddy_ingress_network');
   const [misspelled] = directives.find(([, value]) => /\{\{-?\s*(?!upstreams\b)[uU]p\w+/.test(value)) ?? [];
   return {
@@ -48,6 +51,7 @@ export function caddyExposure(
       name: `${service}/${key}`,
       port: Number(/upstreams (?:\w+ )?(\d+)/.exec(value)?.[1] ?? 80),
     })),
+    middlewares,
     networks: network === undefined ? settings.networks : [network],
     usesVirtualIp: settings.usesVirtualIps,
     ...(labels.some(([key]) => /^caddy.*\.(?:health_|fail_duration)/.test(key)) && { hasHealthCheck: true }),
@@ -73,8 +77,6 @@ function routersOf(service: string, key: string, value: string, labels: Labels):
       'its matcher',
     isByName && !namesItself && 'its backend',
     labels.some(([each]) => each.startsWith(`${key}.`) && /lb_try|lb_retries/.test(each)) && 'its retry',
-    labels.some(([each]) => each.startsWith(`${label}.`) && each.includes('forward_auth')) &&
-      'its forward_auth',
   ].find(Boolean);
   const sites = (parts.get('host') ?? lookupLabel(labels, label) ?? '')
     .split(/[,\s]+/)
@@ -93,6 +95,7 @@ function routersOf(service: string, key: string, value: string, labels: Labels):
     ],
     priority: (host.startsWith(anyHost) ? 0 : namedHostPriority) + path.length,
     pool,
+    middlewares: middlewaresIn(service, labels, label),
     ...(isByName && { isByName: true }),
     ...(unread && { unread }),
   }));

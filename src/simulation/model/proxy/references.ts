@@ -68,11 +68,12 @@ export class Definitions {
       this.#noteMissing({ kind: 'no middleware', name }, found);
       return;
     }
-    const { definition, chain, pool, authHost, attempts = 1, isPlugin } = first.middleware;
+    const { definition, chain, pool, authHost, attempts = 1, unread, outlivesTasks } = first.middleware;
     if (others.some(({ middleware }) => middleware.definition !== definition))
       found.mistake = { kind: 'conflict', name };
-    if (others.length === 0 && first.service !== undefined) found.definers.push(first.service);
-    if (isPlugin) found.unread ??= `the plugin of ${name}`;
+    if (others.length === 0 && first.service !== undefined && !outlivesTasks)
+      found.definers.push(first.service);
+    found.unread ??= unread;
     if (pool !== undefined) this.#followPool(pool, found);
     if (authHost !== undefined) {
       const service = serviceAtHost(authHost, this.#services);

@@ -86,7 +86,9 @@ function routerOf(name: string, own: Options, labelled: Labelled): Router | unde
   const isInternal = pool.endsWith('@internal');
   // Such a router only redirects every host to HTTPS.
   const redirects = isInternal || /redirect|https/i.test(own.get('middlewares') ?? '');
-  if (pool === 'noop@internal' || (hosts.length === 0 && redirects)) return undefined;
+  // And this one shows an error page for the hosts that no other router has.
+  const isLastResort = own.get('priority') === '1' && /error/i.test(own.get('middlewares') ?? '');
+  if (pool === 'noop@internal' || (hosts.length === 0 && (redirects || isLastResort))) return undefined;
 
   const entryPoints = entryPointsOf(own, settings);
   const middlewares = [

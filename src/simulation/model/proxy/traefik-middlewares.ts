@@ -43,6 +43,6 @@ export function middlewareOf(
     ...(pool !== undefined && { pool: qualified(pool) }),
     ...(kinds.has('forwardauth') && { authHost }),
     ...(attempts > 1 && { attempts }),
-    ...(kinds.has('plugin') && { isPlugin: true }),
+    ...(kinds.has('plugin') && { unread: `the plugin of ${name}` }),
   };
 }

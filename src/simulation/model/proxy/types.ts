@@ -80,7 +80,10 @@ export interface Middleware {
   readonly authHost?: string;
   /** How many backends a request may try. */
   readonly attempts?: number;
-  readonly isPlugin?: true;
+  /** As in `Router`. */
+  readonly unread?: string;
+  /** It is defined even while its service has no running task. */
+  readonly outlivesTasks?: true;
 }
 
 /** Why a proxy disables a router. */

@@ -1,5 +1,7 @@
 // The routes that the labels of a service ask for, even if the proxy does not give them.
 
+import { equalData } from '../equal.ts';
+import { tryParseImage } from '../images/image.ts';
 import { makeLabels } from '../labels.ts';
 import { anyHost } from '../networking/web-address.ts';
 import type { Labels, ServiceSpec } from '../spec.ts';
@@ -57,23 +59,41 @@ export function isAccepted({ mistake, corrections }: WantedExposure): boolean {
   return mistake === undefined && corrections.length === 0;
 }
 
-/** The rules of the routers to which a poll has given no route. */
+/** The rules of the routers to which a poll has given no route, without the matches for which another route is a real alternative. */
 export function missingRules(
   product: Product,
   settings: ProxySettings,
-  services: readonly Spec[],
+  services: readonly ServiceSpec[],
   routes: readonly ProxyRoute[],
 ): readonly RouteRule[] {
   const routed = new Set(routes.map(({ name }) => name));
-  return services
-    .flatMap((spec) => wantedExposure(product, settings, spec)?.routers ?? [])
-    .filter(({ name }) => !routed.has(name))
-    .map((router) => ruleOf(router, settings));
+  return services.flatMap((spec) => {
+    const hasAlternative = (match: Match): boolean =>
+      routes.some(
+        ({ service, matches }) =>
+          matches.some((other) => equalData(match, other)) &&
+          services.some((other) => other.name === service && standsIn(other, spec)),
+      );
+    return (wantedExposure(product, settings, spec)?.routers ?? [])
+      .filter(({ name }) => !routed.has(name))
+      .map((router) => ({
+        ...ruleOf(router, settings),
+        matches: router.matches.filter((each) => !hasAlternative(each)),
+      }));
+  });
+}
+
+/** Another release of a program can answer for it, and any program for a service that is switched off. A fallback page cannot. */
+function standsIn(other: ServiceSpec, { mode, task }: ServiceSpec): boolean {
+  const isOff = mode.kind === 'replicated' && mode.replicas === 0;
+  return (
+    isOff || tryParseImage(other.task.container.image)?.path === tryParseImage(task.container.image)?.path
+  );
 }
 
 /**
- * The route of a request, unless a narrower one is missing. The real proxy then sends `/api` to the service of `/`,
- * whose answer is not the one that was asked for. A route with the same host and path is a real alternative.
+ * The route of a request, unless one that takes precedence is missing. The real proxy then sends `/api` to the service
+ * of `/`, or a site to a fallback page, whose answer is not the one that was asked for.
  */
 export function findWantedRoute(
   routes: readonly ProxyRoute[],
@@ -88,15 +108,15 @@ export function findWantedRoute(
   const narrower = missing.filter(
     (rule) =>
       rule.priority > route.priority &&
-      fitting(rule).some((one) => fitting(route).every((other) => isNarrower(one, other))),
+      fitting(rule).some((one) => fitting(route).every((other) => isAsNarrow(one, other))),
   );
   return findRoute(narrower, host, path, port) === undefined ? route : undefined;
 }
 
 /** Of two that fit the same request. */
-function isNarrower(one: Match, other: Match): boolean {
+function isAsNarrow(one: Match, other: Match): boolean {
   const hostRank = ({ host }: Match): number => (host.startsWith(anyHost) ? host.length : 2 ** 16);
   const pathRank = ({ path, isPrefix }: Match): number => path.length + Number(!isPrefix);
   const [byHost, byPath] = [hostRank(one) - hostRank(other), pathRank(one) - pathRank(other)];
-  return byHost >= 0 && byPath >= 0 && byHost + byPath > 0;
+  return byHost >= 0 && byPath >= 0;
 }

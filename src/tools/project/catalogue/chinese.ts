@@ -27,8 +27,8 @@ export const chinese: Catalogue = {
   mayStartEmpty: (name) => zh`${name} 没有存放数据的卷，允许以空数据启动`,
   ownCheck: (image) => zh`${image} 自带 HEALTHCHECK`,
   proxyStandIn: (names) => zh`代理按服务名访问 ${names}，而且不重试`,
-  existingData: (volume, name, variable, image) =>
-    zh`${volume} 中已有 ${name} 的数据：没有 ${variable} 时，${image} 不会初始化数据，而是退出`,
+  existingData: (volume, name, refused, missing, image) =>
+    zh`${volume} 中已有 ${name} 的数据：${refused ? '有' : '没有'} ${refused || missing} 时，${image} 不会初始化数据，而是退出`,
   respondsWithin: (image, time, usual) =>
     zh`${image} 在 ${time} 内响应，否则会因健康检查失败被终止${usual && `；它可能需要 ${usual}，建议加长 start_period`}`,
   startupTime: (time, images) => zh`启动 ${time} 后响应：${images}`,

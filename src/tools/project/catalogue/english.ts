@@ -31,8 +31,8 @@ export const english = {
   mayStartEmpty: (name: string) => `${name} has no volume for its data, and is allowed to start empty`,
   ownCheck: (image: string) => `${image} has a HEALTHCHECK of its own`,
   proxyStandIn: (names: string) => `the proxy reaches ${names} by service name, and does not retry`,
-  existingData: (volume: string, name: string, variable: string, image: string) =>
-    `${volume} already has the data of ${name}: without ${variable}, ${image} exits instead of creating it`,
+  existingData: (volume: string, name: string, refused: string, missing: string, image: string) =>
+    `${volume} already has the data of ${name}: ${refused ? `with ${refused}` : `without ${missing}`}, ${image} exits instead of creating it`,
   respondsWithin: (image: string, time: string, usual: string) =>
     `${image} responds within ${time}, after which its health check kills it${usual && `; it can need ${usual}, so consider a longer start_period`}`,
   startupTime: (time: string, images: string) => `responds after ${time}: ${images}`,

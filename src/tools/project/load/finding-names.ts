@@ -5,6 +5,7 @@ export const findingNames = [
   'never-comes-up',
   'network-full',
   'no-shared-network',
+  'ambiguous-name',
   'needs-manager',
   'proxy-ignores-labels',
   'proxy-cannot-reach',

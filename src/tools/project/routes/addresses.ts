@@ -24,15 +24,12 @@ export interface ProjectAddress {
 
 export interface RouteStop extends Pick<StackService, 'name' | 'key' | 'fullName' | 'replicas'> {
   readonly needs: readonly NeedSetting[];
+  /** It is a proxy with a mount for data. It gets new certificates if it loses those. */
+  readonly keepsCertificates?: true;
 }
 
 export function addressesOf(all: readonly StackService[]): readonly ProjectAddress[] {
-  const stops = new Map(
-    all.map(({ name, key, fullName, replicas, routing }) => [
-      name,
-      { name, key, fullName, replicas, needs: routing?.needs ?? [] },
-    ]),
-  );
+  const stops = new Map(all.map((service) => [service.name, stopOf(service)]));
   const unknowns = all.flatMap(({ name, routing }) =>
     routing?.unknown ? { behind: name, reason: routing.unknown } : [],
   );
@@ -72,6 +69,23 @@ export function addressesOf(all: readonly StackService[]): readonly ProjectAddre
           : [],
       ),
   ];
+}
+
+function stopOf({ name, key, fullName, replicas, routing, role, storage }: StackService): RouteStop {
+  const keepsCertificates = role === 'proxy' && storage.some(({ holdsData }) => holdsData);
+  return {
+    name,
+    key,
+    fullName,
+    replicas,
+    needs: routing?.needs ?? [],
+    ...(keepsCertificates && { keepsCertificates }),
+  };
+}
+
+/** The services whose data is that of the address. */
+export function dataStops({ route, service }: ProjectAddress): readonly RouteStop[] {
+  return route.filter(({ name, keepsCertificates }) => name === service || !keepsCertificates);
 }
 
 /** Whether it is only a published port of a service that needs no other. What is measured of that service covers it. */

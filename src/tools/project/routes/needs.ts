@@ -5,7 +5,7 @@ import { majority } from '../../../simulation/raft/quorum.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import type { NeedSetting } from '../load/route-settings.ts';
 import type { Dependency } from '../services/dependencies.ts';
-import { profileOf, rowOf, untagged } from '../services/images.ts';
+import { isStore, profileOf, rowOf, untagged } from '../services/images.ts';
 import { clusterOf, isLongRunning, type StackService } from '../services/services.ts';
 import { serviceInSettings } from './setting-names.ts';
 
@@ -71,7 +71,7 @@ function inferredNeeds(
     if (other === undefined || !sharesNetwork || !isLongRunning(other) || rowOf(other.profile).routes)
       return [];
     // A replica or a member of a cluster answers without its peers.
-    if (service.profile.writer !== 'any' && other.profile.kind === service.profile.kind) return [];
+    if (isStore(service.profile) && other.profile.kind === service.profile.kind) return [];
     const members = other.role === 'quorum member' ? clusterOf(other, all) : [];
     return {
       other,
@@ -94,18 +94,27 @@ function inferredNeeds(
   });
 }
 
-/** Words in the names of images and services that only monitor, back up, administer or send mail. */
+/** Words in the names of images and services that only monitor, trace, back up, administer, notify, scan or send mail. */
 const toolName =
-  /backup|admin|monitor|metrics|exporter|jaeger|zipkin|otel|tempo\b|sentry|statsd|logstash|smtp|mail|postfix/;
+  /backup|admin|monitor|metrics|exporter|jaeger|zipkin|otel|tempo\b|sentry|statsd|logstash|smtp|mail|postfix|tracing|opentelemetry|pushgateway|apprise|ntfy|notif|clamav/;
+/** Variables that name such a service, whatever its image. */
+const toolVariable =
+  /(?:^|_)(?:SMTP|E?MAIL|MAILER|OTEL|OTLP|JAEGER|ZIPKIN|TRACING|SENTRY|STATSD|METRICS|WEBHOOK)(?:_|$)/i;
 
-function isOptional(service: StackService, other: StackService, [key]: Dependency['cause']): boolean {
-  const isStore = other.profile.writer !== 'any';
+function isOptional(
+  service: StackService,
+  other: StackService,
+  [key, variable = '']: Dependency['cause'],
+): boolean {
   const words = `${other.key} ${untagged(other.image).replace(/.*\//, '')}`;
-  if (rowOf(other.profile).isOptional || (!isStore && toolName.test(words))) return true;
+  const isTool = toolName.test(words) || (key === 'environment' && toolVariable.test(variable));
+  if (rowOf(other.profile).isOptional) return true;
+  if (isStore(other.profile)) return false;
+  if (isTool) return true;
   // `depends_on` may only state an order. It counts towards a store, and from a web server to what is behind it.
   const { kind } = profileOf(service.profile.stated.base ?? service.image);
   const isFront = service.role === 'proxy' || kind === 'nginx' || kind === 'httpd';
-  return key === 'depends_on' && !isStore && !isFront;
+  return key === 'depends_on' && !isFront;
 }
 
 /** As `lab program --needs` takes it. */

@@ -5,6 +5,7 @@ import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { routingScript } from '../routes/routes.ts';
 import { memoryOf } from './memory.ts';
 import { unkeptPath } from './persistence.ts';
+import { certainRefusal } from './refusals.ts';
 import { clusterOf, isLongRunning, type StackService } from './services.ts';
 import { volumeSharers } from './sharing.ts';
 
@@ -12,7 +13,8 @@ import { volumeSharers } from './sharing.ts';
 export const jobTime = '5s';
 
 export function programOf(service: StackService, all: readonly StackService[]): ProgramScript {
-  const { profile, storage, role, missingVariables } = service;
+  const { profile, storage, role } = service;
+  const { requires = [], refuses = [] } = certainRefusal(service) ?? {};
   const data = storage.filter(({ holdsData }) => holdsData);
   return {
     listensAfter: profile.respondsAfter,
@@ -21,8 +23,8 @@ export function programOf(service: StackService, all: readonly StackService[]): 
     stopCode: profile.stated.stopCode ?? 0,
     ...(memoryOf(service) && { memory: profile.stated.memory ?? 'heap' }),
     ...(ends(service) && { endsAfter: jobTime }),
-    // A mount may have the data already, which the assumptions then state.
-    requires: data.length === 0 ? missingVariables : [],
+    requires,
+    refuses,
     alwaysWorks: profile.stated.alwaysWorks === true,
     ...routingScript(service, all),
     data: dataPaths(service, all),
@@ -58,6 +60,7 @@ export function ends({ role, spec: { mode, task } }: StackService): boolean {
 
 /** The paths whose files a service needs, and does not have on every machine. That includes those that it only reads. */
 export function dataPaths(service: StackService, all: readonly StackService[]): readonly string[] {
+  if (certainRefusal(service) !== undefined && !service.profile.stated.alwaysWorks) return [];
   const local = service.storage.filter(
     (mount) => mount.scope === 'local' && (mount.holdsData || volumeSharers(service, mount, all).length > 0),
   );

@@ -4,6 +4,7 @@
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { stringsOf } from '../../../simulation/agent/config.ts';
 import { addressInHosts } from '../../../simulation/model/networking/hosts-file.ts';
+import type { Network } from '../../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
 import type { ServiceNames } from './names.ts';
 
@@ -15,6 +16,14 @@ export interface Dependency {
   /** The name by which it is called. */
   readonly host: string;
   readonly sharesNetwork: boolean;
+  /** Set if that name also resolves to a service of another stack, or only to that. */
+  readonly ambiguity?: Ambiguity;
+}
+
+/** The services that a name resolves to, on the first network on which it does. */
+export interface Ambiguity {
+  readonly network: string;
+  readonly services: readonly string[];
 }
 
 interface Candidate extends ServiceNames {
@@ -23,10 +32,12 @@ interface Candidate extends ServiceNames {
 
 /**
  * Indexes services by their host names.
+ * @param networks without them, no name counts as ambiguous
  * @returns a function that finds the dependencies of a service, given its `depends_on`
  */
 export function dependencyFinder(
   services: readonly Candidate[],
+  networks: readonly Network[] = [],
 ): (service: Candidate, dependsOn: readonly string[]) => readonly Dependency[] {
   const byHost = new Map<string, Candidate[]>();
   for (const service of services) {
@@ -55,10 +66,48 @@ export function dependencyFinder(
       // A short name such as `db` says nothing about a service of another stack that is out of reach.
       const other = reachable ?? own[0] ?? named.find(({ fullName }) => host.endsWith(fullName));
       if (other === undefined || other.spec === spec || found.has(other.name)) continue;
-      found.set(other.name, { service: other.name, host, cause, sharesNetwork: reachable !== undefined });
+      const ambiguity =
+        reachable && ambiguityOf(host.replace(/^tasks\./, ''), spec, reachable, named, networks);
+      found.set(other.name, {
+        service: other.name,
+        host,
+        cause,
+        sharesNetwork: reachable !== undefined,
+        ...(ambiguity && { ambiguity }),
+      });
     }
     return [...found.values()];
   };
+}
+
+/**
+ * Each service has its key as an alias on all its networks. DNS searches a container's networks by name, internal
+ * ones last, and returns all that it finds on the first (R-N11, R-N12).
+ * @param named the services that have this name on any network
+ */
+function ambiguityOf(
+  host: string,
+  client: ServiceSpec,
+  meant: Candidate,
+  named: readonly Candidate[],
+  networks: readonly Network[],
+): Ambiguity | undefined {
+  // An alias that several stacks give on purpose spreads the requests over them.
+  if (!named.some(({ key }) => key === host)) return undefined;
+  const order = ({ spec }: Network): string => `${Number(spec.internal)}${spec.name}`;
+  const own = networks.filter(({ id }) => client.task.networks.some(({ target }) => target === id));
+  for (const {
+    id,
+    spec: { name },
+  } of own.toSorted((a, b) => (order(a) < order(b) ? -1 : 1))) {
+    const answering = named.filter(({ spec }) =>
+      spec.task.networks.some(({ target, aliases }) => target === id && aliases.includes(host)),
+    );
+    if (answering.some(({ spec }) => stackOf(spec) !== stackOf(meant.spec)))
+      return { network: name, services: answering.map((each) => each.name) };
+    if (answering.length > 0) break;
+  }
+  return undefined;
 }
 
 /** Variables whose value is a host name even without a scheme or a port. */

@@ -58,6 +58,8 @@ export interface ImageProfile {
   /** The image has the name of a well-known one, but another publisher. */
   readonly isRebuilt: boolean;
   readonly writer: Writer;
+  /** The file or directory of its SQLite database, or of a similar one. `/` if it may be in any mount. */
+  readonly embeddedDatabase?: string | undefined;
   readonly isDatabase: boolean;
   /** It has the only copy of its data. */
   readonly needsVolume: boolean;
@@ -127,6 +129,11 @@ function runsServerOf({ build }: Origin, { programs = [] }: ImageSettings): bool
 
 function half(duration: string): string {
   return formatDuration(Math.floor(parseDuration(duration) / 2));
+}
+
+/** Whether it keeps data for other services, as a database or a queue does. */
+export function isStore({ writer, embeddedDatabase }: ImageProfile): boolean {
+  return writer !== 'any' && embeddedDatabase === undefined;
 }
 
 /** The row of a profile in the table. Empty for an unknown image. */

@@ -1,6 +1,8 @@
 // Whether the data of a server outlives its container.
 
-import { rowOf } from './images.ts';
+import { knownDatabasePath } from './embedded-database.ts';
+import { type ImageProfile, rowOf } from './images.ts';
+import { certainRefusal } from './refusals.ts';
 import { lacksNodeName, type StackService } from './services.ts';
 import { isIn, type Storage } from './storage.ts';
 
@@ -16,10 +18,19 @@ export function losesNodeName(service: StackService): boolean {
   return lacksNodeName(service) && mountNear(service, undefined) !== undefined;
 }
 
+/** Where it is known to keep data. */
+export function requiredPaths(profile: ImageProfile): readonly string[] | undefined {
+  const database = knownDatabasePath(profile);
+  return profile.data ?? (database === undefined ? undefined : [database]);
+}
+
 /** The data that no mount keeps, with its directory if that is known. Undefined if all is kept. */
 export function unkeptData(service: StackService): { readonly path: string | undefined } | undefined {
   const { spec, profile, storage } = service;
-  const { data: paths, isDatabase, needsVolume } = profile;
+  const { isDatabase, needsVolume } = profile;
+  const paths = requiredPaths(profile);
+  // The mount at the old path keeps it from starting, which is the one cause to report.
+  if (certainRefusal(service)?.reason === 'old data directory') return undefined;
   // A tmpfs mount says that the data is disposable.
   if (
     !needsVolume ||

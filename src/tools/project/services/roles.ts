@@ -5,6 +5,7 @@ import { second } from '../../../simulation/model/duration.ts';
 import type { ContainerSpec, ServiceSpec } from '../../../simulation/model/spec.ts';
 import { inEnglish, type Message, msg } from '../catalogue/message.ts';
 import { optionValue, settingsOf, withDataDirectory } from './data-directory.ts';
+import { withEmbeddedDatabase } from './embedded-database.ts';
 import { columnOf, type ImageProfile, rowOf } from './images.ts';
 import { runsClientTool, runsOnce, startsServer } from './programs.ts';
 import { isIn } from './storage.ts';
@@ -49,8 +50,10 @@ export function serviceProfile(
   const { container } = spec.task;
   if (runsOnce(container) || runsClientTool(image, container) || isHelper(image, name, spec))
     return { ...withoutServer(image), data: undefined, isProxy: false };
-  const profile =
-    image.kind === undefined && image.data === undefined ? customBuild(image, container) : image;
+  const isOwnServer = image.kind === undefined && image.data === undefined && mountsDatabase(container);
+  const profile: ImageProfile = isOwnServer
+    ? { ...image, writer: image.stated.writer ?? 'single' }
+    : withEmbeddedDatabase(image, container);
   const settings = settingsOf(container);
   const row = rowOf(profile);
   // Its mounts may still hold files that matter, as those of an unknown image do.
@@ -76,7 +79,14 @@ export function isReadReplica(profile: ImageProfile, container: ContainerSpec): 
 }
 
 export function withoutServer(profile: ImageProfile): ImageProfile {
-  return { ...profile, writer: 'any', isDatabase: false, needsVolume: false, isClustered: false };
+  return {
+    ...profile,
+    writer: 'any',
+    embeddedDatabase: undefined,
+    isDatabase: false,
+    needsVolume: false,
+    isClustered: false,
+  };
 }
 
 export interface Cluster {
@@ -98,13 +108,11 @@ export function clusterIdentity(profile: ImageProfile, { task: { container } }: 
 
 const databaseDirectories = columnOf('recognizedBy');
 
-/** An unknown image that mounts the data directory of a database, or names an SQLite file. */
-function customBuild(profile: ImageProfile, { mounts, env }: ContainerSpec): ImageProfile {
-  const hasDatabaseFiles =
-    mounts.some(
-      ({ target, readOnly }) => !readOnly && databaseDirectories.some((path) => path.test(target)),
-    ) || env.some((variable) => /=.*\bsqlite/i.test(variable));
-  return hasDatabaseFiles ? { ...profile, writer: 'single' } : profile;
+/** Whether it mounts the data directory of a well-known database. */
+function mountsDatabase({ mounts }: ContainerSpec): boolean {
+  return mounts.some(
+    ({ target, readOnly }) => !readOnly && databaseDirectories.some((path) => path.test(target)),
+  );
 }
 
 /** Service names that say that the work is done once. */
@@ -164,7 +172,9 @@ export function inferRole({ name, spec, profile, writesTo, members }: RoleEviden
   if (writer !== 'any')
     return roleBy(
       'single writer',
-      kind === undefined ? msg('keepsDataIn', writesTo ?? '') : msg('imageOf', kind),
+      kind === undefined || (profile.embeddedDatabase !== undefined && writesTo !== undefined)
+        ? msg('keepsDataIn', writesTo ?? '')
+        : msg('imageOf', kind),
     );
   if (writesTo !== undefined) return roleBy('unknown', msg('writesTo', writesTo));
   return roleBy('stateless', msg('noDataMount'));

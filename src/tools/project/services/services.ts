@@ -6,21 +6,22 @@ import { ContainerTracker } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { stringsAt } from '../../../simulation/docker/compose/read.ts';
-import { missingVariables } from '../../../simulation/model/images/known-images.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
-import type { ContainerSpec, PortConfig, ServiceSpec } from '../../../simulation/model/spec.ts';
+import type { PortConfig, ServiceSpec } from '../../../simulation/model/spec.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Settings } from '../load/settings.ts';
 import type { OpenStack } from '../load/stack-file.ts';
-import { writtenSource } from '../load/written.ts';
+import { definitionsOf, writtenSource } from '../load/written.ts';
 import type { ProxyFiles } from '../proxy-files/types.ts';
 import type { Routing } from '../routes/routes.ts';
 import { profileWithProxy } from './custom-proxy.ts';
 import { settingsOf } from './data-directory.ts';
 import { type Dependency, dependencyFinder, stackOf } from './dependencies.ts';
+import { holdsEmbeddedDatabase } from './embedded-database.ts';
 import { columnOf, type ImageProfile, rowOf, settingsOfImage } from './images.ts';
 import { type NamedService, type ServiceNames, serviceNamesIn } from './names.ts';
+import { type Refusal, refusalOf } from './refusals.ts';
 import {
   clusterIdentity,
   type InferredRole,
@@ -44,12 +45,14 @@ export interface StackService extends InferredRole, ServiceNames {
   /** How requests reach it. Undefined if it gets none: then only its ready replicas are counted. */
   readonly probe: Probe | undefined;
   readonly usesHostNetwork: boolean;
+  /** Whether the name of one of its networks has the stand-in for an unset variable. */
+  readonly hasGuessedNetwork: boolean;
   /** Whether it has variables in a file, which is not read. */
   readonly hasEnvFile: boolean;
   /** Absent unless it is a proxy whose mounted settings the loader has looked for. */
   readonly proxyFiles?: ProxyFiles | undefined;
-  /** The variables of which its image needs one to create its data, if the stack file sets none. */
-  readonly missingVariables: readonly string[];
+  /** Why its image exits at its start. */
+  readonly refusal: Refusal | undefined;
   /** Whether the user wants a finding for any downtime in its updates. */
   readonly needsZeroDowntime: boolean;
   /** Its named volumes and bind mounts. */
@@ -94,6 +97,20 @@ export function servicesOf(
     const profile =
       settings.roles.get(name) === 'stateless' ? { ...withoutServer(inferred), data: [] } : inferred;
     const ports = endpoint?.ports.filter(({ publishedPort }) => publishedPort > 0) ?? [];
+    const storage = container.mounts.flatMap((mount) => {
+      const written = stack && writtenSource(stack.contents, key, mount.target);
+      const volume = stack?.config.volumes.get(written ?? '');
+      const origin = {
+        name: written ?? mount.source,
+        isExternal: volume !== undefined && isExternal(volume),
+      };
+      return storageOf(mount, origin, profile, settings.storage) ?? [];
+    });
+    const networks = spec.task.networks.flatMap(
+      ({ target }) => state.get('network', target)?.spec.name ?? [],
+    );
+    const standIns = stack?.unset.flatMap(({ standIn }) => standIn || []) ?? [];
+    const definitions = stack && definitionsOf(stack.contents, key);
     return {
       name,
       key,
@@ -104,28 +121,19 @@ export function servicesOf(
       profile,
       replicas: desiredTaskCount(state, service),
       port: ports.find(({ protocol }) => protocol === 'tcp') ?? ports[0],
-      usesHostNetwork: spec.task.networks.some(
-        ({ target }) => state.get('network', target)?.spec.name === 'host',
-      ),
+      usesHostNetwork: networks.includes('host'),
+      hasGuessedNetwork: standIns.some((text) => networks.some((network) => network.includes(text))),
       hasEnvFile,
       proxyFiles: new Map(stack?.proxyFiles).get(key),
-      missingVariables: stack === undefined || hasEnvFile ? [] : unsetVariables(profile, container),
+      refusal: definitions && refusalOf({ image, profile, container, storage, hasEnvFile, definitions }),
       needsZeroDowntime: settings.zeroDowntime === true || (settings.zeroDowntime?.includes(name) ?? false),
-      storage: container.mounts.flatMap((mount) => {
-        const written = stack && writtenSource(stack.contents, key, mount.target);
-        const volume = stack?.config.volumes.get(written ?? '');
-        const origin = {
-          name: written ?? mount.source,
-          isExternal: volume !== undefined && isExternal(volume),
-        };
-        return storageOf(mount, origin, profile, settings.storage) ?? [];
-      }),
+      storage,
       hosts: running.list(spec.name).map(({ machine }) => machine),
       allowedHosts: allowedMachinesOf(swarm, spec.name),
       dependsOn: stringsAt(definition, 'depends_on'),
     };
   });
-  const dependenciesOf = dependencyFinder(described);
+  const dependenciesOf = dependencyFinder(described, state.list('network'));
   const linked = described.map(({ dependsOn, ...service }) => ({
     ...service,
     dependencies: dependenciesOf(service, dependsOn),
@@ -145,19 +153,6 @@ export function servicesOf(
         port === undefined ? internalProbe(state, spec, needed.has(name)) : { kind: 'published port', port },
     };
   });
-}
-
-function unsetVariables(
-  { build, stated }: ImageProfile,
-  { command, args, env }: ContainerSpec,
-): readonly string[] {
-  if (build === undefined || stated.base !== undefined || command.length > 0) return [];
-  // A variable that the file names may get its value only when the stack is deployed.
-  return missingVariables(
-    build,
-    args,
-    env.map((variable) => `${variable.split('=')[0]}=set`),
-  );
 }
 
 function deployedServices(
@@ -267,6 +262,14 @@ export function needsExclusiveAccess({ role, profile }: StackService): boolean {
   return (
     role === 'single writer' || role === 'quorum member' || (role === 'proxy' && profile.writer === 'single')
   );
+}
+
+/** The mounts that only one container at a time may use. */
+export function exclusiveStorage(service: StackService): readonly Storage[] {
+  const { profile, storage } = service;
+  const isExclusive = ({ holdsData, target }: Storage): boolean =>
+    holdsData && (profile.embeddedDatabase === undefined || holdsEmbeddedDatabase(profile, target));
+  return needsExclusiveAccess(service) ? storage.filter(isExclusive) : [];
 }
 
 /** Whether two of its containers can run at the same time without a risk to its data. */

@@ -41,7 +41,9 @@ function areSeparateInstances(one: StackService, other: StackService): boolean {
 
 /** Whether both run the same program, which needs its files to itself. */
 export function areRivals(one: StackService, other: StackService): boolean {
-  const { kind } = one.profile;
+  const { kind, embeddedDatabase } = one.profile;
+  // Applications share media and downloads, and their workers share the database.
+  if (embeddedDatabase !== undefined) return false;
   return kind !== undefined && kind === other.profile.kind && [one, other].every(needsExclusiveAccess);
 }
 

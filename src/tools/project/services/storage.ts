@@ -3,7 +3,7 @@
 import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
 import type { Mount } from '../../../simulation/model/spec.ts';
 import { backingOf } from '../../../simulation/model/volume-options.ts';
-import { columnOf, type ImageProfile } from './images.ts';
+import { columnOf, type ImageProfile, isStore } from './images.ts';
 
 /** `shared`: all machines mount the same file system there. `local`: each machine has its own, if any. */
 export type PathScope = 'shared' | 'local';
@@ -116,11 +116,13 @@ export function isSettingsFile(target: string): boolean {
   return settingsFile.test(target);
 }
 
-export function isDataTarget(target: string, { data, writer, isProxy }: ImageProfile): boolean {
+export function isDataTarget(target: string, profile: ImageProfile): boolean {
+  const { data, embeddedDatabase, isProxy } = profile;
   if (data !== undefined) return data.some((path) => isIn(path, target) || isIn(target, path));
+  if (embeddedDatabase !== undefined && isIn(embeddedDatabase, target)) return true;
   if (isSettingsFile(target) || target.includes('initdb.d')) return false;
   // Databases and queues have data directories with names such as `log`.
-  return (writer !== 'any' && !isProxy && !isIn(target, '/var/log')) || !disposableTarget.test(target);
+  return (isStore(profile) && !isProxy && !isIn(target, '/var/log')) || !disposableTarget.test(target);
 }
 
 export function isIn(path: string, folder: string): boolean {

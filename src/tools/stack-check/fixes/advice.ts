@@ -2,6 +2,7 @@
 // that only the operator has.
 
 import { rowOf, untagged } from '../../project/services/images.ts';
+import { requiredPaths } from '../../project/services/persistence.ts';
 import {
   canOverlap,
   hasHealthCheck,
@@ -14,6 +15,8 @@ import { isSettingsFile } from '../../project/services/storage.ts';
 import type { Store } from '../catalogue/en/advice.ts';
 import { list, type Message, msg, type Text } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
+import { nameAdvice } from '../judge/names.ts';
+import { refusalAdvice } from '../judge/refusal.ts';
 import { allStoppedFirst } from '../judge/update.ts';
 import { healthTest } from './health-tests.ts';
 
@@ -32,7 +35,9 @@ export function adviceFor(
       return msg('shortenDelay', canOverlap(service));
     case 'never-comes-up':
       if (cause.includes('test')) return msg('correctTest');
-      return cause[0] === 'environment' ? msg('setVariable', list(service.missingVariables, 10)) : undefined;
+      return ['environment', 'command', 'volumes'].includes(cause[0] ?? '')
+        ? service.refusal && refusalAdvice(service.refusal)
+        : undefined;
     case 'update-stuck':
       return cause.includes('order') ? msg('makeRoom') : undefined;
     case 'replicas-diverge':
@@ -47,7 +52,7 @@ export function adviceFor(
       return dataAdvice(service, 'volume');
     case 'data-not-in-volume': {
       if (cause[0] === 'hostname') return msg('fixHostname', service.name, service.replicas > 1);
-      const data: readonly Text[] = service.profile.data ?? [msg('theDataDirectory')];
+      const data: readonly Text[] = requiredPaths(service.profile) ?? [msg('theDataDirectory')];
       const paths = list(rowOf(service.profile).needsAllData ? data : data.slice(0, 1));
       if (service.replicas > 1 && service.profile.writer === 'own') return msg('ownVolumes', paths);
       return msg('mountVolume', service.replicas > 1, paths, service.name);
@@ -75,6 +80,8 @@ export function adviceFor(
       return cause.includes('limits') ? msg('raiseLimit') : msg('reserveMemory');
     case 'no-room':
       return msg('addMachine');
+    case 'ambiguous-name':
+      return nameAdvice(service, all);
     case 'no-shared-network':
       return msg('shareNetwork');
     default:

@@ -9,6 +9,7 @@ import type { OpenStack } from '../../project/load/stack-file.ts';
 import { replicasVariable } from '../../project/load/written.ts';
 import { settingsFileOf } from '../../project/services/data-directory.ts';
 import { rowOf } from '../../project/services/images.ts';
+import { requiredPaths } from '../../project/services/persistence.ts';
 import {
   canOverlap,
   hasHealthCheck,
@@ -272,7 +273,7 @@ function persistence(context: FixContext): Option {
   const hostname = lacksNodeName(service) && set(service, { hostname: name.replace(/[_.]/g, '-') });
   if (hostname && service.storage.some(({ holdsData }) => holdsData))
     return { ...hostname, ...priced(price) };
-  const [path, ...others] = profile.data ?? [];
+  const [path, ...others] = requiredPaths(profile) ?? [];
   if (path === undefined || others.length > 0) return false;
   // Such a mount is meant for the data, and would have to be moved.
   if (spec.task.container.mounts.some(({ target }) => isIn(target, path))) return false;

@@ -2,6 +2,7 @@
 
 import {
   addressesOf,
+  dataStops,
   indispensable,
   isPlainPort,
   type ProjectAddress,
@@ -45,7 +46,7 @@ export function addressAnswers(
         address,
         start.isDown || start.seconds > 0 ? [{ ...start, isDown: true, isFaultless: true }] : episodes(group),
       );
-    const own = withData.filter(({ service }) => address.route.some(({ name }) => name === service));
+    const own = withData.filter(({ service }) => dataStops(address).some(({ name }) => name === service));
     // A service that a host path keeps on its machine waits there with its data.
     const tied = results
       .filter(({ trial }) => !trial.arrangement)

@@ -2,6 +2,7 @@
 
 import { backingOf } from '../../../simulation/model/volume-options.ts';
 import { settingsFileOf } from '../../project/services/data-directory.ts';
+import { holdsEmbeddedDatabase, knownDatabasePath } from '../../project/services/embedded-database.ts';
 import { rowOf } from '../../project/services/images.ts';
 import {
   hidingVolume,
@@ -201,8 +202,8 @@ function leftBehind(subject: Subject): Violation | undefined {
   );
   if (loss === undefined) return undefined;
   const { volume, from, to } = loss;
-  // A machine without the directory rejects the task instead.
-  if (!hasMountSource(subject, volume, to)) return undefined;
+  // A machine that lacks one of its directories rejects the task instead.
+  if (!service.storage.every((each) => hasMountSource(subject, each, to))) return undefined;
   // Files that are split from the start are a finding of their own.
   if (!localData(service).includes(volume) && splitVolume(subject) !== undefined) return undefined;
   return {
@@ -222,7 +223,7 @@ function localDataReason(subject: Deployed, volume: Storage, why: Message): Reas
   const { service } = subject;
   const cause = ['volumes', volume.target];
   const placement = [...severalMachinesGuesses(subject), ...scopeGuess(volume)];
-  const kept = keptFilesGuess(service, volume);
+  const kept = hasKnownDatabase(service, volume) ? [] : keptFilesGuess(service, volume);
   // Correcting those guesses would only exchange this finding for `two-writers`.
   const wouldShareFiles =
     needsExclusiveAccess(service) &&
@@ -255,13 +256,18 @@ export function twoWriters({ service, trial, seen: { overlap }, all }: Subject):
   if (trial.group === 'leader lost during an update' && !startsFirst(service)) return undefined;
   const { storage, machines } = overlap;
   const guesses = [
-    ...exclusiveAccessGuess(service, storage),
+    ...exclusiveAccessGuess(service, storage, machines.length > 1),
     ...(machines.length > 1 ? scopeGuess(storage) : []),
   ];
   const violation = { name: 'two-writers', promise: 'data', guesses } as const;
   const breaks = msg('twoContainersWrite', service.name, storage.name);
   if (overlap.isReplacement) {
-    const why = msg('containersOverlap', startsFirst(service), overlap.seconds);
+    const why = msg(
+      'containersOverlap',
+      startsFirst(service),
+      overlap.seconds,
+      service.profile.embeddedDatabase !== undefined,
+    );
     const cause = startsFirst(service) ? ['deploy', 'update_config', 'order'] : ['volumes', storage.target];
     return { ...violation, breaks, why, cause };
   }
@@ -274,11 +280,28 @@ export function twoWriters({ service, trial, seen: { overlap }, all }: Subject):
   };
 }
 
-/** Certain for a known server that keeps its data in that mount. */
-function exclusiveAccessGuess(service: StackService, { target }: Storage): readonly Guess[] {
-  const { kind, data, isDatabase } = service.profile;
-  const isCertain = kind !== undefined && (isDatabase || data !== undefined);
-  return isCertain ? [] : singleWriterGuess(service, msg('oneProcess', target), 'any');
+function hasKnownDatabase({ profile }: StackService, { target }: Storage): boolean {
+  return knownDatabasePath(profile) !== undefined && holdsEmbeddedDatabase(profile, target);
+}
+
+/**
+ * Certain for a known server that keeps its data in that mount. SQLite's own locks work within a machine, and
+ * settings that are not read may name a database server.
+ */
+function exclusiveAccessGuess(
+  service: StackService,
+  storage: Storage,
+  areMachinesApart = false,
+): readonly Guess[] {
+  const { profile, spec, hasEnvFile } = service;
+  const { kind, data, isDatabase, embeddedDatabase, stated } = profile;
+  const hasUnreadSettings =
+    hasEnvFile || stated.base !== undefined || settingsFileOf(profile, spec.task.container) !== undefined;
+  const isCertain =
+    embeddedDatabase === undefined
+      ? kind !== undefined && (isDatabase || data !== undefined)
+      : areMachinesApart && hasKnownDatabase(service, storage) && !hasUnreadSettings;
+  return isCertain ? [] : singleWriterGuess(service, msg('oneProcess', storage.target), 'any');
 }
 
 /** Finds another service that runs the same program on the same files. */

@@ -16,6 +16,7 @@ import { failingAddress } from './addresses.ts';
 import { cellOf } from './cells.ts';
 import { dataLost, splitVolume, twoWriters } from './data.ts';
 import { outOfMemory } from './memory.ts';
+import { ambiguousName } from './names.ts';
 import { missingPath, pathOnSeveralMachines } from './paths.ts';
 import { ignoredLabels, proxyNetwork, staleAddresses, staticUpstream } from './proxy.ts';
 import { recovery } from './recovery.ts';
@@ -35,6 +36,7 @@ import {
 
 const judges: readonly ((subject: Subject) => Judgement)[] = [
   unreachableDependency,
+  ambiguousName,
   needsManager,
   ignoredLabels,
   proxyNetwork,
@@ -92,7 +94,11 @@ export function evaluate(
       trials
         .find(isDeployment)
         ?.judgements.some(
-          (each) => isViolation(each) && each.promise !== 'data' && each.name !== 'machine-tied',
+          (each) =>
+            isViolation(each) &&
+            each.promise !== 'data' &&
+            each.name !== 'machine-tied' &&
+            each.name !== 'ambiguous-name',
         )
         ? service.name
         : [],

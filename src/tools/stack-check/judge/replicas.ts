@@ -56,7 +56,7 @@ function unrelatedGuesses(subject: Subject): readonly Guess[] | undefined {
     isReadReplica(profile, container)
   )
     return undefined;
-  return hasUnreadSettings || profile.kind === undefined
+  return hasUnreadSettings || profile.kind === undefined || profile.embeddedDatabase !== undefined
     ? singleWriterGuess(service, msg('nothingReplicates'), 'own')
     : [];
 }

@@ -3,13 +3,14 @@
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
 import { isIngressFull, isOutOfAddresses } from '../../project/deploy/task-error.ts';
-import { programOf } from '../../project/services/behaviour.ts';
 import { settingsOf } from '../../project/services/data-directory.ts';
-import { rowOf } from '../../project/services/images.ts';
+import { isStore, rowOf } from '../../project/services/images.ts';
+import { certainRefusal } from '../../project/services/refusals.ts';
 import { definesHealthCheck, type StackService } from '../../project/services/services.ts';
 import { healthTimeout } from '../../project/services/timing.ts';
 import { msg } from '../catalogue/message.ts';
 import { acceptedGuess, ingressGuess, roomGuess, workersGuess } from './guesses.ts';
+import { refusalReason } from './refusal.ts';
 import type { Reason, Subject, Surroundings, Violation } from './violation.ts';
 
 /** @param error the last task error, or an empty string */
@@ -29,14 +30,13 @@ export function neverUp(service: StackService, error: string, swarm: Surrounding
       cause: ['healthcheck'],
     };
   }
-  const [variable] = programOf(service, []).requires ?? [];
-  if (variable !== undefined && error.includes('non-zero exit'))
+  const refusal = certainRefusal(service);
+  if (refusal !== undefined && error.includes('non-zero exit'))
     return {
       ...symptom,
       name: 'never-comes-up',
       breaks: msg('exitsAtStartup', name),
-      why: msg('needsVariable', service.image, variable),
-      cause: ['environment'],
+      ...refusalReason(service.image, refusal),
     };
   if (error.includes('unhealthy container'))
     return {
@@ -80,7 +80,7 @@ export function unreachableDependency({ service, trial, all }: Subject): Violati
     ({ service: name, cause, sharesNetwork }) =>
       !sharesNetwork &&
       (cause[0] !== 'depends_on' ||
-        all.some((other) => other.name === name && other.profile.writer !== 'any' && isIsolated(other))),
+        all.some((other) => other.name === name && isStore(other.profile) && isIsolated(other))),
   );
   if (unreachable === undefined) return undefined;
   const { service: other, cause } = unreachable;

@@ -21,6 +21,10 @@ export const ruleTexts: Readonly<Record<Rule, readonly [summary: string, remedy:
     'A service shares no network with a service that it needs',
     'Attach both services to one network',
   ],
+  'ambiguous-name': [
+    'Services of several stacks answer to the name that a service connects to',
+    'Connect to the full name, STACK_SERVICE',
+  ],
   'needs-manager': [
     'A program that needs the API of a manager can run on a worker',
     'Add the constraint node.role == manager',

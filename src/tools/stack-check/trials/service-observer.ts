@@ -21,7 +21,7 @@ import type { Reader } from '../../../simulation/store/reader.ts';
 import { isUp, sampleInterval } from '../../project/deploy/settle.ts';
 import { taskError } from '../../project/deploy/task-error.ts';
 import { memoryKillOf } from '../../project/services/memory.ts';
-import { needsExclusiveAccess, type StackService, startsFirst } from '../../project/services/services.ts';
+import { exclusiveStorage, type StackService, startsFirst } from '../../project/services/services.ts';
 import type { Storage } from '../../project/services/storage.ts';
 import type { RequestStats } from '../result.ts';
 import { Clients } from './clients.ts';
@@ -99,7 +99,7 @@ export class ServiceObserver {
   /** @param all the observed services of the stack */
   constructor(swarm: Swarm, service: StackService, all: readonly StackService[]) {
     const initial = ContainerTracker.of(swarm).list(service.fullName);
-    const { probe, spec, storage, fullName, role, replicas } = service;
+    const { probe, spec, fullName, role, replicas } = service;
     // A container on the host network cannot resolve the names of services.
     const isNeighbour = (other: StackService): boolean =>
       shareNetwork(spec, other.spec) && (other.id === service.id || !other.usesHostNetwork);
@@ -115,7 +115,7 @@ export class ServiceObserver {
     this.#running = new Gauge(runningProbe(condition, swarm, 'always', Number.POSITIVE_INFINITY), swarm);
     const program = servicePrograms(swarm.world).get(fullName);
     this.#data = program && programDataProbe(fullName, program, swarm);
-    this.#exclusive = needsExclusiveAccess(service) ? storage.filter(({ holdsData }) => holdsData) : [];
+    this.#exclusive = exclusiveStorage(service);
   }
 
   sample(spared: readonly string[]): void {

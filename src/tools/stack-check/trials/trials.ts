@@ -231,7 +231,8 @@ const boots = { first: 30, last: 90 };
 
 /** The databases and queues that a service names and can reach. */
 export function storesNeededBy(service: StackService, all: readonly StackService[]): readonly string[] {
-  const isStore = ({ role }: StackService): boolean => role === 'single writer' || role === 'quorum member';
+  const isStore = ({ role, profile }: StackService): boolean =>
+    (role === 'single writer' || role === 'quorum member') && profile.embeddedDatabase === undefined;
   if (isStore(service) || service.role === 'proxy' || service.profile.stated.retriesConnections) return [];
   return service.dependencies
     .filter(

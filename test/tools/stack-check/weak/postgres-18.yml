@@ -1,4 +1,4 @@
-# data-not-in-volume db
+# never-comes-up db
 services:
   db:
     image: postgres:18

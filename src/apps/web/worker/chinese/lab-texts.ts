@@ -271,6 +271,7 @@ const byPath: Readonly<Record<string, CommandTexts>> = {
       'proxy-api': '代理坚持使用的 Engine API 版本；none 表示无法访问',
       'proxy-setting': 'Traefik 配置文件中的 KEY=VALUE（可重复）',
       'resolves-once': '--route 中只在启动时解析一次的服务（可重复）',
+      refuses: '使它退出的变量、选项或挂载目标，除非满足 --requires（可重复）',
       requires: '这些变量一个都没有设置时，它会退出（可重复）',
       route: '它按名称路由的 ADDRESS=SERVICE（可重复）',
       'shared-data': '同 --data，但位于所有机器共享的存储上（可重复）',

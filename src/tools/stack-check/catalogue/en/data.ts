@@ -41,8 +41,8 @@ export const data = {
     `${why}. On a single machine or on shared storage, two containers would write to the same files instead`,
   twoContainersWrite: (name: string, volume: string) =>
     `two containers of ${name} write to ${volume} at once`,
-  containersOverlap: (startsFirst: boolean, time: number) =>
-    `${startsFirst ? 'start-first' : 'swarm'} runs the new container beside the old one for ${seconds(time)}, and both use the same files`,
+  containersOverlap: (startsFirst: boolean, time: number, isEmbedded: boolean) =>
+    `${startsFirst ? 'start-first' : 'swarm'} runs the new container beside the old one for ${seconds(time)}, and both use the same ${isEmbedded ? 'database file' : 'files'}`,
   replicasShareFiles: (hosts: string) =>
     `its replicas on ${hosts} use the same files, and the program needs exclusive access`,
   twoServicesWrite: (name: string, other: string, volume: string) =>

@@ -9,6 +9,19 @@ export const outages = {
   exitsAtStartup: (name: string) => `${name} exits at startup`,
   needsVariable: (image: string, variable: string) =>
     `${image} creates its data only if ${variable} or one of its alternatives is set`,
+  removedSetting: (image: string, settings: string) => `${image} no longer accepts ${settings}`,
+  rootUser: (image: string, setting: string) => `${image} does not create its data with ${setting}`,
+  alsoInFile: (image: string, variable: string) =>
+    `${image} accepts ${variable} or ${variable}_FILE, but not both`,
+  unpairedVariable: (image: string, given: string, missing: string) =>
+    `${image} accepts ${given} only together with ${missing}`,
+  oldDataDirectory: (image: string, path: string) =>
+    `${image} refuses a mount at ${path}, where versions before 18 kept their data`,
+  sharedName: (host: string, network: string, services: string, isSameNetwork: boolean) =>
+    isSameNetwork
+      ? `on the network ${network}, ${host} resolves to ${services}, and each connection may go to any of them`
+      : `${host} is looked up on the network ${network} first, where it means ${services}`,
+  reachesWrongService: (name: string, host: string) => `${name} can reach the ${host} of another stack`,
   checkFails: () => 'its health check fails although the program runs, so every container is killed',
   keepsExiting: () => 'its containers keep exiting',
   networkFull: (error: string) => error,

@@ -7,6 +7,14 @@ export const advice: typeof english = {
   shortenDelay: (canOverlap) => zh`缩短 restart_policy 中的 delay${canOverlap ? '，或者多运行一个副本' : ''}`,
   correctTest: () => '改正检查命令。它在容器内运行，所以要用目标端口，而不是发布端口',
   setVariable: (names) => zh`设置 ${names} 中的一个`,
+  removeSetting: (settings) => zh`移除 ${settings}，改用这个版本提供的方式，例如配置文件`,
+  nameOtherUser: (setting) => zh`移除 ${setting}，或者换一个用户名。root 本来就存在`,
+  keepFileVariable: (variables) => zh`移除 ${variables}，保留以 _FILE 结尾的变量`,
+  setBoth: (missing, given) => zh`设置 ${missing}，或者移除 ${given}`,
+  pinTagOrMountAt: (path) =>
+    zh`如果挂载中已有数据，就把镜像标签改为写入这些数据的版本；否则改为挂载到 ${path}`,
+  useFullName: (host, fullName) =>
+    zh`连接 ${fullName} 而不是 ${host}，或者给这个服务起一个其他堆栈都不用的名称`,
   makeRoom: () => '留出多放一个任务的余量，或者设置 order: stop-first，这样每个副本在被替换时都会中断',
   replicate: () => '只运行一个副本，或者配置数据复制，并让客户端找到所需的成员',
   pinEachReplica: () =>

@@ -28,8 +28,8 @@ export const data: typeof english = {
     zh`${isBind ? '目录' : '卷'} ${volume} 留在 ${from} 上，而 ${name} 在 ${to} 上启动，那里的同名${isBind ? '目录' : '卷'}是空的`,
   wouldShareFiles: (why) => zh`${why}。如果只有一台机器或改用共享存储，又会有两个容器写入同一批文件`,
   twoContainersWrite: (name, volume) => zh`${name} 的两个容器同时写入 ${volume}`,
-  containersOverlap: (startsFirst, time) =>
-    zh`${startsFirst ? 'start-first' : '集群'}让新旧容器同时运行了 ${seconds(time)}，而两者使用同一批文件`,
+  containersOverlap: (startsFirst, time, isEmbedded) =>
+    zh`${startsFirst ? 'start-first' : '集群'}让新旧容器同时运行了 ${seconds(time)}，而两者使用${isEmbedded ? '同一个数据库文件' : '同一批文件'}`,
   replicasShareFiles: (hosts) => zh`它在 ${hosts} 上的副本使用同一批文件，而程序需要独占这些文件`,
   twoServicesWrite: (name, other, volume) => zh`${name} 和 ${other} 同时写入 ${volume}`,
   bothShareFiles: () => '两者使用同一批文件，而程序需要独占这些文件',

@@ -9,6 +9,16 @@ export const outages: typeof english = {
   checkGivesUp: (timeout) => zh`健康检查在 ${timeout} 后就判定失败，此时程序还没有响应，所以每个容器都被终止`,
   exitsAtStartup: (name) => zh`${name} 一启动就退出`,
   needsVariable: (image, variable) => zh`只有设置了 ${variable} 或它的替代变量，${image} 才会初始化数据`,
+  removedSetting: (image, settings) => zh`${image} 不再接受 ${settings}`,
+  rootUser: (image, setting) => zh`设置了 ${setting} 时，${image} 不会初始化数据`,
+  alsoInFile: (image, variable) => zh`${image} 只接受 ${variable} 和 ${`${variable}_FILE`} 中的一个`,
+  unpairedVariable: (image, given, missing) => zh`${image} 要求 ${given} 与 ${missing} 同时设置`,
+  oldDataDirectory: (image, path) => zh`${image} 不接受挂载到 ${path}，那是 18 之前的版本存放数据的位置`,
+  sharedName: (host, network, services, isSameNetwork) =>
+    isSameNetwork
+      ? zh`在网络 ${network} 上，${host} 解析为 ${services}，每次连接都可能到达其中任何一个`
+      : zh`${host} 先在网络 ${network} 上解析，在那里它指的是 ${services}`,
+  reachesWrongService: (name, host) => zh`${name} 可能连接到另一个堆栈的 ${host}`,
   checkFails: () => '程序在运行，健康检查却失败，所以每个容器都被终止',
   keepsExiting: () => '它的容器不断退出',
   networkFull: (error) => zh`网络中已没有空闲的 IP 地址（${error}）`,

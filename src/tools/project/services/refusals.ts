@@ -1,0 +1,112 @@
+// Whether a well-known image refuses to start with the settings of a service. Only what the stack file says counts.
+
+import { isMapping, isSequence, type Mapping, printValue } from '../../../simulation/docker/compose/value.ts';
+import {
+  checksSettings,
+  missingVariables,
+  type RefusalRule,
+} from '../../../simulation/model/images/known-images.ts';
+import { hasSetting, namesVariable } from '../../../simulation/model/images/service-program.ts';
+import type { ContainerSpec } from '../../../simulation/model/spec.ts';
+import { type ImageProfile, tagOf } from './images.ts';
+import { isIn, type Storage } from './storage.ts';
+
+export interface Refusal {
+  readonly reason: RefusalRule['reason'] | 'missing';
+  /** The settings that it has and must not have, as `lab program` takes them. */
+  readonly refuses: readonly string[];
+  /** The variables that it lacks. One of them is enough. */
+  readonly requires: readonly string[];
+  /** The name of a mount. If that has data from an earlier run, the image starts. */
+  readonly unlessDataIn: string | undefined;
+}
+
+export interface RefusalEvidence {
+  readonly image: string;
+  readonly profile: ImageProfile;
+  readonly container: ContainerSpec;
+  readonly storage: readonly Storage[];
+  readonly hasEnvFile: boolean;
+  /** What each stack file says about the service, before interpolation. */
+  readonly definitions: readonly Mapping[];
+}
+
+/** One that is certain comes first. */
+export function refusalOf(evidence: RefusalEvidence): Refusal | undefined {
+  const {
+    image,
+    profile: { build, stated },
+    container: { command, args },
+  } = evidence;
+  if (build === undefined || stated.base !== undefined || command.length > 0) return undefined;
+  if (!checksSettings(build, args)) return undefined;
+  const rules = (build.refuses ?? []).filter(({ tags }) => tags?.test(versionOf(image)) ?? true);
+  const all = [missingVariable(evidence), ...rules.map((rule) => brokenRule(rule, evidence))];
+  const refusals = all.filter((each) => each !== undefined);
+  return refusals.find(({ unlessDataIn }) => unlessDataIn === undefined) ?? refusals[0];
+}
+
+/** Empty beside a digest, unless the tag has a number: `latest` may have been any version. */
+function versionOf(image: string): string {
+  const tag = tagOf(image);
+  if (image.includes('@')) return /\d/.test(tag) ? tag : '';
+  return tag || 'latest';
+}
+
+function missingVariable({
+  profile: { build },
+  container,
+  storage,
+  hasEnvFile,
+}: RefusalEvidence): Refusal | undefined {
+  if (build === undefined || hasEnvFile) return undefined;
+  // A variable that the file names may get its value only when the stack is deployed.
+  const env = container.env.map((variable) => `${variable.split('=')[0]}=set`);
+  const requires = missingVariables(build, container.args, env);
+  const unlessDataIn = storage.find(({ holdsData }) => holdsData)?.name;
+  return requires.length === 0 ? undefined : { reason: 'missing', refuses: [], requires, unlessDataIn };
+}
+
+function brokenRule(rule: RefusalRule, evidence: RefusalEvidence): Refusal | undefined {
+  const { reason, unless, isOnlyWithoutData } = rule;
+  const {
+    container: { args, env, mounts },
+    storage,
+    hasEnvFile,
+    definitions,
+  } = evidence;
+  if (unless !== undefined && (hasEnvFile || namesVariable(env, unless))) return undefined;
+  const written = definitions.flatMap(writtenVariables);
+  const certain = {
+    argv: args,
+    env: env.filter((entry) => written.includes(entry)),
+    mounts: mounts.map(({ target }) => target),
+  };
+  const refuses = rule.settings
+    .split(' ')
+    .filter((setting) => hasSetting(certain, setting))
+    .filter((setting) => reason !== 'also in a file' || hasSetting(certain, `${setting}_FILE`));
+  if (refuses.length === 0) return undefined;
+  const data = storage.find(
+    ({ holdsData, target }) => holdsData && !refuses.some((path) => isIn(target, path)),
+  );
+  return {
+    reason,
+    refuses,
+    requires: unless === undefined ? [] : [unless],
+    unlessDataIn: isOnlyWithoutData && data?.name,
+  };
+}
+
+/** As `NAME=VALUE`. An entry that differs from the deployed one has a variable, which may be empty elsewhere. */
+function writtenVariables(definition: Mapping): readonly string[] {
+  const environment = definition.get('environment');
+  if (isMapping(environment))
+    return [...environment].map(([name, value]) => `${name}=${printValue(value ?? '')}`);
+  return isSequence(environment) ? environment.map(printValue) : [];
+}
+
+/** Undefined if the service starts, or may. */
+export function certainRefusal({ refusal }: { readonly refusal: Refusal | undefined }): Refusal | undefined {
+  return refusal?.unlessDataIn === undefined ? refusal : undefined;
+}

@@ -1,0 +1,196 @@
+// Hazards of self-hosted applications and of stacks that share a network, and what their addresses need and keep.
+
+import { describe, expect, test } from 'vitest';
+import { describeServices } from '../../../src/tools/project/deploy/deploy.ts';
+import { readSettings } from '../../../src/tools/project/load/settings.ts';
+import { openProject } from '../../../src/tools/project/project.ts';
+import { addressesOf } from '../../../src/tools/project/routes/addresses.ts';
+import { exclusiveStorage } from '../../../src/tools/project/services/services.ts';
+import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
+import { checkStack } from '../../../src/tools/stack-check/check.ts';
+import { adviceFor } from '../../../src/tools/stack-check/fixes/advice.ts';
+import { check, checkAndFix, fileOf, found, graded, postgres } from './checks.ts';
+
+const stack = (...services: readonly string[]) =>
+  `volumes: { rows: {}, media: {} }\nservices:\n  ${services.join('\n  ')}\n`;
+const described = (text: string, settings = '') =>
+  describeServices(
+    openProject([fileOf(text)], readSettings(`managers: 1\nworkers: 0\n${settings}`, 'swarmlab.yml')),
+  );
+
+describe('one name in several stacks', () => {
+  const site = (name: string, host: string, own: string, networks: string) => ({
+    ...fileOf(`networks: { front: { external: true }, back: {} }
+services:
+  web: { image: app, environment: [DB_HOST=${host}], networks: [${networks}] }
+  db: { ${postgres}, networks: [${own}] }`),
+    stack: name,
+    path: `${name}.yml`,
+  });
+  const checkSites = (...sites: readonly ReturnType<typeof site>[]) =>
+    checkStack(sites, { managers: 1, workers: 0, groups: new Set() });
+
+  test('is one error for all its clients, and the full name clears it', async () => {
+    const result = await checkSites(
+      site('crm', 'db', 'front', 'front'),
+      site('shop', 'db', 'front', 'front'),
+      site('wiki', 'wiki_db', 'front', 'front'),
+    );
+    expect(graded(result)).toEqual(['error ambiguous-name crm_web', 'error ambiguous-name shop_web']);
+    expect(
+      result.weaknesses.map((each) => [each.why, inEnglish(adviceFor(each, result.services) ?? '')]),
+    ).toEqual([
+      [
+        expect.stringContaining('db resolves to crm_db, shop_db and wiki_db'),
+        expect.stringContaining('connect to crm_db instead of db'),
+      ],
+    ]);
+  });
+
+  test('hides a database on a private network only if the shared one is searched first', async () => {
+    const result = await checkSites(
+      site('crm', 'db', 'back', 'back, front'),
+      site('shop', 'db', 'back', 'back, front'),
+      site('wiki', 'db', 'front', 'front'),
+    );
+    expect(graded(result)).toEqual(['warning ambiguous-name shop_web']);
+  });
+});
+
+describe('SQLite', () => {
+  const safe = 'image: vaultwarden/server, volumes: [rows:/data]';
+  const own = 'image: app, volumes: [rows:/data, media:/media]';
+  const examples = [
+    ['/data', safe],
+    ['/data', `${safe}, environment: [DATABASE_URL=/data/own.sqlite3]`],
+    ['', `${safe}, environment: ['DATABASE_URL=postgresql://db/safe']`],
+    ['', `${safe}, environment: [DATABASE_URL=$UNSET]`],
+    ['', `${safe}, environment: [DATABASE_URL_FILE=/run/secrets/url]`],
+    ['/config', 'image: lscr.io/linuxserver/sonarr, volumes: [rows:/config, media:/tv]'],
+    ['/own', 'image: louislam/uptime-kuma, environment: [DATA_DIR=/own], volumes: [rows:/own]'],
+    ['/data', `${own}, environment: ['URL=sqlite:////data/app.db']`],
+    ['/data', `${own}, command: --store=/data/app.db`],
+    ['/data /media', `${own}, environment: [DB_CLIENT=sqlite3]`],
+    ['/data', 'image: python:3.12, volumes: [rows:/data], environment: [STORE=/data/app.sqlite]'],
+    ['', `${own}, environment: [GEO=/usr/share/geo.db, DB_HOST=shop.db, 'CACHE=sqlite://:memory:']`],
+    ['', "image: app, volumes: ['rows:/data:ro'], environment: [STORE=/data/app.db]"],
+    ['', 'image: stated, volumes: [rows:/data], environment: [STORE=/data/app.sqlite]'],
+  ] as const;
+
+  test('needs a single writer, only in the mount that has the database', async () => {
+    const text = stack(...examples.map(([, keys], i) => `s${i}: { ${keys} }`));
+    const services = await described(text, 'images: { stated: { writer: any } }');
+    const targets = services.map((service) =>
+      exclusiveStorage(service)
+        .map(({ target }) => target)
+        .join(' '),
+    );
+    expect(targets.map((each, i) => [each, examples[i]?.[1]])).toEqual(examples);
+  });
+
+  const startFirst = (keys = '') =>
+    stack(
+      `safe: { image: vaultwarden/server, volumes: [/srv:/data], deploy: { update_config: { order: start-first } }, ${keys} }`,
+    );
+  const settings = {
+    groups: new Set(['new image'] as const),
+    storage: new Map([['/srv', 'shared' as const]]),
+  };
+
+  test('start-first is an error between machines, and stop-first fixes it', async () => {
+    const { weaknesses } = await checkAndFix(fileOf(startFirst()), { ...settings, managers: 1, workers: 1 });
+    expect(
+      weaknesses.map(({ severity, name, mend }) => [severity, name, mend?.changes.map((each) => each.value)]),
+    ).toEqual([['error', 'two-writers', ['stop-first']]]);
+  });
+
+  test.each([
+    ['on one machine', '', 0],
+    ['with variables that are not read', 'env_file: safe.env', 1],
+  ])('it is a warning %s', async (_, keys, workers) => {
+    expect(graded(await check(startFirst(keys), [], { ...settings, workers }))).toEqual([
+      'warning two-writers safe',
+    ]);
+  });
+});
+
+test('a mount at the wrong path does not keep the data of an application', async () => {
+  const text = stack(
+    'wrong: { image: gitea/gitea:1.24-rootless, volumes: [rows:/data] }',
+    'right: { image: gitea/gitea:1.24-rootless, volumes: [/srv/git:/var/lib/gitea] }',
+    'rootful: { image: gitea/gitea:1.24, volumes: [/srv/old:/data] }',
+    'flows: { image: n8nio/n8n, volumes: [media:/data] }',
+    'worker: { image: n8nio/n8n, environment: [DB_TYPE=postgresdb] }',
+  );
+  expect(found(await check(text, ['new image']))).toEqual([
+    'data-not-in-volume wrong',
+    'data-not-in-volume flows',
+  ]);
+});
+
+test('notifiers, converters, mail, metrics and tracing are optional needs', async () => {
+  const text = stack(
+    "app: { image: app, ports: ['80:80'], environment: ['A=http://push', 'B=http://text', 'C=http://pdf', SMTP_HOST=relay, 'OTEL_ENDPOINT=http://spans', 'D=http://api', MAIL_DB_HOST=db] }",
+    'push: { image: caronc/apprise }',
+    'text: { image: apache/tika }',
+    'pdf: { image: gotenberg/gotenberg:8 }',
+    ...['relay', 'spans', 'api'].map((name) => `${name}: { image: example/one-${name} }`),
+    `db: { ${postgres} }`,
+  );
+  expect(addressesOf(await described(text)).map(({ route }) => route.map(({ name }) => name))).toEqual([
+    ['app', 'api', 'db'],
+  ]);
+});
+
+const socket = '/var/run/docker.sock:/var/run/docker.sock';
+
+test("a proxy's certificates are not the data of its sites", async () => {
+  const edge = `edge: { image: traefik:v3.7, command: [--providers.swarm], ports: ['80:80'], volumes: [${socket}, rows:/acme] }`;
+  const web =
+    "web: { image: nginx, deploy: { labels: ['traefik.http.routers.w.rule=Host(`a.test`)', traefik.http.services.w.loadbalancer.server.port=80] } }";
+  const result = await check(stack(edge, web), ['machine lost'], { managers: 3 });
+  expect([found(result), result.addresses?.map(({ dataLost }) => dataLost)]).toEqual([
+    ['data-left-behind edge'],
+    [undefined],
+  ]);
+});
+
+test('a service loses no data on a machine that lacks another of its directories', async () => {
+  const text = stack(
+    "app: { image: app, ports: ['80:80'], volumes: [./data:/data, ./certs:/certs] }",
+    `db: { ${postgres}, volumes: [./data/db:/var/lib/postgresql/data] }`,
+    'filler: { image: nginx, deploy: { replicas: 2, placement: { constraints: [node.hostname == manager3] } } }',
+  );
+  const result = await check(text, ['machine lost'], { managers: 3 });
+  expect(found(result).filter((each) => each.endsWith(' app'))).toEqual(['machine-tied app']);
+  expect(result.addresses?.map(({ dataLost }) => dataLost)).toEqual([[]]);
+});
+
+test('a site of Caddy needs the service of its forward_auth, also through a snippet', async () => {
+  const site = (name: string, label: string) =>
+    `${name}: { image: nginx, deploy: { labels: [caddy=${name}.test, 'caddy.reverse_proxy={{upstreams}}', '${label}'] } }`;
+  const text = stack(
+    `edge: { image: lucaslorentz/caddy-docker-proxy, ports: ['443:443'], environment: ['DOCKER_HOST=tcp://api:2375'] }`,
+    `api: { image: tecnativa/docker-socket-proxy, volumes: [${socket}] }`,
+    "gate: { image: gate, deploy: { labels: [caddy_1=(login), 'caddy_1.forward_auth=gate:3000', caddy_2=(plain), caddy_2.encode=gzip] } }",
+    site('a', 'caddy.import=login *'),
+    site('b', 'caddy.forward_auth=http://gate:3000'),
+    site('c', 'caddy.import=plain'),
+    site('d', 'caddy.import=elsewhere'),
+    site('e', 'caddy.forward_auth=/admin gate:3000'),
+  );
+  const { addresses = [] } = await check(text);
+  expect(
+    addresses.map(({ route, unknown, faults }) => [
+      route.map(({ name }) => name).join(' '),
+      unknown?.reason,
+      faults.state,
+    ]),
+  ).toEqual([
+    ['edge gate a', undefined, 'not tested'],
+    ['edge gate b', undefined, 'not tested'],
+    ['edge c', undefined, 'not tested'],
+    ['edge d', 'elsewhere@caddyfile is not simulated', 'not tested'],
+    ['edge e', 'its forward_auth is not simulated', 'not tested'],
+  ]);
+});
