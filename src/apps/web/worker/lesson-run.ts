@@ -113,8 +113,12 @@ export class LessonRun {
     this.#player = new LessonPlayer(lesson, {
       session: run.session,
       terminals: run.terminals,
-      type: (command, isHidden) =>
-        run.type(firstMachine(run.session), command, true, isHidden ? 'command' : undefined),
+      type: (command, isHidden) => {
+        // The panel has an explanation as the evidence of its step.
+        const isEvidence =
+          this.#player.state.phase === 'showing' && /^lab (?:explain|why-not) /.test(command);
+        run.type(firstMachine(run.session), command, true, isHidden || isEvidence ? 'command' : undefined);
+      },
       concealPast: () => run.type(firstMachine(run.session), '', false, 'end'),
       advance: (limit, mayContinue) => run.advance(limit, mayContinue),
     });

@@ -3,6 +3,7 @@
 
 import { formatTime } from '../../../lab/base/time.ts';
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
+import type { UpdateViewModel } from '../../../lab/observe/view-model/update-view.ts';
 import type { ViewModel } from '../../../lab/observe/view-model/view-model.ts';
 import { replayPlan } from '../../../tools/stack-check/grid/replay.ts';
 import { violationsIn } from '../property-view.ts';
@@ -40,6 +41,9 @@ const querySpeed = 0.1;
 
 /** For how long the swarm is shown before a trial starts, in microseconds. */
 const trialLeadIn = 5_000_000;
+
+/** For how long after an update its requests are shown, in microseconds. */
+const requestsAfterUpdate = 30_000_000;
 
 /** An estimate of how many machines and tasks fit into the memory of a tab. Browsers do not report the limit. */
 const defaultMaxObjects = 60_000;
@@ -423,6 +427,15 @@ export class Playground {
       await this.#beside.run.advance(this.#branches.now, () => this.#clock() - started < budget);
   }
 
+  /** In a lesson, an update has a lane of requests. */
+  #updatesOf({ updates, tally }: Run, now: number): readonly UpdateViewModel[] {
+    if (this.#shownLesson === undefined) return updates.at(now);
+    return updates.at(now).map((update) => ({
+      ...update,
+      requests: tally.samples(update.from, Math.min(now, update.to + requestsAfterUpdate)),
+    }));
+  }
+
   readonly #reportBug = (error: unknown): void => {
     this.#post({ kind: 'notice', notice: { what: 'broken', text: bugText(error) } });
   };
@@ -456,7 +469,7 @@ export class Playground {
         machines,
         run.timeline.marks,
         linksOf(swarm),
-        run.updates.at(swarm.world.now),
+        this.#updatesOf(run, swarm.world.now),
       ),
       machineCount: machines.length,
       flights: flights.take(),

@@ -1,6 +1,7 @@
 // Counts the outcomes of requests, so that two branches can be compared at any time.
 
 import { isFailedRequest } from '../../../lab/observe/client.ts';
+import type { RequestSample } from '../../../lab/observe/view-model/update-view.ts';
 import { onRepeatedResult } from '../../../lab/properties/conditions/service-client.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -9,6 +10,9 @@ import type { Watcher } from '../../../simulation/sim/world.ts';
 
 /** Requests that end within this time are counted together. */
 const step = 10 * millisecond;
+
+const maxSamples = 100;
+const minSampleLength = 500 * millisecond;
 
 /** How many requests have ended by a time, and how many of them failed. */
 interface Count {
@@ -39,6 +43,21 @@ export class RequestCounter implements Watcher<SwarmTypes> {
     }
     count.ended += 1;
     if (hasFailed) count.lost += 1;
+  }
+
+  /** The requests between two times, in at most `maxSamples` periods. */
+  samples(from: number, to: number): readonly RequestSample[] {
+    const length = 2 ** Math.ceil(Math.log2(Math.max(minSampleLength, (to - from) / maxSamples)));
+    const samples = new Map<number, boolean>();
+    const first = this.#counts.findLastIndex(({ at }) => at < from) + 1;
+    let lostBefore = this.#counts[first - 1]?.lost ?? 0;
+    for (const { at, lost } of this.#counts.slice(first)) {
+      if (at > to) break;
+      const start = at - ((at - from) % length);
+      samples.set(start, samples.get(start) || lost > lostBefore);
+      lostBefore = lost;
+    }
+    return [...samples].map(([at, hasFailure]) => ({ at, hasFailure }));
   }
 
   /** The counts between two times. */

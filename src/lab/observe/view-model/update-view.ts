@@ -20,6 +20,14 @@ export interface UpdateViewModel {
   readonly lanes: readonly SlotLane[];
   /** The number of slots that have no lane. */
   readonly otherSlots: number;
+  /** Those of all clients, during the update and shortly after it. */
+  readonly requests?: readonly RequestSample[];
+}
+
+/** The requests that have ended in a short period from `at` on. */
+export interface RequestSample {
+  readonly at: number;
+  readonly hasFailure: boolean;
 }
 
 export type Transition = {

@@ -144,7 +144,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
         if (questionOf(step) === undefined) continue;
         const isRight = (await page.locator('.choices .right').getAttribute('aria-pressed')) === 'true';
         await page.getByText(isRight ? w.correct : w.incorrect).waitFor();
-        await page.locator('.proof > p').first().waitFor();
+        await page.locator('.evidence').waitFor();
         await audit(page, `${number} ${how}`);
       }
       const isWhole = ['raft', 'log'].includes(lesson.steps.at(-1)?.view ?? '');

@@ -4,12 +4,14 @@ import { computed, effect, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { maxDetailedMachines, type SwarmView } from '../../../../lab/observe/view-model/view-model.ts';
+import { subjectLine } from '../../../../tools/lessons/subject.ts';
 import { ComparedBranches, CompareHeadline } from '../panels/compare.tsx';
 import { FirstSuggestion } from '../panels/phone.tsx';
 import { networkStage } from '../state/network.ts';
 import { phone } from '../state/preferences.ts';
 import { restartFresh } from '../state/storage.ts';
-import { raftStage } from '../state/views.ts';
+import { hasSubject, namedSubjects, showsEverything, subjects } from '../state/subject.ts';
+import { openNamedView, raftStage } from '../state/views.ts';
 import { beside, machines, speed, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { Balancers } from './balancers.tsx';
@@ -25,6 +27,7 @@ import { Properties } from './properties.tsx';
 import { Registry } from './registry.tsx';
 import { Requests } from './requests.tsx';
 import { Services } from './services.tsx';
+import { Scene } from './subject/scene.tsx';
 import { swarms } from './swarms.ts';
 import { Plates } from './tiles.tsx';
 import { UpdateView } from './update.tsx';
@@ -64,14 +67,35 @@ export function Headline(): JSX.Element {
   return (
     <>
       <div class="headline">
-        {swarm.value === undefined ? <h1 class="unseen">swarmlab</h1> : <h1>{head}</h1>}
-        <p>{more}</p>
+        {swarm.value === undefined ? (
+          <h1 class="unseen">swarmlab</h1>
+        ) : (
+          <h1 data-caption={hasSubject.value ? '' : undefined}>{head}</h1>
+        )}
+        {!hasSubject.value && <p>{more}</p>}
+        <WholeSwarmButton />
       </div>
       <p class="unseen" role="status">
         {announced}
       </p>
       <Properties />
     </>
+  );
+}
+
+/** Switches between a subject and everything. */
+function WholeSwarmButton(): JSX.Element | null {
+  const t = texts.value;
+  if (namedSubjects.value.length === 0) return null;
+  const isFocused = hasSubject.value;
+  const toggle = (): void => {
+    showsEverything.value = isFocused;
+    if (!isFocused) openNamedView();
+  };
+  return (
+    <button type="button" class="quiet whole-swarm" onClick={toggle}>
+      {isFocused ? t.showAll : t.showLess}
+    </button>
   );
 }
 
@@ -88,6 +112,16 @@ export function Diagram(): JSX.Element {
       <Root class="stage" id="stage">
         <CompareHeadline />
         <ComparedBranches />
+      </Root>
+    );
+  }
+  const [subject] = subjects.value;
+  if (subject !== undefined) {
+    return (
+      <Root class="stage has-subject" id="stage" data-subject={subjectLine(subject)}>
+        <Headline />
+        <Scene />
+        <Requests />
       </Root>
     );
   }

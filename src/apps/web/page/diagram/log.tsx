@@ -48,8 +48,14 @@ function conflictIn({ managers, log }: SwarmView): Conflict | undefined {
   return undefined;
 }
 
-/** @param showsProgress adds the leader's match and next index of each follower */
-export function Log({ swarm, showsProgress }: SwarmProps & { readonly showsProgress: boolean }): JSX.Element {
+interface LogProps extends SwarmProps {
+  /** Adds the leader's match and next index of each follower. */
+  readonly showsProgress?: boolean;
+  /** The index of a subject. The legend then has only what is drawn. */
+  readonly marked?: number;
+}
+
+export function Log({ swarm, showsProgress = false, marked }: LogProps): JSX.Element {
   const t = texts.value;
   const { log, managers } = swarm;
   const discard = discardIn(swarm);
@@ -57,6 +63,10 @@ export function Log({ swarm, showsProgress }: SwarmProps & { readonly showsProgr
   const terms = [
     ...new Set(managers.flatMap(({ copies }) => copies.flatMap((copy) => ('term' in copy ? copy.term : [])))),
   ].sort((a, b) => a - b);
+  const legend = (['committed', 'unconfirmed', 'uncommitted', 'conflict', 'absent'] as const).filter(
+    (state) =>
+      marked === undefined || managers.some(({ copies }) => copies.some((copy) => copy.state === state)),
+  );
   const box = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     const element = box.current;
@@ -93,7 +103,7 @@ export function Log({ swarm, showsProgress }: SwarmProps & { readonly showsProgr
                 <th
                   key={index}
                   scope="col"
-                  class={`${index === focus ? 'in-focus' : ''} ${(log[i - 1]?.index ?? index) < index - 1 ? 'gap' : ''}`}
+                  class={`${index === focus ? 'in-focus' : ''} ${index === marked ? 'marked' : ''} ${(log[i - 1]?.index ?? index) < index - 1 ? 'gap' : ''}`}
                   title={command ?? summary.text}
                 >
                   <b>
@@ -118,8 +128,11 @@ export function Log({ swarm, showsProgress }: SwarmProps & { readonly showsProgr
                     key={index}
                     copy={manager.copies[i] ?? { state: 'absent' }}
                     terms={terms}
-                    isReplaced={
+                    isMarked={index === marked}
+                    discard={
                       discard?.machine === manager.name && discard.first <= index && index <= discard.last
+                        ? discard
+                        : undefined
                     }
                   />
                 ))}
@@ -129,7 +142,7 @@ export function Log({ swarm, showsProgress }: SwarmProps & { readonly showsProgr
         </table>
       </section>
       <ul class="legend" aria-label={t.legend}>
-        {(['committed', 'unconfirmed', 'uncommitted', 'conflict', 'absent'] as const).map((state) => (
+        {legend.map((state) => (
           <li key={state}>
             <i class={`copy ${state}`} />
             {t.copyStates[state]}
@@ -146,11 +159,14 @@ interface OwnerProps {
   readonly showsProgress: boolean;
 }
 
-function Owner({ manager: { name, indexes, progress }, showsProgress }: OwnerProps): JSX.Element {
+function Owner({ manager: { name, state, indexes, progress }, showsProgress }: OwnerProps): JSX.Element {
   return (
     <th scope="row" class="owner">
       <span class="figures">
-        <b>{name}</b>
+        <b>
+          {name}
+          {state === 'leads' && <i class="lead" title={texts.value.leader} />}
+        </b>
         {showsProgress && <span>{progress && `${progress.match}/${progress.next}`}</span>}
         <span>{indexes?.commit}</span>
       </span>
@@ -162,15 +178,23 @@ interface CellProps {
   readonly copy: LogCopy;
   /** The terms in the table, in order. */
   readonly terms: readonly number[];
-  readonly isReplaced: boolean;
+  readonly isMarked: boolean;
+  /** What the entry has replaced. */
+  readonly discard: Discard | undefined;
 }
 
-function Cell({ copy, terms, isReplaced }: CellProps): JSX.Element {
+function Cell({ copy, terms, isMarked, discard }: CellProps): JSX.Element {
   const t = texts.value;
+  const isReplaced = discard !== undefined;
   const term = 'term' in copy ? copy.term : undefined;
   const own = copy.state === 'conflict' ? copy : undefined;
   return (
-    <td title={own?.command ?? own?.text}>
+    <td class={isMarked ? 'marked' : ''} title={own?.command ?? own?.text}>
+      {isMarked && isReplaced && (
+        <span class="deleted">
+          <del>{discard.subject ?? discard.text}</del> {t.deleted}
+        </span>
+      )}
       <i
         class={`copy ${copy.state} ${terms.indexOf(term ?? 0) % 2 === 1 ? 'odd' : ''} ${isReplaced ? 'replaced' : ''}`}
       >

@@ -12,6 +12,7 @@ import type {
 import { openMachine } from '../panels/machine-menu.ts';
 import { Term } from '../panels/term.tsx';
 import { namedClass } from '../state/lesson.ts';
+import { hasSubject } from '../state/subject.ts';
 import { now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { changedTasks } from './changed-tasks.ts';
@@ -59,15 +60,18 @@ export function SwarmCards({
   const main = sides.find(({ hasQuorum }) => hasQuorum) ?? sides[0];
   return (
     <div class="sides">
-      {sides.map((side, i) => (
-        <Cards
-          key={side.machines[0]}
-          title={t.side(i + 1, side.hasQuorum)}
-          machines={machines.filter(({ name }) => side.machines.includes(name))}
-          oldNodes={side === main ? oldNodes : []}
-          showsTitle
-        />
-      ))}
+      {sides.map(
+        (side, i) =>
+          machines.some(({ name }) => side.machines.includes(name)) && (
+            <Cards
+              key={side.machines[0]}
+              title={t.side(i + 1, side.hasQuorum)}
+              machines={machines.filter(({ name }) => side.machines.includes(name))}
+              oldNodes={side === main ? oldNodes : []}
+              showsTitle
+            />
+          ),
+      )}
     </div>
   );
 }
@@ -206,7 +210,8 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
         </ul>
       )}
       {tasks.length === 0 ? (
-        role !== 'none' && <p class="none-yet">{t.noTasks}</p>
+        // The tasks that a subject leaves out may be here.
+        role !== 'none' && !hasSubject.value && <p class="none-yet">{t.noTasks}</p>
       ) : (
         <ul class="tasks">
           {living.map(card)}

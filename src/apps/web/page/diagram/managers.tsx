@@ -111,7 +111,7 @@ export function Managers({ swarm, index, title, showsRing, showsReady }: Manager
         <div class={`managers ${large ? 'large' : ''}`}>
           <Ring swarm={swarm} size={large ? 'large' : 'normal'} />
           <div>
-            <Log swarm={swarm} showsProgress={false} />
+            <Log swarm={swarm} />
             {managers.length <= 5 && <LogNote swarm={swarm} />}
           </div>
         </div>

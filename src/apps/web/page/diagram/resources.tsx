@@ -5,8 +5,10 @@ import type {
   ContainerViewModel,
   MachineViewModel,
   Share,
+  VolumeViewModel,
 } from '../../../../lab/observe/view-model/view-model.ts';
 import { Term } from '../panels/term.tsx';
+import { hasSubject } from '../state/subject.ts';
 import { texts } from '../texts/texts.ts';
 import { Name } from './name.tsx';
 import { Digest } from './registry.tsx';
@@ -37,11 +39,8 @@ export function Resources({
           <Term of="volume">{t.volumes}</Term>
         </dt>
       )}
-      {volumes?.map(({ name, isAnonymous, inUse, hasData, share }) => (
-        <dd key={name} class={`volume ${inUse ? '' : 'unused'}`}>
-          {isAnonymous ? <span title={name}>{t.anonymousVolume}</span> : <b>{name}</b>}{' '}
-          {t.volumeState(inUse, hasData, share)}
-        </dd>
+      {volumes?.map((volume) => (
+        <Volume key={volume.name} volume={volume} />
       ))}
       {networks !== undefined && (
         <>
@@ -62,6 +61,30 @@ export function Resources({
         </dd>
       ))}
     </dl>
+  );
+}
+
+/** The disk is filled if it has data, and a dashed outline otherwise. */
+function Volume({ volume }: { readonly volume: VolumeViewModel }): JSX.Element {
+  const t = texts.value;
+  const { name, isAnonymous, inUse, hasData, share, files = [] } = volume;
+  return (
+    <dd class={`volume ${hasData ? 'has-data' : ''}`}>
+      <svg viewBox="0 0 16 16" aria-hidden="true">
+        <path d="M2 3.5c0-3 12-3 12 0v9c0 3-12 3-12 0z" />
+        <path d={`M2 3.5c0 3 12 3 12 0${hasData ? 'M2 8c0 3 12 3 12 0' : ''}`} />
+      </svg>
+      <span>
+        {isAnonymous ? <span title={name}>{t.anonymousVolume}</span> : <b>{name}</b>}{' '}
+        {t.volumeState(inUse, hasData, share)}
+        {hasSubject.value &&
+          files.map((file) => (
+            <code key={file.name} class="stored">
+              {file.content === undefined ? file.name : `${file.name}: ${file.content}`}
+            </code>
+          ))}
+      </span>
+    </dd>
   );
 }
 

@@ -44,7 +44,6 @@ export function Services({
   return (
     <ul class="services" aria-label={t.services}>
       {sorted.map((service, i) => {
-        const mark = serviceMarks.value.get(service.id);
         const { stack } = service;
         const showsImage =
           !phone.value && (services.length <= maxWithImages || service.formerImage !== undefined);
@@ -59,33 +58,51 @@ export function Services({
                 )}
               </span>
             )}
-            <button
-              type="button"
-              class={`svc ${colourOf(mark)} ${namedClass(service.name)}`}
-              title={`${service.name}, ${imagesOf(service)}`}
-              aria-haspopup="menu"
-              onClick={(event) => openMenu(event.currentTarget, service.name, serviceActions(service))}
-            >
-              <b class="tile" aria-hidden="true">
-                {mark?.letter}
-              </b>
-              <b>{withoutStack(service.name, service)}</b> <Count service={service} />{' '}
-              {service.mode === 'global' && services.length <= maxWithImages && <span>{t.global}</span>}
-              {showsImage && <span class="image">{imagesOf(service)}</span>}
-              <Version image={service.image} digest={service.digest} />
-              {service.ports.map((port) => (
-                <span key={port} class="port" data-port={port}>
-                  :{port}
-                </span>
-              ))}{' '}
-              <Update service={service} />
-              <LastDowntime service={service} />
-            </button>
+            <ServiceButton
+              service={service}
+              showsMode={services.length <= maxWithImages}
+              showsImage={showsImage}
+            />
           </li>
         );
       })}
       <NetworkButton services={services} />
     </ul>
+  );
+}
+
+interface ServiceProps {
+  readonly service: ServiceViewModel;
+  readonly showsMode: boolean;
+  readonly showsImage: boolean;
+}
+
+export function ServiceButton({ service, showsMode, showsImage }: ServiceProps): JSX.Element {
+  const t = texts.value;
+  const mark = serviceMarks.value.get(service.id);
+  return (
+    <button
+      type="button"
+      class={`svc ${colourOf(mark)} ${namedClass(service.name)}`}
+      title={`${service.name}, ${imagesOf(service)}`}
+      aria-haspopup="menu"
+      onClick={(event) => openMenu(event.currentTarget, service.name, serviceActions(service))}
+    >
+      <b class="tile" aria-hidden="true">
+        {mark?.letter}
+      </b>
+      <b>{withoutStack(service.name, service)}</b> <Count service={service} />{' '}
+      {service.mode === 'global' && showsMode && <span>{t.global}</span>}
+      {showsImage && <span class="image">{imagesOf(service)}</span>}
+      <Version image={service.image} digest={service.digest} />
+      {service.ports.map((port) => (
+        <span key={port} class="port" data-port={port}>
+          :{port}
+        </span>
+      ))}{' '}
+      <Update service={service} />
+      <LastDowntime service={service} />
+    </button>
   );
 }
 

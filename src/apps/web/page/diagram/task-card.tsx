@@ -68,6 +68,7 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
       class={`task ${colourOf(mark)} ${chosen.value?.task === task.id && chosen.value.branch === branch && (tab.value === 'why' || phone.value) ? 'is-chosen' : ''} ${fresh ? 'is-new' : ''} ${namedClass(task.name)}`}
       title={`${task.name}: ${task.error ?? t.taskStates[task.state]}`}
       data-task={task.id}
+      data-slot={task.name}
       data-wanted={task.wanted}
       data-reported={reported}
       style={stage === undefined ? undefined : { '--stage': stage }}

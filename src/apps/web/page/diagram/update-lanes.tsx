@@ -1,7 +1,12 @@
 // The slots of an update on a time axis: old tasks above, new tasks below, with batches, delays and monitor periods.
 
 import type { JSX } from 'preact';
-import type { SlotLane, TaskBar, UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
+import type {
+  RequestSample,
+  SlotLane,
+  TaskBar,
+  UpdateViewModel,
+} from '../../../../lab/observe/view-model/update-view.ts';
 import { phone } from '../state/preferences.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
@@ -13,18 +18,26 @@ const maxTicks = 8;
 /** The position of a period on the axis. */
 type Place = (from: number, to: number) => { readonly left: string; readonly width: string };
 
-export function Lanes({ update }: { readonly update: UpdateViewModel }): JSX.Element {
+interface LanesProps {
+  readonly update: UpdateViewModel;
+  /** Adds the image of each slot, and a lane of requests. It has a caption in place of a note. */
+  readonly isSubject?: boolean;
+}
+
+export function Lanes({ update, isSubject = false }: LanesProps): JSX.Element {
   const t = texts.value;
   const { from, to, lanes, transitions, otherSlots } = update;
+  const requests = (isSubject && update.requests) || [];
+  const end = Math.max(to, requests.at(-1)?.at ?? 0);
   // The axis grows a whole tick at a time, so that the bars stand still. The rest is room for the last label.
-  const seconds = Math.max(12, ((to - from) / second) * 1.12);
+  const seconds = Math.max(12, ((end - from) / second) * 1.12);
   const step =
     tickSteps.find((each) => each * maxTicks >= seconds) ?? 3_600 * Math.ceil(seconds / 3_600 / maxTicks);
   const ticks = Array.from({ length: Math.ceil(seconds / step) }, (_, i) => i * step);
   const length = ticks.length * step * second;
-  const place: Place = (start, end) => ({
+  const place: Place = (start, stop) => ({
     left: `${(100 * (start - from)) / length}%`,
-    width: `${(100 * Math.max(0, Math.min(end, from + length) - start)) / length}%`,
+    width: `${(100 * Math.max(0, Math.min(stop, from + length) - start)) / length}%`,
   });
   const tasks = lanes.flatMap((lane) => lane.tasks);
   const imagesOf = (areNew: boolean): string[] => [
@@ -41,8 +54,9 @@ export function Lanes({ update }: { readonly update: UpdateViewModel }): JSX.Ele
       <div class="lanes">
         <ul aria-label={t.slots}>
           {lanes.map((lane) => (
-            <Lane key={lane.name} lane={lane} now={to} place={place} />
+            <Lane key={lane.name} lane={lane} now={to} place={place} showsImage={isSubject} />
           ))}
+          {requests.length > 0 && <RequestLane requests={requests} place={place} />}
         </ul>
         <div class="axis" aria-hidden="true" style={{ '--lanes': lanes.length }}>
           {transitions
@@ -72,10 +86,24 @@ export function Lanes({ update }: { readonly update: UpdateViewModel }): JSX.Ele
           <i class="monitor" />
           {t.lanes.monitor}
         </li>
-        <li>
-          <i class="rest" />
-          {t.lanes.delay}
-        </li>
+        {lanes.some(({ delays }) => delays.length > 0) && (
+          <li>
+            <i class="rest" />
+            {t.lanes.delay}
+          </li>
+        )}
+        {requests.length > 0 && (
+          <li>
+            <i class="request" />
+            {t.lanes.answered}
+          </li>
+        )}
+        {requests.some(({ hasFailure }) => hasFailure) && (
+          <li>
+            <i class="request lost" />
+            {t.lanes.failed}
+          </li>
+        )}
         {update.passes.map(({ isRollback }) => (
           <li key={isRollback}>
             <i class={`batch ${isRollback ? 'back' : ''}`}>1</i>
@@ -84,7 +112,9 @@ export function Lanes({ update }: { readonly update: UpdateViewModel }): JSX.Ele
         ))}
         {otherSlots > 0 && <li>{t.otherSlots(otherSlots)}</li>}
       </ul>
-      {uncounted !== undefined && <p class="verdict-note">{t.notCounted(uncounted.name, uncounted.task)}</p>}
+      {uncounted !== undefined && !isSubject && (
+        <p class="verdict-note">{t.notCounted(uncounted.name, uncounted.task)}</p>
+      )}
     </>
   );
 }
@@ -95,8 +125,11 @@ interface LaneProps {
   readonly place: Place;
 }
 
-function Lane({ lane: { name, batches, delays, tasks }, now, place }: LaneProps): JSX.Element {
+function Lane({ lane, now, place, showsImage }: LaneProps & { readonly showsImage: boolean }): JSX.Element {
   const t = texts.value;
+  const { name, batches, delays, tasks } = lane;
+  const current =
+    tasks.findLast(({ running, ended }) => running !== undefined && ended === undefined) ?? tasks.at(-1);
   return (
     <li>
       <b>{name}</b>
@@ -115,6 +148,28 @@ function Lane({ lane: { name, batches, delays, tasks }, now, place }: LaneProps)
           <i key={at} class={`batch ${isRollback ? 'back' : ''}`} style={{ left: place(at, at).left }}>
             {number}
           </i>
+        ))}
+      </div>
+      {showsImage && <code>{current?.image.replace(/.*\//, '')}</code>}
+    </li>
+  );
+}
+
+function RequestLane({
+  requests,
+  place,
+}: {
+  readonly requests: readonly RequestSample[];
+  readonly place: Place;
+}): JSX.Element {
+  const t = texts.value;
+  const label = requests.some(({ hasFailure }) => hasFailure) ? t.lanes.failed : t.lanes.answered;
+  return (
+    <li class="request-lane">
+      <b>{t.lanes.requests}</b>
+      <div class="lane" role="img" aria-label={label}>
+        {requests.map(({ at, hasFailure }) => (
+          <i key={at} class={`request ${hasFailure ? 'lost' : ''}`} style={{ left: place(at, at).left }} />
         ))}
       </div>
     </li>

@@ -57,6 +57,19 @@ export function UpdateView({
   );
 }
 
+/** Only the states and the lanes, because a caption and a text go with it. */
+export function UpdateOfSubject({ update }: { readonly update: UpdateViewModel }): JSX.Element {
+  return (
+    <section
+      class={`update-view ${colourOf(serviceMarks.value.get(update.serviceId))}`}
+      aria-label={texts.value.updateOf(update.service)}
+    >
+      <States update={update} />
+      <Lanes update={update} isSubject />
+    </section>
+  );
+}
+
 /** Rows and columns of a grid with a track for the arrows between any two states. */
 const places: Readonly<Record<UpdateState, string>> = {
   paused: '1 / 1',

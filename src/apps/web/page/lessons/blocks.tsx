@@ -28,9 +28,12 @@ export function nextBlockOf({ view: { state }, section }: StepProps): CommandBlo
   return offered.flatMap((block) => block.commands.map(() => block))[state.commandsRun];
 }
 
+export function outputOf({ view, section }: StepProps, block: CommandBlock): string {
+  return view.outputs[commandBlocks([...section.before, ...section.after]).indexOf(block)] ?? '';
+}
+
 export function Blocks({ blocks, ...step }: StepProps & { readonly blocks: readonly Block[] }): JSX.Element {
-  const { view, section } = step;
-  const all = commandBlocks([...section.before, ...section.after]);
+  const { view } = step;
   const runnable = view.isDriving || view.isBusy ? undefined : nextBlockOf(step);
   return (
     <>
@@ -38,7 +41,7 @@ export function Blocks({ blocks, ...step }: StepProps & { readonly blocks: reado
         if (block.kind === 'prose') return <ProseText key={i} content={[block.prose]} />;
         if (block.kind === 'question') return <Choices key={i} question={block} view={view} />;
         if (block.kind === 'proof' || block.hidden) return null;
-        const output = view.outputs[all.indexOf(block)] ?? '';
+        const output = outputOf(step, block);
         return <Commands key={i} block={block} output={output} isRunnable={block === runnable} />;
       })}
     </>

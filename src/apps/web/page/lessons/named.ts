@@ -3,10 +3,12 @@
 import { type Inline, inlinesIn, sectionAt } from '../../../../tools/lessons/lesson.ts';
 import type { LessonView } from '../../protocol.ts';
 
-/** The words of the step's title, and of its instructions or, once it has ended, its result. */
+/** The nodes among the step's subjects. Without subjects, the words of its title, and of its instructions or, once it has ended, its result. */
 export function namesIn({ lesson, state }: LessonView): readonly string[] {
   const section = sectionAt(lesson, state.position);
   if (section === undefined) return [];
+  if (section.subjects.length > 0)
+    return section.subjects.flatMap(({ kind, name }) => (kind === 'node' ? name : []));
   const blocks = state.phase === 'working' || state.phase === 'differs' ? section.before : section.after;
   const prose = blocks.flatMap((block) => (block.kind === 'prose' ? [block.prose] : []));
   return inlinesIn([{ kind: 'paragraph', content: section.title }, ...prose]).flatMap(wordsOf);

@@ -1,15 +1,14 @@
-// The outcome of a step: what it still needs, the grade with its proof, and the end of the lesson.
+// The outcome of a step: what it still needs, the grade, and the end of the lesson.
 
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Grade } from '../../../../tools/lessons/grade.ts';
 import { questionOf, whatIfsOf } from '../../../../tools/lessons/lesson.ts';
 import { pace, part } from '../state/preferences.ts';
 import { seek } from '../state/seek.ts';
+import { showsEverything } from '../state/subject.ts';
 import { tell } from '../state/worker-link.ts';
-import { end, now } from '../state/world.ts';
+import { end } from '../state/world.ts';
 import { focusTerminal } from '../terminal/input.ts';
-import { moment } from '../timeline/format-time.ts';
 import { Output, type StepProps } from './blocks.tsx';
 import { InlineText, ProseText } from './prose.tsx';
 import { openNextVariant, replay } from './state.ts';
@@ -82,65 +81,16 @@ export function Verdict({ view: { state, isRepair }, section }: StepProps): JSX.
   if (content === undefined) return <p class="box">{w.noOutcome}</p>;
   return (
     <div class={`box grade ${grade.isCorrect === false ? 'wrong' : ''}`}>
-      <b>{grade.isCorrect === undefined ? w.stepDone : grade.isCorrect ? w.correct : w.incorrect}</b>
+      {grade.isCorrect !== undefined && <b>{grade.isCorrect ? w.correct : w.incorrect}</b>}
       <p>
-        <span class="note">{w.outcome}</span>
-        <br />
-        <InlineText content={content} />
+        <span class="note">{w.outcome}</span> <InlineText content={content} />
       </p>
     </div>
   );
 }
 
-/** The kind of cause that ends some lines of `lab explain`, such as `[fault]`. */
-const causeTag = / \[\p{L}+\]$/u;
-
-/** The events that prove the answer. Each links to its moment. */
-export function Proof({ grade: { moments, at } }: { readonly grade: Grade }): JSX.Element {
-  const w = words.value;
-  const decisive = moments.at(-1);
-  return (
-    <div class="proof">
-      {now.value === Math.min(at, end.value) ? (
-        <p>{w.proof(moment(at, 3))}</p>
-      ) : (
-        <button type="button" class="button second" onClick={() => seek(at)}>
-          {w.showProof(moment(at, 3))}
-        </button>
-      )}
-      {decisive !== undefined && (
-        <p>
-          <button type="button" class="decisive" onClick={() => seek(decisive.at)}>
-            {w.decidedAt(moment(decisive.at, 3))}
-          </button>{' '}
-          <b>{decisive.text.replace(causeTag, '')}</b>
-        </p>
-      )}
-      {moments.length > 0 && (
-        <details>
-          <summary>{w.causes}</summary>
-          <ol class="story fine">
-            {moments.map((each, i) => (
-              <li key={i} class={each.at === now.value ? 'now' : ''}>
-                <button
-                  type="button"
-                  class="when"
-                  aria-label={w.showMoment(moment(each.at, 3))}
-                  onClick={() => seek(each.at)}
-                >
-                  <time>{moment(each.at, 3)}</time>
-                </button>
-                <span>{each.text}</span>
-              </li>
-            ))}
-          </ol>
-        </details>
-      )}
-    </div>
-  );
-}
-
 function playFreely(): void {
+  showsEverything.value = true;
   seek(end.value);
   tell({ kind: 'speed', speed: pace.value });
   part.value = 'terminal';

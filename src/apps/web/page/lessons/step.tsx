@@ -10,9 +10,10 @@ import { copyLink } from '../state/files.ts';
 import { tell } from '../state/worker-link.ts';
 import { branches, shown } from '../state/world.ts';
 import { Blocks, nextBlockOf, Solution, type StepProps } from './blocks.tsx';
+import { Reason } from './evidence.tsx';
 import { progress } from './progress.ts';
 import { InlineText, ProseText } from './prose.tsx';
-import { Differences, Ending, Missing, Proof, Verdict } from './result.tsx';
+import { Differences, Ending, Missing, Verdict } from './result.tsx';
 import {
   act,
   closeLesson,
@@ -31,7 +32,7 @@ export function Step(step: StepProps): JSX.Element {
   const w = words.value;
   const { view, section } = step;
   const { lesson, state } = view;
-  const { position, phase, grade, hintsShown } = state;
+  const { position, phase, hintsShown } = state;
   const isFirst = view.isTest || (position.step === 0 && position.whatIf === undefined);
   const isTask = solutionOf(section).length > 0;
   const text = useRef<HTMLElement>(null);
@@ -83,9 +84,8 @@ export function Step(step: StepProps): JSX.Element {
           {(phase === 'showing' || phase === 'done') && (
             <div class="part result">
               <Verdict {...step} />
+              {phase === 'done' && <Reason {...step} />}
               {view.hasDetour && !isTask && <p class="note">{w.detour}</p>}
-              {phase === 'done' && grade !== undefined && <Proof grade={grade} />}
-              {phase === 'done' && <Blocks {...step} blocks={section.after} />}
               {phase === 'done' && <Solution {...step} />}
               {phase === 'done' && isLastStep(view) && !view.isTest && <Ending view={view} />}
             </div>

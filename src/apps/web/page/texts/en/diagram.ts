@@ -145,7 +145,7 @@ export const diagramTexts = {
   registry: 'Registry',
   registryDown: 'down',
   notPushed: 'not pushed',
-  otherVersion: 'No tag in the registry points to this version.',
+  otherVersion: 'not the registry’s version',
   balancer: 'Load balancer',
   backendStates: { up: 'up', down: 'down' },
   balancerDown: 'does not respond',
@@ -178,4 +178,18 @@ export const diagramTexts = {
   enter: (group: string) => `Enter ${group}`,
   find: 'Find a machine, task or service',
   nothingFound: 'Nothing has this name.',
+
+  // The stage of a subject.
+  showAll: 'Show all',
+  showLess: 'Show less',
+  doesNotExist: 'does not exist',
+  noSuchService: (hasContainers: boolean) =>
+    `no service, ${hasContainers ? 'but containers' : 'no container'}`,
+  taskColumns: {
+    task: 'Task',
+    machine: 'Machine',
+    container: 'Container',
+    output: 'Last printed',
+    time: 'When it ran →',
+  },
 };

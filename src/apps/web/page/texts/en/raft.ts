@@ -1,7 +1,8 @@
 // English texts of the Raft view.
 
-import { fieldsText } from '../../../../../lab/observe/raft/text.ts';
+import { fieldsText, isIgnored, refusalReason } from '../../../../../lab/observe/raft/text.ts';
 import type { RaftMessageFields } from '../../../../../lab/observe/view-model/view-model.ts';
+import type { VoteRefusal } from '../../../../../simulation/manager/context.ts';
 import { capital, list, many, seconds } from './format.ts';
 
 export const raftTexts = {
@@ -14,6 +15,14 @@ export const raftTexts = {
   splitTitle: (term: number) => `The vote of term ${term} is split.`,
   splitMore: (term: number) =>
     `A manager votes once per term, so nobody can win term ${term}. Each waits for a new random timeout, and the first asks again.`,
+
+  ballots: {
+    leaderless: (seconds: number) => `No leader for ${seconds} s`,
+    asks: 'asks for votes',
+    wins: 'asks for votes, and wins',
+    refusal: (voter: string, candidate: string, refusal: VoteRefusal) =>
+      `${voter} ${isIgnored(refusal) ? 'ignores it' : 'refuses'}: ${refusalReason(voter, candidate, refusal)}`,
+  },
 
   logs: 'Raft log of each manager',
   logsOf: (managers: readonly string[]) => `Raft logs of ${list(managers)}`,
@@ -33,6 +42,7 @@ export const raftTexts = {
   },
   numberIsTerm: 'number: term',
   replaced: 'replaced',
+  deleted: 'deleted',
   noteUnconfirmed: (machine: string) =>
     `The entry with ✓ is committed, but ${machine} does not know that yet. No manager without it can win an election.`,
   noteConflict: (machine: string, index: number, term: number, command: string | undefined) =>

@@ -150,7 +150,7 @@ export const diagramTexts: typeof english = {
   registry: '镜像仓库',
   registryDown: '不可用',
   notPushed: '尚未推送',
-  otherVersion: '镜像仓库中没有标签指向这个版本。',
+  otherVersion: '不是镜像仓库里的版本',
   balancer: '负载均衡器',
   backendStates: { up: '可用', down: '不可用' },
   balancerDown: '无响应',
@@ -198,4 +198,10 @@ export const diagramTexts: typeof english = {
   enter: (group) => `进入 ${group}`,
   find: '查找机器、任务或服务',
   nothingFound: '没有这个名称。',
+
+  showAll: '显示全部',
+  showLess: '只看重点',
+  doesNotExist: '不存在',
+  noSuchService: (hasContainers) => `没有服务，${hasContainers ? '但仍有容器' : '也没有容器'}`,
+  taskColumns: { task: '任务', machine: '机器', container: '容器', output: '最近的输出', time: '运行时段 →' },
 };

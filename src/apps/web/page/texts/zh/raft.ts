@@ -1,5 +1,7 @@
 // Chinese texts of the Raft view.
 
+import { refusalReason } from '../../../../../lab/observe/raft/chinese-text.ts';
+import { isIgnored } from '../../../../../lab/observe/raft/text.ts';
 import type { RaftMessageFields, SplitVote } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { raftTexts as english } from '../en/raft.ts';
 import { list, seconds } from './format.ts';
@@ -45,6 +47,14 @@ export const raftTexts: typeof english = {
   splitMore: (term) =>
     `管理节点每个任期只投一票，所以没有谁能赢得任期 ${term}。每个节点重新等待一个随机的超时，最先超时的再次请求投票。`,
 
+  ballots: {
+    leaderless: (seconds) => `${seconds} 秒没有领导者`,
+    asks: '请求投票',
+    wins: '请求投票，并当选',
+    refusal: (voter, _candidate, refusal) =>
+      `${voter} ${isIgnored(refusal) ? '不予理会' : '拒绝'}：${refusalReason(voter, refusal)}`,
+  },
+
   logs: '各管理节点的 Raft 日志',
   logsOf: (managers) => `${list(managers)} 的 Raft 日志`,
   commit: '提交',
@@ -62,6 +72,7 @@ export const raftTexts: typeof english = {
     unknown: '无法读取',
   },
   numberIsTerm: '数字：任期',
+  deleted: '已删除',
   replaced: '已替换',
   noteUnconfirmed: (machine) => `带 ✓ 的条目已提交，但 ${machine} 还不知道。没有它的管理节点无法赢得选举。`,
   noteConflict: (machine, index, term, command) =>

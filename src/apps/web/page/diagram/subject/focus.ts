@@ -1,0 +1,91 @@
+// Leaves out of the view models what does not concern the subjects.
+
+import type {
+  MachineViewModel,
+  ServiceViewModel,
+  SwarmView,
+} from '../../../../../lab/observe/view-model/view-model.ts';
+import type { Subject, SubjectKind } from '../../../../../tools/lessons/subject.ts';
+import { isTaskOf } from '../../../../../tools/lessons/subject-state.ts';
+
+/** Up to this many machines, a service is also about those on which it does not run. */
+const fewMachines = 5;
+
+function namesOf(subjects: readonly Subject[], ...kinds: SubjectKind[]): string[] {
+  return subjects.flatMap(({ kind, name }) => (kinds.includes(kind) ? name : []));
+}
+
+/** The services that are named, or whose slots are. */
+function ownersIn(subjects: readonly Subject[]): string[] {
+  const names = namesOf(subjects, 'service', 'image', 'update', 'task', 'logs');
+  return names.map((name) => name.replace(/\.\d+$/, ''));
+}
+
+export function servicesAbout(
+  subjects: readonly Subject[],
+  all: readonly ServiceViewModel[],
+): readonly ServiceViewModel[] {
+  const [owners, stacks] = [ownersIn(subjects), namesOf(subjects, 'stack')];
+  return all.filter(({ name, stack = '' }) => owners.includes(name) || stacks.includes(stack));
+}
+
+/** Also those of a machine that is cut off, which the swarm has replaced. */
+export function containersOf({ id }: ServiceViewModel, all: readonly MachineViewModel[]): number {
+  return all
+    .flatMap(({ tasks }) => tasks)
+    .filter(({ service, state }) => service === id && state === 'running').length;
+}
+
+/** @param services those that the subjects are about */
+export function machinesAbout(
+  subjects: readonly Subject[],
+  services: readonly ServiceViewModel[],
+  all: readonly MachineViewModel[],
+): readonly MachineViewModel[] {
+  const reduced = all.map((machine) => reducedMachine(machine, subjects, services));
+  const main = subjects[0]?.kind;
+  if (all.length <= fewMachines && main !== 'volume' && main !== 'quorum') return reduced;
+  const hasQuorum = subjects.some(({ kind }) => kind === 'quorum');
+  const concerned = reduced.filter(
+    ({ name, role, truth, tasks, volumes }) =>
+      namesOf(subjects, 'node').includes(name) ||
+      (hasQuorum && role === 'manager') ||
+      truth !== 'on' ||
+      tasks.length > 0 ||
+      volumes !== undefined,
+  );
+  return concerned.length > 0 ? concerned : reduced;
+}
+
+function reducedMachine(
+  machine: MachineViewModel,
+  subjects: readonly Subject[],
+  services: readonly ServiceViewModel[],
+): MachineViewModel {
+  const { ports: _ports, networks: _networks, images, volumes = [], containers, ...rest } = machine;
+  // The tasks of a service that is removed may still run.
+  const owners = [...ownersIn(subjects), ...services.map(({ name }) => name)];
+  const isNamed = namesOf(subjects, 'node').includes(machine.name);
+  const hasAllTasks = owners.length === 0 && subjects[0]?.kind === 'node';
+  const ownVolumes = volumes.filter(({ name }) => namesOf(subjects, 'volume').includes(name));
+  return {
+    ...rest,
+    tasks: machine.tasks.filter((task) => hasAllTasks || owners.some((owner) => isTaskOf(owner, task))),
+    ...(ownVolumes.length > 0 && { volumes: ownVolumes }),
+    ...(images && namesOf(subjects, 'image').length > 0 && { images }),
+    ...(containers && isNamed && { containers }),
+  };
+}
+
+/** Keeps `count` columns of the logs: from the one before an index on, or else the last. */
+export function logAround(swarm: SwarmView, index: number | undefined, count: number): SwarmView {
+  const { log, managers } = swarm;
+  const column = log.findIndex((entry) => entry.index === index);
+  const last = log.length - count;
+  const from = Math.max(0, column < 0 ? last : Math.min(column - 1, last));
+  return {
+    ...swarm,
+    log: log.slice(from, from + count),
+    managers: managers.map((manager) => ({ ...manager, copies: manager.copies.slice(from, from + count) })),
+  };
+}
