@@ -124,6 +124,10 @@ export interface LessonView {
   readonly isQuestionOpen: boolean;
   /** The learner has run commands that the lesson did not suggest, so the swarm may differ from the text. */
   readonly hasDetour: boolean;
+  /** The goal of a task, line by line. Absent in other steps. */
+  readonly checklist?: readonly { readonly text: readonly Inline[]; readonly isMet: boolean }[];
+  /** What the repair of an exercise has given up. */
+  readonly prices: readonly (readonly Inline[])[];
   readonly unmet?: UnmetText;
   /** What `lab explain` knows about `unmet`. */
   readonly reason?: string;

@@ -14,7 +14,9 @@ import {
 } from '../../../tools/lessons/lesson.ts';
 import { LessonError, parseLesson } from '../../../tools/lessons/parse.ts';
 import { LessonPlayer, stepTimeout, type Unmet } from '../../../tools/lessons/player.ts';
-import { type UnmetText, unmetText } from '../../../tools/lessons/unmet-text.ts';
+import { priceText } from '../../../tools/lessons/price-text.ts';
+import { isTask } from '../../../tools/lessons/task.ts';
+import { conditionText, type UnmetText, unmetText } from '../../../tools/lessons/unmet-text.ts';
 import { hasVariants, variantOf } from '../../../tools/lessons/variant.ts';
 import type { LessonAction, LessonView, UserFile } from '../protocol.ts';
 import { Run } from './run.ts';
@@ -100,6 +102,8 @@ export class LessonRun {
   #showsUnmet = false;
   #unmet: { readonly value: Unmet | undefined; readonly at: number } | undefined;
   #reason: { readonly of: string; readonly text: string | undefined } | undefined;
+  /** Which lines of a task's goal hold, and a summary of the run when they were evaluated. */
+  #checked: { readonly run: string; readonly lines: readonly boolean[] } | undefined;
   #isStuck = false;
   #sent = '';
 
@@ -213,6 +217,7 @@ export class LessonRun {
       case 'next':
         if (player.state.phase !== 'done' || !player.next()) break;
         this.#outputs = [];
+        this.#checked = undefined;
         this.#showsUnmet = false;
         this.#pollAt = this.run.now;
         this.#stop();
@@ -288,6 +293,8 @@ export class LessonRun {
       isQuestionOpen: this.#player.isQuestionOpen && this.#drive === undefined,
       hasDetour: this.#hasDetour,
       outputs: [...this.#outputs],
+      ...(isTask(lesson, state.position) && { checklist: this.#checklist() }),
+      prices: (state.prices ?? []).map((price) => priceText(price, lesson.language)),
       ...(unmet && { unmet }),
       ...(reason !== undefined && { reason }),
       ...(state.phase === 'differs' && {
@@ -303,6 +310,20 @@ export class LessonRun {
   get #hasEnded(): boolean {
     const { phase } = this.#player.state;
     return phase === 'done' || phase === 'differs';
+  }
+
+  /** It is evaluated on a copy of the world, so only when something has changed and the lesson is at rest. */
+  #checklist(): NonNullable<LessonView['checklist']> {
+    const { lesson, seed } = this.#choice;
+    const { state, isAtPrompt } = this.#player;
+    const run = JSON.stringify([state.phase, this.run.lines.length, this.run.swarm.changes]);
+    if (this.#checked?.run !== run && isAtPrompt && this.#drive === undefined)
+      this.#checked = { run, lines: this.#player.checklist() };
+    const goal = sectionAt(variantOf(lesson, seed), state.position)?.until ?? [];
+    return goal.map((line, i) => ({
+      text: conditionText(line, lesson.language),
+      isMet: this.#checked?.lines[i] === true,
+    }));
   }
 
   /** It takes a replay, so it is found once for each unmet condition, when a wait for the goal has given up. */

@@ -74,7 +74,8 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
         .first()
         .evaluate((cell) => getComputedStyle(cell).getPropertyValue('--term-fill'));
     expect(await colourOf(/^2 /)).not.toBe(await colourOf(/^[3-9] /));
-    await page.locator('.proof .decisive').click();
+    await page.locator('.evidence > summary').click();
+    await page.locator('.evidence .when').last().click();
     await page.getByText(/is committed, but manager2 does not know/).waitFor();
     expect(await page.locator('.log .unconfirmed').count()).toBe(2);
     expect(await page.locator('.log .uncommitted').count()).toBe(0);

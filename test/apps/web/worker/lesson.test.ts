@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { LessonAction, ToPage, ToWorker } from '../../../../src/apps/web/protocol.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
-import { exerciseText, fence } from '../../../tools/lessons/lessons.ts';
+import { exerciseText, fence, lessonText } from '../../../tools/lessons/lessons.ts';
 
 const scaling = `# Scaling
 
@@ -157,6 +157,28 @@ test('nothing shows the setup of an exercise: not the past, a branch, an export 
   expect(JSON.stringify(marks)).not.toMatch(/drain|service create/);
   // The restored page is no exercise any more, so its own `lab explain` answers.
   expect(output()).not.toMatch(/\$ docker (?:node update|service create)/);
+});
+
+test('a task lists its goal, and ticks each line once it holds', async () => {
+  const task = [
+    fence('sh solution', 'touch a', 'docker service scale -d web=2'),
+    fence('sh until', 'test -f a # There is a file.', 'lab expect tasks web 2'),
+  ];
+  const { view, type } = await openLesson(lessonText(...task));
+  const ticks = () => view()?.checklist?.map(({ isMet }) => isMet);
+  expect(view()?.checklist?.[0]?.text).toMatchObject([{ text: 'There is a file.' }]);
+  expect(ticks()).toEqual([false, false]);
+  await type('touch a');
+  expect(ticks()).toEqual([true, false]);
+  await type('docker service scale -d web=2');
+  expect(ticks()).toEqual([true, true]);
+});
+
+test('the explanation below a goal reaches the panel, and not the terminal', async () => {
+  const { view, act, output } = await openLesson(`${scaling}${fence('sh', 'lab explain web')}`, 1);
+  await act({ do: 'run' });
+  expect(view()?.outputs[1]).toContain('web.2');
+  expect(output()).not.toMatch(/lab explain|orchestrator/);
 });
 
 test('a failed command ends the wait at once', async () => {

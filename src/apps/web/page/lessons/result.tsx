@@ -1,4 +1,4 @@
-// The outcome of a step: what it still needs, the grade, and the end of the lesson.
+// The outcome of a step: its goal, what it still needs, the grade, the price of a repair, and the end of the lesson.
 
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
@@ -13,6 +13,40 @@ import { Output, type StepProps } from './blocks.tsx';
 import { InlineText, ProseText } from './prose.tsx';
 import { openNextVariant, replay } from './state.ts';
 import { words } from './words.ts';
+
+export function Checklist({ view: { checklist } }: StepProps): JSX.Element | null {
+  const w = words.value;
+  if (checklist === undefined) return null;
+  return (
+    <div class="box goal">
+      <b>{w.goal}</b>
+      <ul>
+        {checklist.map(({ text, isMet }, i) => (
+          <li key={i} class={isMet ? 'met' : ''}>
+            <i role="img" aria-label={isMet ? w.met : w.notMet} />
+            <span>
+              <InlineText content={text} />
+            </span>
+          </li>
+        ))}
+      </ul>
+    </div>
+  );
+}
+
+export function Prices({ view: { prices } }: StepProps): JSX.Element | null {
+  if (prices.length === 0) return null;
+  return (
+    <div class="box price">
+      <b>{words.value.price}</b>
+      {prices.map((sentence, i) => (
+        <p key={i}>
+          <InlineText content={sentence} />
+        </p>
+      ))}
+    </div>
+  );
+}
 
 export function Missing({
   view: { unmet, reason, isDriving, isStuck, isRepair, state },

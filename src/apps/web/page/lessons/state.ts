@@ -208,12 +208,13 @@ effect(() => {
   history.replaceState(null, '', location.href.replace(/#.*/, '') + (fragment.value ?? ''));
 });
 
-// The repair is made in the terminal, which on a phone hides the lesson.
-const isRepaired = computed(
-  () => lessonView.value?.isRepair === true && lessonView.value.state.phase === 'done',
-);
+// A repair or a task is done in the terminal, which on a phone hides the lesson.
+const isSolved = computed(() => {
+  const view = lessonView.value;
+  return view?.state.phase === 'done' && (view.isRepair || view.checklist !== undefined);
+});
 effect(() => {
-  if (isRepaired.value) showLessons();
+  if (isSolved.value) showLessons();
 });
 
 // When a lesson is over, its swarm is the learner's to share.

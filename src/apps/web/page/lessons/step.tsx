@@ -13,7 +13,7 @@ import { Blocks, nextBlockOf, Solution, type StepProps } from './blocks.tsx';
 import { Reason } from './evidence.tsx';
 import { progress } from './progress.ts';
 import { InlineText, ProseText } from './prose.tsx';
-import { Differences, Ending, Missing, Verdict } from './result.tsx';
+import { Checklist, Differences, Ending, Missing, Prices, Verdict } from './result.tsx';
 import {
   act,
   closeLesson,
@@ -63,6 +63,7 @@ export function Step(step: StepProps): JSX.Element {
           </h2>
           {position.whatIf !== undefined && <p class="note">{w.rewound(position.step + 1)}</p>}
           <Blocks {...step} blocks={section.before} />
+          <Checklist {...step} />
         </div>
         {(isFirst || isTask) && phase === 'working' && !view.hasDetour && (
           <p class="note">{view.isRepair ? w.exerciseUsage : isTask ? w.taskUsage : w.usage}</p>
@@ -84,6 +85,7 @@ export function Step(step: StepProps): JSX.Element {
           {(phase === 'showing' || phase === 'done') && (
             <div class="part result">
               <Verdict {...step} />
+              <Prices {...step} />
               {phase === 'done' && <Reason {...step} />}
               {view.hasDetour && !isTask && <p class="note">{w.detour}</p>}
               {phase === 'done' && <Solution {...step} />}
@@ -184,6 +186,7 @@ function Buttons(step: StepProps): JSX.Element {
   }, [label, hintsShown]);
   const home = branches.value.find(({ isLesson }) => isLesson);
   const link = fragment.value;
+  const solve = (): void => replay({ kind: 'solve-step' });
   const choices: readonly Choice[] = [
     ...(phase === 'working' ? [{ what: w.check, choose: () => act({ do: 'check' }) }] : []),
     ...(isAsking(step) && nextBlockOf(step)
@@ -196,7 +199,7 @@ function Buttons(step: StepProps): JSX.Element {
     ...(phase === 'working' && solutionOf(section).length > 0 && !view.state.showsSolution
       ? [{ what: w.showSolution, choose: () => act({ do: 'solution' }) }]
       : []),
-    { what: w.solve, more: w.solveMore, choose: () => replay({ kind: 'solve-step' }) },
+    { what: w.solve, more: w.solveMore, choose: solve },
     ...(link === undefined ? [] : [{ what: w.copyLink, choose: () => void copyLink(link) }]),
   ];
   return (
@@ -226,6 +229,11 @@ function Buttons(step: StepProps): JSX.Element {
       {phase === 'working' && hintsShown < section.hints.length && (view.isRepair || !view.isTest) && (
         <button type="button" class="quiet" onClick={() => act({ do: 'hint' })}>
           {view.isRepair && hintsShown + 1 === section.hints.length ? w.lastHint : w.hint}
+        </button>
+      )}
+      {phase === 'working' && view.checklist !== undefined && !view.isTest && !view.isDriving && (
+        <button type="button" class="quiet" onClick={solve}>
+          {w.skipTask}
         </button>
       )}
       <button
