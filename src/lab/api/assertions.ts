@@ -94,7 +94,9 @@ export class LabAssertions extends LabRaft {
   }
 
   #pass(description: string): void {
-    this.driver.session.faults.noteAssertion();
-    this.driver.session.addStoryLine('kept', '', description);
+    const { session } = this.driver;
+    session.assertedAt = session.swarm.world.now;
+    session.faults.noteAssertion();
+    session.addStoryLine('kept', '', description);
   }
 }

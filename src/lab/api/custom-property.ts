@@ -1,7 +1,7 @@
 // Properties whose condition is a TypeScript function.
 
 import type { Lab } from '../../lab/api/lab.ts';
-import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { Rejection, ScenarioFailure } from '../../lab/base/failure.ts';
 import { oneOf, text } from '../../lab/base/validate.ts';
 import { parseWithin } from '../../lab/properties/conditions/parse.ts';
 import type { Probe } from '../../lab/properties/conditions/probe.ts';
@@ -88,6 +88,7 @@ function functionProbe(
     } catch (error) {
       // There may be nothing to inspect yet, such as a service that is created later.
       if (error instanceof ScenarioFailure) return error.message.replace(/^at [\d:.]+: /, '');
+      if (error instanceof Rejection) return error.message;
       if (error instanceof InvalidCondition) throw error;
       throw new InvalidCondition(`its condition threw ${String(error)}`);
     } finally {

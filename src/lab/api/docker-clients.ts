@@ -23,6 +23,7 @@ import { quoted, splitCommandLine } from '../base/shell-words.ts';
 import { formatTime, standardEpoch } from '../base/time.ts';
 import { list, text } from '../base/validate.ts';
 import { noteStaleTasks } from '../observe/stale-records.ts';
+import type { TaskView } from '../observe/views.ts';
 import { connect } from '../session/connect.ts';
 import type { Driver } from './driver.ts';
 
@@ -136,7 +137,9 @@ export class DockerClients {
     return this.#command(host, textOf(line), undefined, () => {
       const address = { address: defaultAddress, endpoint: this.engine(host), failure: undefined };
       try {
-        return this.#drive(read(createClient(address, undefined)));
+        const listed = this.#drive(read(createClient(address, undefined)));
+        if (!this.#isPolling && listsAllReplicas(line)) this.#noteStaleReplicas();
+        return listed;
       } catch (error) {
         throw new Rejection(failureText(error));
       }
@@ -176,6 +179,11 @@ export class DockerClients {
       context.recorder?.endDocker();
       this.#driver.checkLimits();
     }
+  }
+
+  /** For a condition that has listed the tasks of a service. */
+  noteListedTasks(service: string, tasks: readonly TaskView[]): void {
+    if (this.#isReadOnly && !this.#isPolling) noteStaleTasks(this.#driver.session, service, tasks);
   }
 
   #noteStaleReplicas(): void {

@@ -186,7 +186,16 @@ export class Lab extends LabAssertions {
    * `lab.traffic({ from: 'web.1', to: 'db' })`.
    */
   traffic(options: TrafficOptions): Traffic {
-    const traffic = this.#requests.traffic(options);
+    const traffic = this.#requests.traffic(options, (host) =>
+      this.#session.notSimulated.add({
+        kind: 'simplification',
+        id: 'lost-client',
+        isIncidental: true,
+        subject: host,
+        what: `traffic from ${host} stopped with that machine, and the requests that were never sent do not count as failed`,
+        remedy: 'send from outside the swarm, or state "SERVICE.success = 100% from CLIENT"',
+      }),
+    );
     this.#traffic.push(traffic);
     return traffic;
   }

@@ -135,8 +135,11 @@ export class Operator {
     /** `docker service ls`, sorted by name. */
     ls: (): readonly listings.ServiceView[] => this.#read(['service', 'ls'], listings.services),
     /** `docker service ps NAME`: its tasks, old ones included. */
-    ps: (name: string): readonly TaskView[] =>
-      this.#read(['service', 'ps', name], (client) => listings.tasks(client, name)),
+    ps: (name: string): readonly TaskView[] => {
+      const tasks = this.#read(['service', 'ps', name], (client) => listings.tasks(client, name));
+      this.#clients.noteListedTasks(name, tasks);
+      return tasks;
+    },
     /** `docker service logs NAME`: the lines of its output. NAME may be a task ID. */
     logs: (name: string, given: LogOptions = {}): readonly string[] => {
       const line = ['service', 'logs', ...logFlags(given), name];

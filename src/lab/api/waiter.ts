@@ -17,6 +17,7 @@ import { Inspector } from '../observe/inspector.ts';
 import { noRestart, type PendingRestart, restartOfNode, restartUnder } from '../observe/restarts.ts';
 import { stableLeader } from '../observe/stable-leader.ts';
 import {
+  noteFrozenContainers,
   noteIsolatedTasks,
   noteLostMajority,
   noteStaleNodes,
@@ -71,6 +72,18 @@ export class Waiter extends Inspector {
     const nodes = super.nodes();
     if (!this.clients.isPolling) noteStaleNodes(this.driver.session, nodes);
     return nodes;
+  }
+
+  override containers(host: string): readonly string[] {
+    const names = super.containers(host);
+    if (names.length > 0 && !this.clients.isPolling) noteFrozenContainers(this.driver.session, host);
+    return names;
+  }
+
+  override converged(service?: string): boolean {
+    const isConverged = super.converged(service);
+    if (isConverged && !this.clients.isPolling) noteIsolatedTasks(this.driver.session, service);
+    return isConverged;
   }
 
   /** Advances virtual time: `lab.wait('10s')`. */
@@ -155,7 +168,6 @@ export class Waiter extends Inspector {
       never: () => convergenceBlocker(this.#swarm, service),
       lacking: () => blockingTaskError(this.#swarm, service, (name) => this.converged(name)),
     });
-    noteIsolatedTasks(this.driver.session, service);
     this.driver.context.recorder?.converged(service, limit);
   }
 

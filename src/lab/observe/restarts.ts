@@ -4,6 +4,7 @@
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
 import type { Node, Task } from '../../simulation/model/objects.ts';
+import type { TaskSpec } from '../../simulation/model/spec.ts';
 import { type NodeState, TaskState } from '../../simulation/model/state.ts';
 import { cachedUntilChange } from './blockers.ts';
 import { areAllConverged, ConvergenceCache, isConverged, shouldRun } from './converged.ts';
@@ -35,10 +36,21 @@ export function restartUnder(swarm: Swarm, service: string | undefined): Pending
   );
   const cache = new ConvergenceCache();
   const stop = cachedUntilChange(swarm, () => {
-    const task = convergedTasks(swarm, service, cache).find((each) => isBeingStopped(swarm, each));
+    const task = convergedTasks(swarm, service, cache).find(
+      (each) => isBeingStopped(swarm, each) || isBeingEvicted(swarm, each),
+    );
     return task && `a container of ${task.serviceAnnotations.name} is still stopping`;
   });
   return () => restart() ?? stop();
+}
+
+/** Whether its node has lost a label, and the leader has yet to reject it (R-O117). A changed service is the updater's. */
+function isBeingEvicted(swarm: Swarm, task: Task): boolean {
+  const state = swarm.state();
+  const [service, node] = [state?.get('service', task.serviceId), state?.get('node', task.nodeId)];
+  if (service === undefined || node?.spec.availability !== 'active' || !shouldRun(task)) return false;
+  const isAllowed = ({ placement }: TaskSpec): boolean => meetsConstraints(placement.constraints, node);
+  return swarm.leader() !== undefined && !isAllowed(task.spec) && !isAllowed(service.spec.task);
 }
 
 /** None before the convergence, so that a large deployment is not scanned after every change. */

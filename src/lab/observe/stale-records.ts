@@ -4,9 +4,10 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { hasDaemon } from '../../simulation/faults/actions.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
-import { countReachedMembers, leaderBlocker } from './blockers.ts';
+import { countReachedMembers, leaderBlocker, reachesManager } from './blockers.ts';
 import { shouldRun } from './converged.ts';
 import type { NotSimulatedList } from './not-simulated.ts';
+import { electableManagers } from './quiescence.ts';
 import { runsOn } from './running.ts';
 import type { NodeView, TaskView } from './views.ts';
 
@@ -88,7 +89,7 @@ export function noteLostMajority({ swarm, notSimulated }: Run): void {
   });
 }
 
-/** For a wait or an assertion that has counted the managers. */
+/** For a test that has counted the managers, or found a leader. */
 export function noteFrozenManagers({ swarm, notSimulated }: Run): void {
   for (const [host] of swarm.managers()) {
     if (!swarm.world.isPaused(host)) continue;
@@ -99,6 +100,17 @@ export function noteFrozenManagers({ swarm, notSimulated }: Run): void {
       remedy: 'use the condition `has quorum`, or check the status of its node',
     });
   }
+}
+
+/** For a test that has found containers on a machine. */
+export function noteFrozenContainers({ swarm, notSimulated }: Run, machine: string): void {
+  if (!swarm.world.isPaused(machine)) return;
+  notSimulated.add({
+    ...staleRecords,
+    locations: [machine],
+    what: 'the test counted the containers of a frozen machine',
+    remedy: 'count what really runs, with lab.alive',
+  });
 }
 
 /** For a wait or an assertion that has found a service converged. @param service default: all */
@@ -123,8 +135,11 @@ export function noteIsolatedTasks({ swarm, notSimulated }: Run, service: string 
 }
 
 function isCutFromManagers(swarm: Swarm, machine: string): boolean {
-  const others = swarm.managers().filter(([host]) => host !== machine);
-  return others.length > 0 && others.every(([host]) => swarm.world.isCut(machine, host));
+  const electable = electableManagers(swarm);
+  const others = electable.length > 0 ? electable : swarm.managers().filter(([host]) => host !== machine);
+  const isConnected = (manager: string): boolean =>
+    manager === machine || (reachesManager(swarm, machine, manager) && !swarm.world.isCut(manager, machine));
+  return others.length > 0 && !others.some(([host]) => isConnected(host));
 }
 
 /** The IDs of the services that have had a failed or rejected task. */

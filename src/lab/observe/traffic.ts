@@ -84,7 +84,8 @@ export class RequestSender {
     this.#until = until;
   }
 
-  traffic(given: TrafficOptions): Traffic {
+  /** @param onLost called with the machine that sends, if it fails while the stream runs */
+  traffic(given: TrafficOptions, onLost?: (host: string) => void): Traffic {
     checkTraffic('traffic', given);
     const { to, from, timeout = defaultTimeout, every, perSecond, keepAlive = false } = given;
     const interval = intervalOf(every, perSecond);
@@ -102,7 +103,21 @@ export class RequestSender {
     this.#onLine(from ?? clientName, `sends a request to ${to} every ${interval / millisecond} ms`);
     const stream = { target: origin.target, every: interval, timeout: limit, keepAlive };
     const started = this.#swarm.startRequests(origin.host, stream, unlimited, (note) => traffic.hear(note));
+    if (onLost !== undefined && origin.host !== clientName) this.#watchSender(origin.host, traffic, onLost);
     return traffic;
+  }
+
+  #watchSender(host: string, traffic: Traffic, onLost: (host: string) => void): void {
+    const swarm = this.#swarm;
+    const sender = swarm.memoryOf(host);
+    let isLost = false;
+    swarm.watch({
+      handled: () => {
+        if (isLost || !traffic.isSending) return;
+        isLost = swarm.memoryOf(host) !== sender || swarm.world.isPaused(host);
+        if (isLost) onLost(host);
+      },
+    });
   }
 
   request(to: string, options: RequestOptions): Reply {

@@ -1,4 +1,4 @@
-// The limits of default properties, from Docker's timers. All are in microseconds, and rounded up to whole minutes.
+// The limits of default properties, from Docker's timers. All are in microseconds.
 
 import { maxReconnectDelay } from '../../simulation/manager/connection.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
@@ -20,6 +20,11 @@ export const quorumLimit = wholeMinutes(maxReconnectDelay + 6 * electionRound);
 
 /** For a task that is lost together with the leader. */
 export const replacementLimit = wholeMinutes(electionLimit + registrationGrace + defaultRestartDelay);
+
+/** Until the leader marks a silent node down: three heartbeats, each with up to 0.5 s of jitter. */
+export function detectionLimit(heartbeat: number): number {
+  return 3 * (heartbeat + second / 2);
+}
 
 function wholeMinutes(time: number): number {
   return Math.ceil(time / minute) * minute;

@@ -184,6 +184,12 @@ export function endIfTornDown(monitor: Monitor, { subjects }: PropertyHost): voi
   if (monitor.metSince === undefined || !subjects.isRemoved(service)) return;
   const incomplete = monitor.probe.measurement?.incomplete();
   if (incomplete !== undefined) monitor.fail('not tested', `${service} was removed, and ${incomplete}`);
+  if (subjects.hasLeftItsStack(service))
+    addCaveat(monitor.result, {
+      id: 'ended-early',
+      text: `${JSON.stringify(monitor.result.text)} ended when ${service} was removed, although the rest of its stack stayed`,
+      remedy: 'if that is intended, end the property first',
+    });
   monitor.stop();
 }
 

@@ -160,6 +160,7 @@ function apply(
     servicesBehind(condition, swarm)?.includes(service) === false;
   const isHit = !isOther && hosts.some(isNeeded);
   if (endsStartup && (isHit || delaysAll) && countsStartup(condition)) monitor.endStartup();
+  if (endsStartup && condition === undefined) monitor.noteFaultInStartup();
   if (!isEvidence) return false;
   if (isHit || result.exposure === 'exposed') result.exposure = 'exposed';
   else if (reach?.some(isNeeded) ?? true) result.exposure = 'missed';

@@ -46,6 +46,8 @@ export class Monitor {
   /** The version of the probe's inputs and the number of faults at the last evaluation. */
   #seenVersion = -1;
   #seenStruck = -1;
+  /** When a fault first came before the property was ever met. */
+  #firstFaultAt: number | undefined;
   /** Kept up to date, because it is read after every event. */
   #deadline = Number.POSITIVE_INFINITY;
   /** Called when it starts or stops, its property becomes met or unmet, or its deadline moves. */
@@ -134,6 +136,22 @@ export class Monitor {
     this.#updateDeadline();
   }
 
+  /** For a condition in TypeScript, which may be about something that is created later, so that no limit can count. */
+  noteFaultInStartup(): void {
+    if (this.isActive && !this.state.wasMet) this.#firstFaultAt ??= this.#world.now;
+  }
+
+  #noteLateStart(): void {
+    const { operator, text, within } = this.result;
+    if (operator !== 'always' || this.#firstFaultAt === undefined) return;
+    if (this.#world.now - this.#firstFaultAt <= within) return;
+    addCaveat(this.result, {
+      id: 'late-start',
+      text: `after a fault, ${JSON.stringify(text)} took longer than its limit to become true for the first time, which counted as its start`,
+      remedy: 'let faults begin once it is true, or use a built-in condition',
+    });
+  }
+
   start(): void {
     const { now } = this.#world;
     this.state.startedAt = now;
@@ -213,6 +231,7 @@ export class Monitor {
     const { operator } = this.result;
     this.state.metSince = isMet ? now : undefined;
     if (metSince === undefined) {
+      if (!this.state.wasMet) this.#noteLateStart();
       this.state.wasMet = true;
       this.#history?.noteEmptyServices();
       if (this.state.outage !== undefined) this.state.outage.to = now;

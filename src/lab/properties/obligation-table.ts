@@ -40,6 +40,7 @@ const serviceRows: readonly ((subject: Subject) => Target | undefined)[] = [
   isolation,
   startFirstUpdate,
   lossOfAllEligible,
+  lossOfFreeRoom,
   restartAttempts,
   engineRestarts,
 ];
@@ -153,12 +154,26 @@ function startFirstUpdate({ result, bounds, base, service: { spec } }: Subject):
   return { obligation: { ...base, kind: 'update' }, hosts: [] };
 }
 
-function lossOfAllEligible({ swarm, result, bounds, base, service, replicas }: Subject): Target | undefined {
-  if (bounds.atLeast === 0 || !limitsOutages(result)) return undefined;
-  const needsAll = result.condition?.kind === 'converged' && service.spec.mode.kind === 'replicated';
-  const machines = fatalSet(swarm, service, needsAll ? replicas : bounds.atLeast);
+function lossOfAllEligible(subject: Subject): Target | undefined {
+  const machines = fatalSetOf(subject, false);
   if (machines.length < 2) return undefined;
-  return { obligation: { ...base, kind: 'together', machines }, hosts: machines };
+  return { obligation: { ...subject.base, kind: 'together', machines }, hosts: machines };
+}
+
+/** Where other services leave room changes with each move, so the obligation names no machine. */
+function lossOfFreeRoom(subject: Subject): Target | undefined {
+  const hosts = fatalSetOf(subject, true);
+  if (hosts.length < 2 || hosts.length >= fatalSetOf(subject, false).length) return undefined;
+  return { obligation: { ...subject.base, kind: 'together' }, hosts };
+}
+
+function fatalSetOf(
+  { swarm, result, bounds, service, replicas }: Subject,
+  countsRivals: boolean,
+): readonly string[] {
+  if (bounds.atLeast === 0 || !limitsOutages(result)) return [];
+  const needsAll = result.condition?.kind === 'converged' && service.spec.mode.kind === 'replicated';
+  return fatalSet(swarm, service, needsAll ? replicas : bounds.atLeast, countsRivals);
 }
 
 /** One failure more than the limit, in each slot. The condition `none` allows no attempt at all. */

@@ -1,9 +1,11 @@
 // Records the obligations of each property (obligation-table.ts), and watches whether the faults of a run meet them.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
 import { shouldRun } from '../observe/converged.ts';
 import { isUpdating } from '../observe/quiescence.ts';
+import { detectionLimit } from './default-limits.ts';
 import { type Dependency, managersOf } from './dependencies.ts';
 import type { PropertyHost } from './host.ts';
 import { type Target, targetsOf } from './obligation-table.ts';
@@ -14,6 +16,7 @@ import {
   needsFault,
   type Obligation,
   obligationKey,
+  type PropertyResult,
   reactionTime,
   restartsNeeded,
 } from './result.ts';
@@ -66,9 +69,7 @@ export class Obligations {
       const obligation = known ?? target.obligation;
       if (known === undefined) result.obligations.push(obligation);
       if (kind === 'update' || kind === 'attempts') this.#awaited.set(obligation, statedAt);
-      // The second container, and with it the outage, comes only once Swarm has reacted.
-      const outlasts = allowanceOf(result) + (kind === 'isolation' ? reactionTime : 0);
-      open.push({ ...target, obligation, outlasts });
+      open.push({ ...target, obligation, outlasts: timeToOutlast(this.#host.swarm, result, obligation) });
     }
     return open.filter(isOpen);
   }
@@ -125,6 +126,16 @@ export class Obligations {
     const service = this.#host.swarm.state()?.findByName('service', name);
     return service !== undefined && isUpdating(service) ? undefined : (service?.specVersion ?? 0);
   }
+}
+
+/** A fault shows nothing that Swarm does about it, unless it outlasts the timers of this swarm and this service. */
+function timeToOutlast(swarm: Swarm, result: PropertyResult, { kind, service = '' }: Obligation): number {
+  const state = swarm.state();
+  const detection = detectionLimit(state?.list('cluster')[0]?.spec.dispatcherHeartbeat ?? 0);
+  if (kind !== 'isolation') return Math.max(allowanceOf(result), detection);
+  // The outage begins only with the second container.
+  const { delay = defaultRestartDelay } = state?.findByName('service', service)?.spec.task.restart ?? {};
+  return allowanceOf(result) + Math.max(reactionTime, detection + delay);
 }
 
 /** Whether a fault on its hosts would show more. */

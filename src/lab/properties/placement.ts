@@ -2,14 +2,14 @@
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { meetsConstraints } from '../../simulation/manager/orchestrator/placement.ts';
-import type { Node, Service } from '../../simulation/model/objects.ts';
+import type { Node, Service, Task } from '../../simulation/model/objects.ts';
 import { groupsOf } from '../base/groups.ts';
 import { compareNames } from '../base/name-order.ts';
-import { eligibleNodesOf } from '../observe/converged.ts';
+import { eligibleNodesOf, shouldRun } from '../observe/converged.ts';
 
 interface Room {
   readonly machine: string;
-  /** How many tasks of the service fit there, if it has the machine to itself. */
+  /** How many tasks of the service fit there. */
   readonly tasks: number;
 }
 
@@ -19,11 +19,19 @@ export function eligibleMachines(swarm: Swarm, name: string): readonly string[] 
   return service === undefined ? [] : roomFor(swarm, service).map(({ machine }) => machine);
 }
 
-/** The fewest machines without which the others have no room for `count` tasks. */
-export function fatalSet(swarm: Swarm, service: Service, count: number): readonly string[] {
+/**
+ * The fewest machines without which the others have no room for `count` tasks.
+ * @param countsRivals whether the tasks of other services take their room, where they are now
+ */
+export function fatalSet(
+  swarm: Swarm,
+  service: Service,
+  count: number,
+  countsRivals = false,
+): readonly string[] {
   const lost: string[] = [];
   let room = 0;
-  for (const { machine, tasks } of roomFor(swarm, service)) {
+  for (const { machine, tasks } of roomFor(swarm, service, countsRivals)) {
     room += tasks;
     if (room >= count) lost.push(machine);
   }
@@ -31,25 +39,38 @@ export function fatalSet(swarm: Swarm, service: Service, count: number): readonl
 }
 
 /** The smallest first. */
-function roomFor(swarm: Swarm, service: Service): readonly Room[] {
+function roomFor(swarm: Swarm, service: Service, countsRivals = false): readonly Room[] {
   const state = swarm.state();
   if (state === undefined) return [];
+  const rivalsOn = ({ id }: Node): readonly Task[] =>
+    countsRivals
+      ? state.tasksOfNode(id).filter((task) => shouldRun(task) && task.serviceId !== service.id)
+      : [];
   return eligibleNodesOf(state, service)
     .filter(({ spec }) => spec.availability === 'active')
-    .map((node) => ({ machine: node.description?.hostname ?? '', tasks: tasksThatFit(node, service) }))
+    .map((node) => ({
+      machine: node.description?.hostname ?? '',
+      tasks: tasksThatFit(node, service, rivalsOn(node)),
+    }))
     .filter(({ tasks }) => tasks > 0)
     .sort((one, other) => one.tasks - other.tasks || compareNames(one.machine, other.machine));
 }
 
-function tasksThatFit({ description }: Node, { spec: { mode, task, endpoint } }: Service): number {
+function tasksThatFit(
+  { description }: Node,
+  { spec: { mode, task, endpoint } }: Service,
+  rivals: readonly Task[],
+): number {
   if (description === undefined) return 0;
   const limits = [mode.kind === 'replicated' ? mode.replicas : 1];
   if (task.placement.maxReplicas > 0) limits.push(task.placement.maxReplicas);
   if (endpoint?.ports.some(({ publishMode, publishedPort }) => publishMode === 'host' && publishedPort > 0))
     limits.push(1);
-  for (const resource of ['nanoCpus', 'memoryBytes'] as const)
-    if (task.reservations[resource] > 0)
-      limits.push(Math.floor(description.resources[resource] / task.reservations[resource]));
+  for (const resource of ['nanoCpus', 'memoryBytes'] as const) {
+    if (task.reservations[resource] === 0) continue;
+    const taken = rivals.reduce((sum, { spec }) => sum + spec.reservations[resource], 0);
+    limits.push(Math.floor((description.resources[resource] - taken) / task.reservations[resource]));
+  }
   return Math.min(...limits);
 }
 

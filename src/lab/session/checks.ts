@@ -35,7 +35,7 @@ export function openCheck(name: string, session: Session, { place, followStatus 
     isTested: false,
   };
   session.openChecks.add(check);
-  session.hasAssertions ||= name !== 'wait';
+  if (name !== 'wait') session.assertedAt = check.at;
   followStatus?.(check);
   return {
     succeed: () => {

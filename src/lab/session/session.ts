@@ -335,8 +335,8 @@ export class Session implements PropertyHost {
   unmetExpectation:
     | { readonly words: readonly string[]; readonly isNegated: boolean; readonly found?: string }
     | undefined;
-  /** Whether a script has made an assertion. */
-  hasAssertions = false;
+  /** When the workload last made an assertion, in microseconds of virtual time. */
+  assertedAt: number | undefined;
   /** The assertions that have not succeeded, and the waits that have failed, in all worlds of the session. */
   readonly openChecks = new Set<Check>();
 

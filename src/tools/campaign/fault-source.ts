@@ -65,12 +65,20 @@ export function fromRounds(
         listSimplifications(session, options);
         const loss = open.take();
         if (loss === undefined) return;
+        const leader = open.leaderFor(loss);
+        if (leader !== undefined) yield* handOverTo(leader);
         const { kind, machines, targets } = loss;
         isUsingUpAttempts = targets.some(({ obligation }) => obligation.kind === 'attempts');
         if (kind === 'daemon-restart') earliest += restartInterval;
         const length = Math.max(...targets.map(({ outlasts }) => outlasts)) + reactionTime;
-        yield* play(longFault(kind, machines, targets[0]?.obligation.service), length);
+        yield* play(longFault(kind, machines, targets[0]?.obligation.service, options), length);
       }
+    }
+
+    function* handOverTo(manager: string): Fiber<void> {
+      yield* injector.play([], [{ manager, start: injector.elapsed }]);
+      lastHit = new Set();
+      yield* recover();
     }
 
     function* recover(): Fiber<void> {

@@ -4,7 +4,9 @@ import { isOpen, type OpenTarget } from '../../lab/properties/obligations.ts';
 import { kindOfObligation, type Obligation, type ObligationKind } from '../../lab/properties/result.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { type Layout, layoutOf } from '../../lab/setup/layout.ts';
+import { canHandOver } from '../../simulation/faults/actions.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
+import { isMachineLoss } from '../sweep/obligations.ts';
 import { type FaultOptions, parseDurationRange } from './fault-options.ts';
 import { kindsOf } from './fault-rounds.ts';
 import { firstTargets, mayFailTogether } from './fault-targets.ts';
@@ -60,6 +62,17 @@ export class Losses {
     for (const { obligation } of loss?.targets ?? [])
       this.#tries.set(obligation, (this.#tries.get(obligation) ?? 0) + 1);
     return loss;
+  }
+
+  /** The manager that should lead when it is lost, because its tasks are then replaced most slowly. */
+  leaderFor({ machines: [machine], targets }: Loss): string | undefined {
+    const { swarm } = this.#session;
+    const losesTask = ({ obligation, isVacant }: OpenTarget): boolean =>
+      isMachineLoss(obligation) && obligation.service !== undefined && !obligation.costsQuorum && !isVacant;
+    if (machine === undefined || !targets.some(losesTask) || !canHandOver(swarm, machine)) return undefined;
+    // A user who has spared the leader does not ask about an election.
+    const { singles } = firstTargets(layoutOf(swarm), this.#options);
+    return singles.includes(swarm.leader() ?? '') ? machine : undefined;
   }
 
   #isDue(target: OpenTarget): boolean {

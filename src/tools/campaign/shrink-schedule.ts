@@ -40,7 +40,7 @@ export async function shrinkSchedule(
 
 /** The largest reductions come first. */
 export function* smallerSchedules(schedule: FaultSchedule): Generator<FaultSchedule, void, void> {
-  const { faults, until } = schedule;
+  const { faults, leaders = [], until } = schedule;
   const replaced = (old: ScheduledFault, ...others: readonly ScheduledFault[]): FaultSchedule => ({
     ...schedule,
     faults: faults.flatMap((fault) => (fault === old ? others : fault)),
@@ -49,6 +49,7 @@ export function* smallerSchedules(schedule: FaultSchedule): Generator<FaultSched
   if (until !== undefined) yield { faults };
   for (const fault of faults.toReversed()) yield { ...schedule, faults: [fault] };
   for (const fault of faults) yield replaced(fault);
+  for (const change of leaders) yield { ...schedule, leaders: leaders.filter((other) => other !== change) };
   // A fault that only keeps the run going becomes a wait.
   const end = Math.max(until ?? 0, ...faults.map(endOf));
   for (const fault of faults) if (endOf(fault) === end) yield { ...replaced(fault), until: end };

@@ -24,6 +24,9 @@ const maxListedMachines = 50;
 /** The list starts again after this many seeds, or a multiple. At least half of all seeds are purely random. */
 const period = 100;
 
+/** A running task does not need the registry. One that has to move does. */
+const registryOutage = pick('registry', () => [registryHost]);
+
 /** The machines of a fault, chosen when it starts. */
 type Aim = () => readonly string[];
 
@@ -90,9 +93,8 @@ function strataOf(session: Session, options: FaultOptions): readonly Stratum[] {
         single({ ...pick(kind, busiest(session, [...singles, ...groups.flat()], [service])), service }),
       );
     if (kind !== 'registry') return each.map((aim) => single(pick(kind, aim)));
-    // A running task does not need the registry. One that has to move does.
-    const outage = pick(kind, () => [registryHost]);
-    return kinds.includes('crash') ? each.map((aim) => single(outage, pick('crash', aim))) : [single(outage)];
+    if (!kinds.includes('crash')) return [single(registryOutage)];
+    return each.map((aim) => single(registryOutage, pick('crash', aim)));
   }
 }
 
@@ -116,8 +118,15 @@ function leaderOrBusiest(session: Session, machines: readonly string[], service:
 }
 
 /** A fault on these machines, for longer than every limit. */
-export function longFault(kind: FaultKind, machines: readonly string[], service?: string): Round {
-  return round(0, { ...pick(kind, () => machines), ...(service !== undefined && { service }) });
+export function longFault(
+  kind: FaultKind,
+  machines: readonly string[],
+  service: string | undefined,
+  options: FaultOptions,
+): Round {
+  const fault = { ...pick(kind, () => machines), ...(service !== undefined && { service }) };
+  const takesRegistry = kind === 'crash' && kindsOf(options).includes('registry');
+  return takesRegistry ? round(0, registryOutage, fault) : round(0, fault);
 }
 
 function pick(kind: FaultKind, machines: Aim): FaultPick {

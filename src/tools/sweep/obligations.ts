@@ -97,11 +97,13 @@ function lossGap(alike: readonly Open[]): Gap {
 
 function togetherGap(alike: readonly Open[]): Gap {
   const machines = alike[0]?.machines ?? [];
-  const needed = listOf(servicesOf(alike), 3) || 'the quorum';
+  const services = servicesOf(alike).toSorted(compareStrings);
+  const needed = services.length > 0 ? listOf(services, 3) : 'the quorum';
+  const lost = machines.length > 0 ? listOf(machines) : 'the machines that have room';
   return {
     id: 'never-lost-together',
-    subject: machines.join(','),
-    message: `the long loss of ${listOf(machines)} together, which ${needed} cannot do without (the fault crash)`,
+    subject: (machines.length > 0 ? machines : services).join(','),
+    message: `the long loss of ${lost} together, which ${needed} cannot do without (the fault crash)`,
   };
 }
 

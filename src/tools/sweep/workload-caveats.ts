@@ -10,6 +10,7 @@ import type { Session } from '../../lab/session/session.ts';
 import { isJob } from '../../simulation/model/job.ts';
 import type { Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
+import { hasMissedAssertions } from '../run/early-assertions.ts';
 import type { TestRun } from '../run/test.ts';
 import { dataIgnoredByAssertions, needsIgnoredByRequests } from './ignored.ts';
 
@@ -31,7 +32,13 @@ export function workloadCaveats({
       text: `no assertion came after the fault "${uncheckedFaults}"`,
       remedy: 'wait for the fault before the last assertion, or state a property',
     });
-  if (hasUnfinishedJobs && (session.hasAssertions || session.properties.results.length > 0))
+  if (hasMissedAssertions(session))
+    caveats.push({
+      id: 'unchecked-fault',
+      text: 'the faults came after the last assertion, because they begin when the workload ends',
+      remedy: 'put `lab faults begin`, or `lab.faults.begin()`, above the assertions',
+    });
+  if (hasUnfinishedJobs && (session.assertedAt !== undefined || session.properties.results.length > 0))
     caveats.push({
       id: 'unfinished-job',
       text: 'the script ended before a background job, whose further commands and faults never came',

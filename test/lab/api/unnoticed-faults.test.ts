@@ -15,10 +15,14 @@ function run(...steps: readonly Step[]): Promise<void> {
   return assertScenario({ title: 't', cluster: { managers: 3, workers: 2 }, script }, { failOn: 'caveat' });
 }
 
-describe.each<[string, 'reboot' | 'crash' | 'isolate', Step]>([
+describe.each<[string, 'reboot' | 'crash' | 'isolate' | 'pause', Step]>([
   ['a wait on lab.running', 'reboot', (lab) => lab.until('back', () => lab.running('web').length === 1)],
   ['service ls', 'crash', (lab) => lab.docker('service ls')],
   ['a wait on service ls', 'crash', (lab) => lab.until('up', () => lab.docker('service ls').includes('1/1'))],
+  ['service.ls', 'crash', (lab) => lab.service.ls()],
+  ['a wait on service.ps', 'crash', (lab) => lab.until('up', () => lab.service.ps('web').length > 0)],
+  ['lab.containers', 'pause', (lab) => ['worker1', 'worker2'].map((name) => lab.containers(name))],
+  ['a wait on lab.converged', 'isolate', (lab) => lab.until('back', () => lab.converged('web'))],
   ['untilConverged', 'isolate', (lab) => lab.untilConverged('web')],
   ['converged web', 'isolate', (lab) => lab.expect('converged web')],
   ['all converged', 'isolate', (lab) => lab.until('all converged')],
@@ -75,4 +79,78 @@ test('0 replicas are a caveat only of a service that has never run', async () =>
     'runs-nowhere',
   );
   await run(scaleDown, (lab) => lab.property('converged web within 2m'));
+});
+
+test('convergence has a caveat if a node reaches only a minority of the managers, or is cut off one way', async () => {
+  const split =
+    (alone: string, other: string): Step =>
+    (lab) =>
+      lab.partition(['manager1', 'manager2', other], ['manager3', alone]);
+  const wait: Step = (lab) => lab.untilConverged('web');
+  await expect(run(split('worker1', 'worker2'), wait)).rejects.toThrow('stale-records');
+  await expect(run((lab) => lab.cut(lab.managers(), ['worker1']), wait)).rejects.toThrow('stale-records');
+  await run(split('worker2', 'worker1'), wait);
+});
+
+test('a wait for convergence sits out the eviction from a node that has lost its label', async () => {
+  const constrain: Step = (lab) => {
+    lab.node.update('worker2', { addLabels: { db: 'yes', rack: 'a' } });
+    lab.service.create('db', { image: 'nginx', constraints: ['node.labels.db==yes'] });
+    lab.untilConverged();
+  };
+  const remove =
+    (label: string): Step =>
+    (lab) => {
+      lab.node.update('worker2', { removeLabels: [label] });
+      lab.untilConverged('db', '10s');
+    };
+  await expect(run(constrain, remove('db'))).rejects.toThrow('no suitable node');
+  await run(constrain, remove('rack'));
+});
+
+test('the property `tasks` has a caveat if the time to notice a loss can decide it', async () => {
+  const lose =
+    (limit: string): Step =>
+    (lab) => {
+      lab.property(`tasks web 1 within ${limit}`);
+      lab.crash('worker1');
+      lab.wait('12s');
+      lab.restart('worker1');
+    };
+  await expect(run(lose('10s'))).rejects.toThrow('stale-records');
+  await run(lose('2m'));
+});
+
+test('the property `leader` has a caveat if its leader is frozen for good', async () => {
+  const state: Step = (lab) => lab.property('leader within 1m');
+  await expect(run(state, (lab) => lab.pause('manager1', 'manager2'))).rejects.toThrow('frozen manager');
+  await run(state, (lab) => lab.pause('manager1'));
+});
+
+test('traffic has a caveat if the machine that sends it is lost', async () => {
+  const send =
+    (lost: string): Step =>
+    (lab) => {
+      const traffic = lab.traffic({ from: 'worker2', to: 'worker1:80', perSecond: 1 });
+      lab.crash(lost);
+      lab.wait('2s');
+      traffic.stop();
+    };
+  await expect(run(send('worker2'))).rejects.toThrow('lost-client');
+  await run(send('manager3'));
+});
+
+test('a property ends in silence with its stack, and with a caveat if its service is pruned', async () => {
+  const deploy =
+    (...names: string[]): Step =>
+    (lab) => {
+      const services = Object.fromEntries(names.map((name) => [name, { image: 'nginx' }]));
+      lab.docker('stack deploy --prune -c - shop', { stdin: JSON.stringify({ services }) });
+    };
+  const state: Step = (lab) => {
+    lab.untilConverged();
+    lab.property('shop_queue.running >= 1 within 1m');
+  };
+  await expect(run(deploy('api', 'queue'), state, deploy('api'))).rejects.toThrow('ended-early');
+  await run(deploy('api', 'queue'), state, (lab) => lab.stack.remove('shop'));
 });

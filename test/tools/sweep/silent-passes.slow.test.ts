@@ -262,6 +262,17 @@ describe('an obligation', () => {
     expect(await search([small, create(flags), runs])).toEqual(['restart-attempts']);
   });
 
+  test('of the quorum is the loss of a majority', async () => {
+    const lines = ['lab cluster --managers 3 --workers 0', property('has quorum')];
+    const { text } = await commands.campaign(lines, {
+      seeds: ['any'],
+      concurrent: 2,
+      spare: ['manager1', 'manager2'],
+      verbose: true,
+    });
+    expect(text.replace(/\s+/g, ' ')).toContain('together, which the quorum cannot do without');
+  });
+
   test('is met also for a service that the workload creates after all random faults', async () => {
     expect(await campaign([small, runs, 'lab faults begin; sleep 20m', create(`-d ${onWorker1}`)])).toBe(
       'failed',

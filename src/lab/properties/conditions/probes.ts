@@ -12,6 +12,7 @@ import { ManagerChanges } from '../../observe/manager-changes.ts';
 import { servicePrograms } from '../../observe/programs.ts';
 import { servicesOnPath } from '../../observe/request-routes.ts';
 import { ContainerTracker } from '../../observe/running.ts';
+import { noteFrozenManagers } from '../../observe/stale-records.ts';
 import type { PropertyHost } from '../host.ts';
 import { type Condition, isAboutRequests } from './condition.ts';
 import { dataHistoryProbe, dataMarkerProbe, describedData } from './keeps-data.ts';
@@ -54,7 +55,7 @@ export function createProbe(
     case 'all settled':
       return settledProbe(condition, host);
     case 'leader':
-      return leaderProbe(condition.node, swarm);
+      return leaderProbe(condition.node, host);
     case 'managers':
       return managersProbe(condition.count, swarm);
     case 'node':
@@ -140,10 +141,18 @@ function allConvergedProbe(host: PropertyHost): Probe {
   };
 }
 
-function leaderProbe(node: string | undefined, swarm: Swarm): Probe {
+function leaderProbe(node: string | undefined, host: PropertyHost): Probe {
+  const { swarm } = host;
+  const holds = (): boolean => {
+    const leader = swarm.leader();
+    if (leader === undefined || (node ?? leader) !== leader) return false;
+    // A frozen leader never steps down, and without a majority no other replaces it.
+    if (swarm.world.isPaused(leader) && leaderBlocker(swarm) !== undefined) noteFrozenManagers(host);
+    return true;
+  };
   return {
     inputs: inputsOf(ManagerChanges.of(swarm)),
-    holds: () => swarm.leader() !== undefined && (node === undefined || swarm.leader() === node),
+    holds,
     found: () => (swarm.leader() === undefined ? 'there is no leader' : `the leader is ${swarm.leader()}`),
     stuck: () => leaderBlocker(swarm),
   };

@@ -14,6 +14,7 @@ import {
 } from '../../observe/blockers.ts';
 import { ManagerChanges } from '../../observe/manager-changes.ts';
 import { noteStaleNodes, noteStaleTasks } from '../../observe/stale-records.ts';
+import { replacementLimit } from '../default-limits.ts';
 import type { PropertyHost } from '../host.ts';
 import { type Condition, type ConditionOf, conditionOf, nodeOf } from './condition.ts';
 import { inputsOf, type Probe } from './probe.ts';
@@ -24,6 +25,14 @@ const noManager = 'no manager runs';
 function readsFrozenRecords(condition: Condition, { swarm, properties }: PropertyHost): boolean {
   if (leaderBlocker(swarm) === undefined) return false;
   return properties.inForce.some(({ property }) => conditionOf(property) === condition);
+}
+
+/** Whether the limit of a property is so short that the time until the managers notice a loss can decide it. */
+function hasShortLimit(condition: Condition, { properties }: PropertyHost): boolean {
+  return properties.inForce.some(
+    ({ monitor: { result } }) =>
+      result.condition === condition && result.operator === 'always' && result.within < replacementLimit,
+  );
 }
 
 /** Adds a caveat if the value of a condition now comes from records that are out of date. */
@@ -64,7 +73,8 @@ export function tasksProbe(condition: ConditionOf<'tasks'>, host: PropertyHost):
   const { inspector, swarm } = host;
   const running = cachedUntilChange(swarm, () => {
     const tasks = inspector.running(service).filter((task) => node === undefined || task.node === node);
-    if (readsFrozenRecords(condition, host)) noteStaleRecords(condition, host);
+    if (readsFrozenRecords(condition, host) || hasShortLimit(condition, host))
+      noteStaleRecords(condition, host);
     return tasks.length;
   });
   return serviceProbe(service, swarm, {

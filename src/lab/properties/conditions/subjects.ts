@@ -8,6 +8,7 @@ import { nearestWord } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
 import { unknownAddressText } from '../../observe/addresses.ts';
 import { entranceOf } from '../../observe/request-routes.ts';
+import { stackOf } from '../../observe/view-model/service-view.ts';
 import { addressIn, type Condition, nodeOf, serviceOf } from './condition.ts';
 
 /** The most names that a message lists. */
@@ -67,6 +68,14 @@ export class Subjects implements Watcher<SwarmTypes> {
     return (
       this.state.removed.has(service) && this.#swarm.state()?.findByName('service', service) === undefined
     );
+  }
+
+  /** Whether a service was removed without the rest of its stack, as by `docker stack deploy --prune`. */
+  hasLeftItsStack(service: string): boolean {
+    const spec = this.state.removed.get(service);
+    const stack = spec && stackOf(spec);
+    const remaining = this.#swarm.state()?.list('service') ?? [];
+    return stack !== undefined && remaining.some((each) => stackOf(each.spec) === stack);
   }
 
   /** Says which name of a condition has never existed, and suggests the nearest one. */

@@ -1,0 +1,147 @@
+// What `holds` and `assertScenario` find, or say that they have left out, however few plans they run.
+
+import { assertScenario, holds, type Lab, plans } from 'swarmlab/testing';
+import { describe, expect, test } from 'vitest';
+import type { PlanOptions } from '../../../src/apps/testing/plan-options.ts';
+import type { LabProperty } from '../../../src/lab/api/custom-property.ts';
+
+const onWorkers = '--constraint node.role==worker';
+const small = { managers: 1, workers: 2 };
+
+/** Without random faults, so that only the obligations can find a flaw. */
+async function obligationsOf(property: string, options: PlanOptions) {
+  const predicate = holds(property);
+  const withoutRounds = plans({ ...options, faults: { spare: ['manager1'], ...options.faults } }).map(
+    (plan) => ({
+      ...plan,
+      faults: { options: plan.faults?.options ?? {}, rounds: [] },
+    }),
+  );
+  const report = await predicate.assert(withoutRounds, { seed: 1, numRuns: 1 }).catch(({ cause }) => cause);
+  return {
+    verdict: predicate.verdict,
+    caveats: predicate.caveats.map(({ id }) => id),
+    report: String(report),
+  };
+}
+
+function deploy(...services: readonly string[]): (lab: Lab) => void {
+  return (lab) => {
+    for (const flags of services) lab.docker(`service create ${flags} nginx`);
+  };
+}
+
+describe('the obligations', () => {
+  test('lose a manager with a task while it leads, unless the leader is spared', async () => {
+    const property = 'web.running >= 1 within 30s';
+    const system = {
+      cluster: { managers: 3, workers: 1 },
+      setup: (lab: Lab) => {
+        deploy('--name web --constraint node.hostname!=manager1 --constraint node.role==manager')(lab);
+        lab.lead('manager1');
+      },
+    };
+    const { verdict, report } = await obligationsOf(property, { ...system, faults: { spare: ['workers'] } });
+    expect(verdict).toBe('violated');
+    expect(report).toMatch(/lead manager[23]/);
+    expect((await obligationsOf(property, system)).verdict).toBe('held');
+  });
+
+  test.each([
+    [['crash', 'registry'], 'violated'],
+    [['crash'], 'held'],
+  ] as const)('of the kinds %j end as %s for an image that has to be pulled', async (kinds, verdict) => {
+    const system = { cluster: small, setup: deploy(`--name web ${onWorkers}`), faults: { kinds } };
+    expect((await obligationsOf('web.running >= 1 within 1m', system)).verdict).toBe(verdict);
+  });
+
+  test('take away the room that other services leave', async () => {
+    const large = `${onWorkers} --reserve-memory 5g`;
+    const system = {
+      cluster: { managers: 1, workers: 3 },
+      setup: (lab: Lab) => {
+        lab.node.update('worker3', { availability: 'pause' });
+        deploy(`--name batch ${large}`, `--name web ${large}`)(lab);
+        lab.node.update('worker3', { availability: 'active' });
+      },
+    };
+    const under = (faults: NonNullable<PlanOptions['faults']>) =>
+      obligationsOf('web.running >= 1 within 1m', { ...system, faults });
+    expect((await under({ concurrent: 2 })).verdict).toBe('violated');
+    expect((await under({ concurrent: 2, spare: ['manager1', 'worker3'] })).caveats).toContain(
+      'never-lost-together',
+    );
+    expect(await under({ concurrent: 1 })).toMatchObject({ verdict: 'held', caveats: [] });
+  });
+
+  test.each([
+    ['a restart delay', '--restart-delay 2m', '5s'],
+    ['the heartbeat', '', '1m'],
+  ])('outlast %s', async (_, flags, heartbeat) => {
+    const setup = (lab: Lab): void => {
+      lab.swarm.setDispatcherHeartbeat(heartbeat);
+      lab.wait('10s');
+      deploy(`--name cron ${onWorkers} ${flags}`)(lab);
+    };
+    expect((await obligationsOf('cron.running <= 1', { cluster: small, setup })).verdict).toBe('violated');
+  });
+});
+
+describe('an assertion that no fault has reached', () => {
+  const script = (lab: Lab): void => {
+    deploy('--name web --constraint node.hostname==worker1')(lab);
+    lab.wait('1m');
+    lab.expect('web.running >= 1');
+  };
+
+  test('is a caveat of a test without a property', async () => {
+    const caveatsOf = async (...properties: string[]) => {
+      const predicate = holds(...properties);
+      await predicate.assert(plans({ cluster: small, setup: script }), { seed: 1, numRuns: 1 });
+      return predicate.caveats.map(({ id }) => id);
+    };
+    expect(await caveatsOf()).toContain('unchecked-fault');
+    expect(await caveatsOf('eventually web.running = 1')).not.toContain('unchecked-fault');
+  });
+
+  test('is a caveat if a fault seems meant for the time before it', async () => {
+    const run = (at: string) =>
+      assertScenario(
+        { title: 't', cluster: small, script },
+        {
+          properties: ['eventually web.running = 1'],
+          faults: `crash worker1 at ${at} for 1m`,
+          failOn: 'caveat',
+        },
+      );
+    await expect(run('10s')).rejects.toThrow('unchecked-fault');
+    await run('0s');
+  });
+});
+
+describe('a condition in TypeScript', () => {
+  const script = (lab: Lab): void => {
+    lab.faults.begin();
+    lab.service.create('web', { image: 'nginx', constraints: ['node.hostname==worker1'] });
+    lab.wait('3m');
+  };
+  const run = (condition: LabProperty['holds'], faults: string) =>
+    assertScenario(
+      { title: 't', cluster: small, script },
+      {
+        properties: [{ name: 'up', when: 'always', within: '1m', holds: condition }],
+        faults,
+        failOn: 'caveat',
+        accept: ['open-obligation', 'only-manager'].map((caveat) => ({ caveat, reason: 'one fault' })),
+      },
+    );
+
+  test('has a caveat if a fault delays its start beyond its limit', async () => {
+    const isUp = (lab: Lab): boolean => lab.alive('web').length > 0;
+    await expect(run(isUp, 'crash worker1 at 100ms for 2m')).rejects.toThrow('late-start');
+    await run(isUp, 'crash worker1 at 100ms for 20s');
+  });
+
+  test('may run a docker command on a service that is created later', () =>
+    run((lab) => lab.service.ps('web').length > 0, 'crash worker2 for 1m'));
+});
