@@ -5,6 +5,7 @@ import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
 import { inEnglish, list, type Message, msg } from './catalogue/message.ts';
 import type { MachineSize } from './cluster/resources.ts';
+import { folderAssumptions } from './load/folder-assumptions.ts';
 import type { Settings } from './load/settings.ts';
 import type { UnsetVariable } from './load/variables.ts';
 import type { OpenProject } from './project.ts';
@@ -76,6 +77,7 @@ export function assumptionsOf(
     ...programAssumptions(services),
     ...memoryAssumptions(services, isReal || settings.memory !== undefined),
     ...variableAssumptions([...unset.values()]),
+    ...folderAssumptions(stacks),
   ];
 }
 
@@ -169,10 +171,17 @@ function labelAssumptions(
 
 function variableAssumptions(unset: readonly UnsetVariable[]): readonly Assumption<Message>[] {
   const forContainers = unset.filter(({ standIn }) => standIn === undefined).map(({ name }) => name);
+  const about = { id: 'unset-variables', about: 'variable', isCondition: false } as const;
   return [
-    ...unset.flatMap(({ name, standIn }) => (standIn === undefined ? [] : [msg('standIn', name, standIn)])),
-    ...(forContainers.length === 0 ? [] : [msg('onlyForContainers', forContainers.join(', '))]),
-  ].map((text) => ({ id: 'unset-variables', about: 'variable', text, isCondition: false }));
+    ...unset.flatMap(({ name, standIn, isMountOption = false }) =>
+      standIn === undefined
+        ? []
+        : { ...about, text: msg('standIn', name, standIn), isCondition: isMountOption },
+    ),
+    ...(forContainers.length === 0
+      ? []
+      : [{ ...about, text: msg('onlyForContainers', forContainers.join(', ')) }]),
+  ];
 }
 
 function serviceAssumptions(

@@ -2,12 +2,15 @@
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { type ClusterRequest, withEngine } from '../../lab/setup/cluster.ts';
+import { inEnglish } from './catalogue/message.ts';
 import { type ClusterSetup, generateSetup, setupInSwarm } from './cluster/cluster.ts';
 import type { Size } from './cluster/machines.ts';
 import { inSwarm } from './load/existing-swarm.ts';
 import type { StackOptions } from './load/files.ts';
+import { StackRejection } from './load/rejection.ts';
 import { withRepository } from './load/repository.ts';
 import type { Acceptance, Settings } from './load/settings.ts';
+import type { SkippedStack } from './load/skipped.ts';
 import { type OpenStack, openStack, type StackFile } from './load/stack-file.ts';
 import { serviceCalled, serviceNamesIn } from './services/names.ts';
 
@@ -19,6 +22,8 @@ export interface Project {
   readonly settings: readonly [text: string, path: string];
   /** In the order of their deployment. Empty for the services that run in `cluster`. */
   readonly stacks: readonly StackText[];
+  /** The stacks of its folder that are not among them. */
+  readonly skipped?: readonly SkippedStack[];
   /** The user's real swarm. Default: one that is generated for the stacks. */
   readonly cluster?: ClusterRequest;
   /** The size of the generated swarm, in place of that in the settings. */
@@ -34,6 +39,12 @@ export interface StackText extends Omit<StackFile, 'env'> {
 
 export function stackFilesOf({ stacks }: Pick<Project, 'stacks'>): readonly StackFile[] {
   return stacks.map((stack) => ({ ...stack, env: new Map(stack.env) }));
+}
+
+/** @throws StackRejection if a stack of the project is missing, for a command that needs all of them */
+export function requireWhole({ skipped = [] }: Project): void {
+  const missing = skipped.find(({ kind }) => kind !== 'unused');
+  if (missing !== undefined) throw new StackRejection(missing.place, inEnglish(missing.reason));
 }
 
 /** What a test in TypeScript asks of the swarm of a project: all its machines, or only how many are generated. */

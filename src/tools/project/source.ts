@@ -74,7 +74,7 @@ export function readSource(
   return {
     spec: {
       project: {
-        ...readStart(options.project, options, root),
+        ...readStart(options.project, options, { root, ignoresCommands: true }),
         cwd: `${folder}/${path}`.replace(/\/[^/]*$/, ''),
       },
       workload: workload.kind === 'script' ? { ...workload, place: { folder, path } } : workload,
@@ -118,7 +118,7 @@ export function sourceOfWorkload(workload: Workload, options: StackOptions, swar
   if (options.project === undefined)
     return { subject: (properties) => ({ workload: onEngine(workload, options.engine), properties }) };
   const { root, path } = commonFolder('.', options.project);
-  const project = onSwarm(readStart(options.project, options, root), swarm);
+  const project = onSwarm(readStart(options.project, options, { root, ignoresCommands: true }), swarm);
   return sourceOfProject({ ...project, cwd: path === '' ? folder : `${folder}/${path}` }, workload);
 }
 

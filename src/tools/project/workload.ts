@@ -13,7 +13,7 @@ import { definePrograms, deploy, describeServices } from './deploy/deploy.ts';
 import type { SettledSwarm } from './deploy/settle.ts';
 import { guessesOf } from './guesses.ts';
 import { readSettings } from './load/settings.ts';
-import { type OpenProject, openProject, type Project, stackFilesOf } from './project.ts';
+import { type OpenProject, openProject, type Project, requireWhole, stackFilesOf } from './project.ts';
 import { fullText, projectProperties, userProperties } from './properties.ts';
 import { addressesOf, type ProjectAddress } from './routes/addresses.ts';
 import type { StackService } from './services/services.ts';
@@ -30,6 +30,7 @@ export class Deployments {
 
   /** @throws ScenarioFailure if a file has a mistake */
   constructor(project: Project) {
+    requireWhole(project);
     this.#cwd = project.cwd;
     const { engine } = project.options;
     const settings = {

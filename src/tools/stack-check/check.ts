@@ -9,6 +9,7 @@ import { guessesOf } from '../project/guesses.ts';
 import { findingNames } from '../project/load/finding-names.ts';
 import { locator } from '../project/load/locate.ts';
 import { noSettings, type Settings } from '../project/load/settings.ts';
+import type { SkippedStack } from '../project/load/skipped.ts';
 import { type OpenStack, type StackFile, sourcesOf } from '../project/load/stack-file.ts';
 import { type OpenProject, openProject } from '../project/project.ts';
 import { serviceCalled, serviceNamesIn } from '../project/services/names.ts';
@@ -36,6 +37,7 @@ import {
   workingImages,
 } from './repairs.ts';
 import type { FailOn, StackResult } from './result.ts';
+import { asDeployed, skippedCaveats, skippedCells, skippedFindings } from './skipped.ts';
 import { runTrials, type TrialOptions, type Trials } from './trials/run-trials.ts';
 
 export interface CheckSettings extends Partial<Settings>, TrialOptions {
@@ -44,6 +46,8 @@ export interface CheckSettings extends Partial<Settings>, TrialOptions {
   readonly failOn?: FailOn;
   /** The nodes and objects of an existing swarm. Default: a swarm generated for the stack. */
   readonly cluster?: ClusterRequest;
+  /** The other stacks of the project. */
+  readonly skipped?: readonly SkippedStack[] | undefined;
 }
 
 const defaults = { ...noSettings, seed: '1', failOn: 'warning' } as const;
@@ -141,15 +145,24 @@ async function resultOf(
   repair: Repair,
 ): Promise<Omit<StackResult, 'stack'>> {
   const { settings, setup, stacks } = project;
+  const { skipped = [] } = settings;
   const locate = locatorOf(stacks);
   const { cells, findings, services, notSimulated = [], ...trials } = await withHiddenVerdicts(first, repair);
   const located = findings.map((finding) => ({
-    ...finding,
+    ...asDeployed(finding, stacks, services),
     ...locate(finding.service, finding.cause)?.place,
   }));
-  const judged = withAcceptances({ cells, findings: located }, services, settings.accept);
+  const judged = withAcceptances(
+    {
+      cells: [...cells, ...skippedCells(skipped)],
+      findings: [...skippedFindings(skipped, setup.cluster), ...located],
+    },
+    services,
+    settings.accept,
+  );
   const assumptions = assumptionsOf(project, services);
   const caveats = [
+    ...skippedCaveats(skipped),
     ...stackCaveats(assumptions, services, guessesOf(project, services), { notSimulated }),
     ...upperBoundCaveats(settings.properties, services),
   ];

@@ -51,10 +51,8 @@ test.each([
 });
 
 test.each([
-  [{ 'stack.yml': web, 'eu.yml': more, 'us.yml': more }, 'eu.yml and us.yml could each override stack.yml'],
-  [{ 'a/web.yml': web, 'b/web.yml': web }, 'could each be the stack web'],
   [{ 'notes.txt': '' }, 'no file in this folder'],
-  [{ 'a.yml': web, 'b.yml': 'services:\n  web:\n    image: nginx\n    port: 80\n' }, 'b.yml:4: '],
+  [{ 'b.yml': 'services:\n  web:\n    image: nginx\n    port: 80\n' }, 'b.yml:4: '],
   [{ 'a.yml': web, 'swarmlab.yml': 'stacks:\n  a: a.yml\n  b: b.yml\n' }, 'swarmlab.yml:3: there is no file'],
   [{ 'a.yml': web, 'swarmlab.yml': 'stacks: [a.yml]\n' }, 'must give each stack a name'],
   [
@@ -62,7 +60,7 @@ test.each([
     'swarmlab.yml:2: a needs the network front, which b creates',
   ],
   [Object.fromEntries(Array.from({ length: 210 }, (_, i) => [`${i}.yml`, web])), 'too large to search'],
-])('a doubt or a mistake is an error: %#', async (files, message) => {
+])('a mistake that leaves nothing to check is an error: %#', async (files, message) => {
   await expect(choiceIn(files)).rejects.toThrow(message);
 });
 

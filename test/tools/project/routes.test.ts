@@ -224,7 +224,9 @@ test('an unset variable gives the routers of two stacks different names', async 
   const own = web(`${rule('Host(`$N.test`)')}, ${port}`.replaceAll('.w.', '.$N.'));
   const project = openProject([fileOf(stack(traefik, own))], readSettings('', 'swarmlab.yml'));
   const contents = project.stacks[0]?.contents ?? [];
-  const standIns = [0, 1].map((position) => resolveVariables(contents, new Map(), new Set(), position).unset);
+  const standIns = [0, 1].map(
+    (position) => resolveVariables(contents, new Map(), new Set(), { position }).unset,
+  );
   expect(standIns.flat().map(({ standIn }) => standIn)).toEqual(['n', 'n-2']);
 });
 

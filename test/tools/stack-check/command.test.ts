@@ -254,7 +254,7 @@ services:
       'example/pulled',
     ];
     const text = `services:${images.map((image, i) => `\n  s${i}: { image: '${image}' }`).join('')}`;
-    expect(stackFileOf(disk, [{ path: at('stack.yml'), text }], {}).builds).toEqual([
+    expect(stackFileOf(disk, [{ path: at('stack.yml'), text }], undefined, new Map()).builds).toEqual([
       ['example/api:1', { base: 'node', hasHealthCheck: true }],
       ['example/all:front', { base: 'node', hasHealthCheck: true }],
       ['registry/named:1', { base: 'python' }],

@@ -110,7 +110,7 @@ async function prepare(
   const faults = asUsageError(() => faultOptionsOf(given));
   const { faults: text } = given;
   const schedule = text === undefined ? undefined : asUsageError(() => parseSchedule('--faults', text));
-  const { spec, files } = readSource(file, given, { isRedeployed: true });
+  const { spec, files } = readSource(file, given, { isRedeployed: true, ignoresCommands: true });
   const { subject, deployments } = openSource(spec, files, true);
   const { workload: setup, properties } = subject(property);
   const guesses = await deployments?.guesses();

@@ -13,6 +13,7 @@ import { painter, print, printError } from '../../../tools/io/output.ts';
 import { OutputFile } from '../../../tools/io/output-file.ts';
 import { outputKinds } from '../../../tools/io/output-kinds.ts';
 import { clusterFromFile } from '../../../tools/io/swarm-file.ts';
+import { withoutRejected } from '../../../tools/project/deploy/deploy.ts';
 import {
   existingSettings,
   readBytes,
@@ -131,7 +132,7 @@ export async function stackCommand(
   flags: StackFlags,
 ): Promise<number> {
   const [first] = files;
-  return await runCheck(first === '-' ? standardInput : first, files, flags, () => {
+  return await runCheck(first === '-' ? standardInput : first, files, flags, async () => {
     if (files.filter((file) => file === '-').length > 1)
       throw new ScenarioFailure('standard input can be read only once: give - once');
     const read = new Map<string, Original>();
@@ -140,16 +141,16 @@ export async function stackCommand(
       read.set(original.path, original);
       return { path: original.path, text: fileText(original.bytes) };
     };
-    const project = readProject(files, flags, { read: sourceOf });
+    const project = await withoutRejected(readProject(files, flags, { read: sourceOf }));
     const stacks = stackFilesOf(project);
-    const swarm = project.cluster && { cluster: project.cluster };
+    const own = { skipped: project.skipped, ...(project.cluster && { cluster: project.cluster }) };
     const originals = stacks.flatMap(sourcesOf).flatMap(({ path = '' }) => read.get(path) ?? []);
     if (flags.fixed !== undefined && originals.length > 1)
       throw new ScenarioFailure('--fixed writes one file, and the stack has several: use --diff');
     return {
       originals,
-      check: (settings) => checkStack(stacks, { ...settings, ...swarm }),
-      fix: (result, settings) => fixStack(stacks, result, { ...settings, ...swarm }),
+      check: (settings) => checkStack(stacks, { ...settings, ...own }),
+      fix: (result, settings) => fixStack(stacks, result, { ...settings, ...own }),
     };
   });
 }
@@ -172,7 +173,7 @@ async function runCheck(
   path: string,
   files: readonly string[],
   flags: StackFlags,
-  read: () => Subject,
+  read: () => Subject | Promise<Subject>,
 ): Promise<number> {
   const { show, play, playground, json, markdown, fixed, diff, writeBaseline } = flags;
   const hasReport = (show ?? play) === undefined && writeBaseline !== true;
@@ -186,7 +187,7 @@ async function runCheck(
     const fixedFile = fixed === undefined ? undefined : new OutputFile('--fixed', fixed, outputKinds.stack);
     const baseline =
       writeBaseline && new OutputFile('--write-baseline', settingsPath(path), outputKinds.settings);
-    const subject = read();
+    const subject = await read();
     if (fixedFile !== undefined)
       for (const { bytes } of subject.originals) refuseOtherStack(fixedFile, bytes);
     const settings = settingsFor(path, flags);

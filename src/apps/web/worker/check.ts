@@ -1,6 +1,7 @@
 // `swarmlab check` for the files of the page. It is loaded on demand and runs in its own worker.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { withoutRejected } from '../../../tools/project/deploy/deploy.ts';
 import { loadProject } from '../../../tools/project/load/load-project.ts';
 import { memoryTree } from '../../../tools/project/load/memory-tree.ts';
 import { readSettings } from '../../../tools/project/load/settings.ts';
@@ -20,8 +21,11 @@ export async function check(
   const catalogue = await catalogueOf(language);
   try {
     const tree = memoryTree(new Map(files.map(({ name, text }) => [name, text])), folder);
-    const project = loadProject(tree, [path], {}, { onChoice: (lines) => post({ kind: 'choice', lines }) });
-    const [stacks, settings] = [stackFilesOf(project), readSettings(...project.settings)];
+    const project = await withoutRejected(
+      loadProject(tree, [path], {}, { onChoice: (lines) => post({ kind: 'choice', lines }) }),
+    );
+    const stacks = stackFilesOf(project);
+    const settings = { ...readSettings(...project.settings), skipped: project.skipped };
     const builder = new GridBuilder(catalogue);
     const result = await checkStack(stacks, {
       ...settings,

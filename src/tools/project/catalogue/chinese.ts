@@ -3,8 +3,10 @@
 import { common } from '../../../lab/explain/catalogue/zh/common.ts';
 import { zh } from '../../../lab/explain/catalogue/zh/spacing.ts';
 import type { Catalogue } from './english.ts';
+import { loading } from './loading-chinese.ts';
 
 export const chinese: Catalogue = {
+  ...loading,
   list: common.list,
   commaSeparated: common.commaSeparated,
   semicolonSeparated: common.semicolonSeparated,

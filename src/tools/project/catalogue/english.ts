@@ -2,8 +2,10 @@
 
 import { count } from '../../../lab/base/wording.ts';
 import { common } from '../../../lab/explain/catalogue/en/common.ts';
+import { loading } from './loading-english.ts';
 
 export const english = {
+  ...loading,
   list: common.list,
   commaSeparated: common.commaSeparated,
   semicolonSeparated: common.semicolonSeparated,

@@ -14,7 +14,7 @@ import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import type { Settings } from '../load/settings.ts';
-import type { OpenStack } from '../load/stack-file.ts';
+import { type OpenStack, scriptHost } from '../load/stack-file.ts';
 import { profileOf, rowOf, settingsOfImage } from '../services/images.ts';
 import { isDataTarget, pathScope, volumeScope } from '../services/storage.ts';
 import { externalsOf } from './externals.ts';
@@ -91,7 +91,7 @@ export function generateSetup(stacks: readonly OpenStack[], settings: Settings):
 
 function placementOf(
   service: Mapping,
-  { stack, config: { volumes } }: OpenStack,
+  { stack, config: { volumes }, nodeLabels = [] }: OpenStack,
   settings: Settings,
 ): Placement {
   const deploy = mappingAt(service, 'deploy') ?? new Map();
@@ -122,8 +122,15 @@ function placementOf(
     rowOf(profile).products !== undefined &&
     constraints.length > 0 &&
     mappingsAt(service, 'volumes').some((mount) => stringAt(mount, 'source').endsWith('/docker.sock'));
+  // A deploy script runs on a manager, and may give that one a label.
+  const hasManagerLabel = usableConstraints(constraints).some(({ label, operator, value }) =>
+    nodeLabels.some(([node, own]) => node === scriptHost && operator === '==' && own === `${label}=${value}`),
+  );
   return {
-    constraints: usableConstraints([...constraints, ...(isOnManager ? ['node.role == manager'] : [])]),
+    constraints: usableConstraints([
+      ...constraints,
+      ...(isOnManager || hasManagerLabel ? ['node.role == manager'] : []),
+    ]),
     isBound,
     isSingle: /^[^{]+$/.test(stringAt(service, 'hostname')) || (profile.isDatabase && !profile.isClustered),
     // Many stacks bring their own server.

@@ -39,8 +39,10 @@ export function objectText({ kind, name }: SwarmObject): string {
 
 /** An object that the first stack needs and the second creates. */
 export function neededFrom(user: OpenStack, creator: OpenStack): SwarmObject | undefined {
-  const created = user === creator ? [] : objectsOf(creator).own.map(objectText);
-  return objectsOf(user).external.find((object) => created.includes(objectText(object)));
+  const created = user === creator ? [] : objectsOf(creator).own;
+  return objectsOf(user).external.find(({ kind, name }) =>
+    created.some((object) => object.kind === kind && object.name === name),
+  );
 }
 
 /** The commands that create the external objects that neither the swarm nor an earlier stack has. */
@@ -58,10 +60,12 @@ export function externalsOf(
     missing.push(...external.filter(({ kind, name }) => !existing[kind].has(name)));
     for (const { kind, name } of [...own, ...external]) existing[kind].add(name);
   }
+  const subnets = new Map(stacks[0]?.subnets);
+  const subnetOption = (name: string): string => (subnets.has(name) ? `--subnet ${subnets.get(name)} ` : '');
   return {
     lines: missing.map(({ kind, name }) =>
       kind === 'network'
-        ? `docker network create --driver overlay --attachable ${quoted(name)}`
+        ? `docker network create --driver overlay --attachable ${subnetOption(name)}${quoted(name)}`
         : `echo x | docker ${kind} create ${quoted(name)} -`,
     ),
     made: missing.map(({ kind, name }) => msg('object', kind, name)),

@@ -11,10 +11,13 @@ import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
 import { mappingsAt, pairsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { emitYaml } from '../../../simulation/docker/compose/yaml/emit.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import { neededFrom } from '../cluster/externals.ts';
 import { StackRejection, searchCause } from '../load/rejection.ts';
+import { readSettings } from '../load/settings.ts';
 import { ShownValues } from '../load/shown-values.ts';
+import { dependents, rejectedStack } from '../load/skipped.ts';
 import { type OpenStack, sourcesOf, withTexts } from '../load/stack-file.ts';
-import type { OpenProject } from '../project.ts';
+import { type OpenProject, openProject, type Project, stackFilesOf } from '../project.ts';
 import { routedServices } from '../routes/routes.ts';
 import { programOf } from '../services/behaviour.ts';
 import type { StackService } from '../services/services.ts';
@@ -27,25 +30,55 @@ import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
  * @throws StackRejection if docker rejects a stack
  */
 export async function describeServices(project: OpenProject): Promise<readonly StackService[]> {
-  const typeStacks = (stacks: readonly OpenStack[]) =>
-    typeDeployment({ ...project, stacks }, [], '1', () => []);
-  const { session, terminals, rejected } = await typeStacks(
-    project.stacks.map(({ realFiles, ...stack }) => stack),
+  const { session, terminals, rejected } = await typeStacks(project, project.stacks);
+  if (rejected !== undefined) throw await rejectionOf(project, rejected);
+  await terminals.advance(session.swarm.world.now + allocationTimeout, () => awaitsPorts(session));
+  const services = routedServices(session.swarm, project);
+  if (services.length === 0) throw new ScenarioFailure('no service runs in this swarm');
+  return services;
+}
+
+/** Takes out the stacks that a manager rejects, so that the others get an answer. The last one stays, and ends the check. */
+export async function withoutRejected(project: Project): Promise<Project> {
+  if (project.stacks.length < 2) return project;
+  const { engine } = project.options;
+  const settings = { ...readSettings(...project.settings), ...(engine !== undefined && { engine }) };
+  const open = openProject(stackFilesOf(project), settings, project.cluster);
+  const { rejected } = await typeStacks(open, open.stacks);
+  if (rejected === undefined) return project;
+  const own = rejectedStack(rejected.stack, await rejectionOf(open, rejected));
+  const others = open.stacks.filter(({ stack }) => stack !== own.stack);
+  const skipped = [own, ...dependents(own.kind === 'unused' ? [] : [rejected.stack], others)];
+  return await withoutRejected({
+    ...project,
+    stacks: project.stacks.filter(({ stack }) => skipped.every((each) => each.stack !== stack)),
+    skipped: [...(project.skipped ?? []), ...skipped],
+  });
+}
+
+function typeStacks(project: OpenProject, stacks: readonly OpenStack[]): Promise<Deployment> {
+  return typeDeployment(
+    { ...project, stacks: stacks.map(({ realFiles, ...stack }) => stack) },
+    [],
+    '1',
+    () => [],
   );
-  if (rejected === undefined) {
-    await terminals.advance(session.swarm.world.now + allocationTimeout, () => awaitsPorts(session));
-    const services = routedServices(session.swarm, project);
-    if (services.length === 0) throw new ScenarioFailure('no service runs in this swarm');
-    return services;
-  }
-  const { stack, before, error } = rejected;
+}
+
+async function rejectionOf(
+  project: OpenProject,
+  { stack, before, error }: NonNullable<Deployment['rejected']>,
+): Promise<StackRejection> {
+  // Each step of the search deploys them again, so it goes without the earlier stacks where it can.
+  const needed = before.filter((other) => neededFrom(stack, other) !== undefined);
+  const isOwn = (await typeStacks(project, [...needed, stack])).rejected?.error === error;
   const search = searchCause(sourcesOf(stack), stack.contents, error);
   let step = search.next();
   while (!step.done) {
     const changed = { ...withTexts(stack, step.value.map(emitYaml)), contents: step.value };
-    step = search.next((await typeStacks([...before, changed])).rejected?.error);
+    step = search.next((await typeStacks(project, [...(isOwn ? needed : before), changed])).rejected?.error);
   }
-  throw new StackRejection(step.value, error, stack.unset);
+  return new StackRejection(step.value, error, stack.unset);
 }
 
 /** A service gets no port at all while the ingress network is full. */
@@ -168,6 +201,8 @@ export function definePrograms(session: Session, services: readonly StackService
 
 /** Docker writes its warnings to standard error too. */
 function errorOf({ status, message = `exit status ${status}` }: CommandFailure): string {
-  const lines = message.split('\n').filter((line) => !/^Ignoring |^time="/.test(line));
+  const lines = message
+    .split('\n')
+    .filter((line) => !/^(?:Ignoring |time="|(?:container_name|expose): )/.test(line));
   return lines.join('\n').trim();
 }

@@ -1,29 +1,22 @@
-// Chooses the stacks of a folder without `stacks:`: which files belong together, their names, and their order.
+// Chooses the stacks that the files of a folder suggest: which files belong together, and their names.
 
-import { ScenarioFailure } from '../../../lab/base/failure.ts';
-import { count, listOf } from '../../../lab/base/wording.ts';
-import { neededFrom } from '../cluster/externals.ts';
 import type { FoundFile } from './find-files.ts';
-import type { OpenStack } from './stack-file.ts';
+import { folderOf } from './folder.ts';
+import { isStackName } from './stack-name.ts';
 
 export interface FoundStack {
   readonly name: string;
   /** The stack file, and its overrides. */
   readonly paths: readonly string[];
-}
-
-export interface Choice {
-  readonly stacks: readonly FoundStack[];
-  /** The files for development, or for Docker Compose. */
-  readonly leftOut: readonly string[];
-  /** Why the user has to choose. */
-  readonly doubt: string | undefined;
+  /** The files that could as well be the stack, or override it. */
+  readonly rivals: readonly string[];
 }
 
 // The words in a path that do not name a stack.
 const generic = /^(?:docker|compose|stacks?|swarm|deploy|base)$/;
 const production = /^prod(?:uction)?$/;
 const development = /^(?:dev|development|local|tests?|ci|debug|staging|examples?|samples?)$/;
+const retired = /^(?:old|archived?|deprecated|broken|untested|unused|disabled)$/;
 
 function wordsOf(text: string): readonly string[] {
   return (
@@ -36,6 +29,14 @@ function wordsOf(text: string): readonly string[] {
 
 function says({ path }: FoundFile, pattern: RegExp): boolean {
   return wordsOf(path).some((word) => pattern.test(word));
+}
+
+export function isForDevelopment(text: string): boolean {
+  return wordsOf(text).some((word) => development.test(word));
+}
+
+export function isForProduction(text: string): boolean {
+  return wordsOf(text).some((word) => production.test(word));
 }
 
 /** From the name of the file, or else of the nearest folder that says something. */
@@ -57,8 +58,14 @@ function preferring(files: readonly FoundFile[], test: (file: FoundFile) => bool
 }
 
 function areRelated(one: FoundFile, other: FoundFile): boolean {
-  const [first, second] = [one, other].map(({ path }) => path.replace(/[^/]*$/, ''));
-  return first === second && one.services.some((name) => other.services.includes(name));
+  return (
+    folderOf(one.path) === folderOf(other.path) && one.services.some((name) => other.services.includes(name))
+  );
+}
+
+/** Routers of one name cancel each other, so such files are not meant for one swarm. */
+function areVariants(one: FoundFile, other: FoundFile): boolean {
+  return areRelated(one, other) && one.routers.some((name) => other.routers.includes(name));
 }
 
 /** Whether a file makes sense only on top of another: it lacks images, or is named as a variant and lacks services. */
@@ -72,9 +79,9 @@ function overrides(file: FoundFile, base: FoundFile, root: string): boolean {
 }
 
 /** @param root the name of the folder */
-export function chooseStacks(all: readonly FoundFile[], root: string): Choice {
+export function chooseStacks(all: readonly FoundFile[], root: string): readonly FoundStack[] {
   // Docker Compose reads its override file by itself, and `docker stack deploy` does not.
-  const files = preferring(all, (file) => !says(file, development)).filter(
+  const files = preferring(all, (file) => !says(file, development) && !says(file, retired)).filter(
     ({ path, isForSwarm }) => isForSwarm || !/compose\.override\./.test(path),
   );
   const bases = files.filter(
@@ -82,72 +89,58 @@ export function chooseStacks(all: readonly FoundFile[], root: string): Choice {
       file.partial.length === 0 &&
       !files.some((base) => base.partial.length === 0 && overrides(file, base, root)),
   );
-  const doubts: string[] = [];
-  const pathsOf = (some: readonly FoundFile[]): readonly string[] => some.map(({ path }) => path);
-  const stacks = [...new Set(bases.map((file) => nameOf(file, root)))].flatMap((name) => {
-    const named = bases.filter((file) => nameOf(file, root) === name);
-    const preferences = [
-      (file: FoundFile) => file.isForSwarm,
-      (file: FoundFile) => says(file, /^(?:stack|swarm)$/),
-      (file: FoundFile) => says(file, production),
-    ];
-    const rivals = preferences.reduce(preferring, named);
-    if (rivals.length > 1) doubts.push(`${listOf(pathsOf(rivals))} could each be the stack ${name}`);
-    return rivals.slice(0, 1).map((base) => {
-      const own = files.filter(
-        (file) =>
-          overrides(file, base, root) &&
-          !bases.some((other) => nameOf(other, root) !== name && nameOf(other, root) === nameOf(file, root)),
-      );
-      if (own.length > 1) doubts.push(`${listOf(pathsOf(own))} could each override ${base.path}`);
-      return { name, paths: pathsOf([base, ...own]) };
-    });
-  });
-  const used = stacks.flatMap(({ paths }) => paths);
-  const twice = used.find((path, i) => used.indexOf(path) < i);
-  if (twice !== undefined) doubts.push(`${twice} could override several stacks`);
-  if (stacks.length === 0) doubts.push('no file in this folder has services that all have an image');
-  return { stacks, leftOut: pathsOf(all).filter((path) => !used.includes(path)), doubt: doubts[0] };
-}
-
-/**
- * Each stack comes after those that create its external networks, secrets and configs.
- * @throws ScenarioFailure if there is no such order
- */
-export function inDeploymentOrder(
-  stacks: readonly FoundStack[],
-  open: (stack: FoundStack) => OpenStack,
-): readonly FoundStack[] {
-  const waiting = new Map(stacks.map((stack) => [stack, open(stack)]));
-  return stacks.map(() => {
-    const [next] =
-      [...waiting].find(([, user]) =>
-        [...waiting.values()].every((other) => neededFrom(user, other) === undefined),
-      ) ?? [];
-    if (next === undefined)
-      throw new ScenarioFailure(
-        `each of ${listOf([...waiting.keys()].map(({ name }) => name))} needs a network, secret or config that another creates: let one stack create them all`,
-      );
-    waiting.delete(next);
-    return next;
+  const names = new Map(bases.map((file) => [file, commonName(file, bases, root)]));
+  return [...new Set(names.values())].flatMap((name) => {
+    const named = bases.filter((file) => names.get(file) === name);
+    const [base, ...rivals] = preferences.reduce(preferring, named);
+    if (base === undefined) return [];
+    const isOfAnother = (file: FoundFile): boolean =>
+      nameOf(file, root) !== name && [...names.values()].includes(nameOf(file, root));
+    const own = files.filter((file) => overrides(file, base, root) && !isOfAnother(file));
+    const [override] = preferences.reduce(preferring, own);
+    return {
+      name: expectedName(base, files, [...names.values()]) ?? name,
+      paths: pathsOf(override === undefined ? [base] : [base, override]),
+      rivals: pathsOf([...rivals, ...own.filter((file) => file !== override)]),
+    };
   });
 }
 
-/** The choice as lines of YAML. */
-export function choiceLines({ stacks, leftOut }: Choice, settings: string): readonly string[] {
-  const scalar = (text: string): string => (/^[a-z][\w./+-]*$/i.test(text) ? text : JSON.stringify(text));
-  const entries = stacks.map(({ name, paths }) => {
-    const list = paths.map(scalar).join(', ');
-    return `  ${scalar(name)}: ${paths.length > 1 ? `[${list}]` : list}`;
-  });
-  return [
-    ...(stacks.length === 0
-      ? []
-      : [
-          `# Found ${count(stacks.length, 'stack')}. To change the choice, paste this into ${scalar(settings)} and edit it:`,
-          'stacks:',
-          ...entries,
-        ]),
-    ...(leftOut.length === 0 ? [] : [`# Left out: ${listOf(leftOut.map(scalar), 20)}`]),
-  ];
+const preferences = [
+  (file: FoundFile) => file.isForSwarm,
+  (file: FoundFile) => says(file, /^(?:stack|swarm)$/),
+  (file: FoundFile) => says(file, production),
+];
+
+function pathsOf(files: readonly FoundFile[]): readonly string[] {
+  return files.map(({ path }) => path);
+}
+
+/** Variants share a name: that of their folder if they are alone in it, and else the shortest of theirs. */
+function commonName(file: FoundFile, bases: readonly FoundFile[], root: string): string {
+  const beside = bases.filter(({ path }) => folderOf(path) === folderOf(file.path));
+  const variants = beside.filter((other) => areVariants(file, other));
+  if (variants.length < 2) return nameOf(file, root);
+  if (variants.length === beside.length) return nameOf({ ...file, path: folderOf(file.path) }, root);
+  return variants.map((each) => nameOf(each, root)).reduce((a, b) => (b.length < a.length ? b : a));
+}
+
+/** Others may name a network of the stack, as `edge_public` names `public` of the stack `edge`. */
+function expectedName(
+  file: FoundFile,
+  files: readonly FoundFile[],
+  taken: readonly string[],
+): string | undefined {
+  const isOnlyOwner = (key: string): boolean =>
+    files.every(
+      (other) =>
+        other === file || !(other.networks.own.includes(key) || other.networks.external.includes(key)),
+    );
+  const expected = files.flatMap((other) => (other === file ? [] : other.networks.external));
+  return file.networks.own
+    .filter(isOnlyOwner)
+    .flatMap((key) =>
+      expected.filter((name) => name.endsWith(`_${key}`)).map((name) => name.slice(0, -key.length - 1)),
+    )
+    .find((name) => isStackName(name) && !taken.includes(name));
 }

@@ -17,6 +17,8 @@ export interface FileTree {
   name(path: string): string;
   /** The steps of the way from one folder to another. */
   steps(from: string, to: string): readonly string[];
+  /** The same path without links. */
+  realPath(path: string): string;
   /** Those that the user has exported. */
   variables(): ReadonlyMap<string, string>;
 }
@@ -31,4 +33,16 @@ export function folderIn(tree: FileTree, path: string): string {
 
 export function textIfFile(tree: FileTree, path: string): string | undefined {
   return tree.stat(path)?.kind === 'file' ? tree.read(path, path) : undefined;
+}
+
+/** The same tree without what is outside of a folder, whether a path or a link leads there. */
+export function confined(tree: FileTree, root: string): FileTree {
+  const realRoot = tree.realPath(root);
+  const isInside = (path: string): boolean => {
+    const [first = ''] = tree.steps(realRoot, tree.realPath(path));
+    // On Windows, the way to another drive starts with its letter.
+    return first !== '..' && !/^[a-z]:$/i.test(first);
+  };
+  const stat: FileTree['stat'] = (path) => (isInside(path) ? tree.stat(path) : undefined);
+  return { ...tree, stat, entries: (folder) => (isInside(folder) ? tree.entries(folder) : []) };
 }

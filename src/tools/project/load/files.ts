@@ -1,6 +1,6 @@
 // The user's disk and variables, as the loader reads them.
 
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import process from 'node:process';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
@@ -53,6 +53,7 @@ export const disk: FileTree = {
     relative(from, to)
       .split(sep)
       .filter((step) => step !== ''),
+  realPath: (path) => (existsSync(path) ? realpathSync(path) : resolve(path)),
   variables: () =>
     new Map(
       Object.entries(process.env).flatMap(([key, value]) => (value === undefined ? [] : [[key, value]])),

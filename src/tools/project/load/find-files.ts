@@ -2,9 +2,9 @@
 
 import { parseDocument } from 'yaml';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
-import { compareNames } from '../../../lab/base/name-order.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
-import type { FileTree } from './file-tree.ts';
+import { yamlPath } from './file-names.ts';
+import type { ProjectFolder } from './folder.ts';
 
 export interface FoundFile {
   /** Below the folder, with `/`. */
@@ -16,37 +16,29 @@ export interface FoundFile {
   readonly needsBuild: boolean;
   /** Whether a service has `deploy:`. */
   readonly isForSwarm: boolean;
+  /** The names of its Traefik routers. */
+  readonly routers: readonly string[];
+  /** Whether a service has `container_name:`, which only Docker Compose takes. */
+  readonly namesContainers: boolean;
+  /** The keys of the networks that get the name of its stack, and the names of those that it expects. */
+  readonly networks: { readonly own: readonly string[]; readonly external: readonly string[] };
 }
 
-const limits = { entries: 20_000, files: 200, bytes: 1_000_000, allBytes: 50_000_000 };
+const maxFiles = 200;
 
-const skipped = /^\.(?!docker|deploy|swarm)|^(?:node_modules|vendor|venv|__pycache__|target|dist)$/;
-
-/**
- * Links to folders are not followed.
- * @throws ScenarioFailure if the folder is too large
- */
-export function findStackFiles(tree: FileTree, root: string): readonly FoundFile[] {
-  const found: FoundFile[] = [];
-  const folders = [''];
-  let [entries, bytes] = [0, 0];
-  for (const folder of folders)
-    for (const entry of tree.entries(tree.join(root, folder))) {
-      entries += 1;
-      if (entries > limits.entries || bytes > limits.allBytes || found.length > limits.files)
-        throw new ScenarioFailure(
-          'the folder is too large to search: name a smaller one, or list its stacks under stacks: in swarmlab.yml',
-        );
-      const path = folder === '' ? entry.name : `${folder}/${entry.name}`;
-      if (skipped.test(entry.name)) continue;
-      if (entry.isFolder) folders.push(path);
-      const stats = /\.ya?ml$/i.test(path) ? tree.stat(tree.join(root, path)) : undefined;
-      if (stats?.kind !== 'file' || stats.size > limits.bytes) continue;
-      bytes += stats.size;
-      found.push(...summaryOf(path, tree.read(tree.join(root, path), path)));
-    }
-  return found.sort((a, b) => compareNames(a.path, b.path));
+/** @throws ScenarioFailure if the folder is too large */
+export function findStackFiles(folder: ProjectFolder): readonly FoundFile[] {
+  const found = folder.paths
+    .filter((path) => yamlPath.test(path) && !hiddenPath.test(path))
+    .flatMap((path) => summaryOf(path, folder.text(path) ?? ''));
+  if (folder.isTooLarge || found.length > maxFiles)
+    throw new ScenarioFailure(
+      'the folder is too large to search: name a smaller one, or list its stacks under stacks: in swarmlab.yml',
+    );
+  return found;
 }
+
+const hiddenPath = /(?:^|\/)\.(?!docker|deploy|swarm)/;
 
 const serviceKeys = [
   'image',
@@ -69,14 +61,13 @@ const serviceKeys = [
 function summaryOf(path: string, text: string): readonly FoundFile[] {
   if (!/^["']?services["']?\s*:/m.test(text)) return [];
   const content = contentOf(text);
-  if (!isRecord(content))
-    return /\bimage:/.test(text)
-      ? [{ path, services: [], partial: [], needsBuild: false, isForSwarm: true }]
-      : [];
-  const definitions = isRecord(content.services) ? content.services : {};
+  const definitions = sectionOf(content, 'services');
   const has = (name: string, key: string): boolean => isRecord(definitions[name]) && key in definitions[name];
   const services = Object.keys(definitions);
-  if (!services.some((name) => serviceKeys.some((key) => has(name, key)))) return [];
+  const isStackFile = isRecord(content)
+    ? services.some((name) => serviceKeys.some((key) => has(name, key)))
+    : /\bimage:/.test(text);
+  if (!isStackFile) return [];
   const partial = services.filter((name) => !has(name, 'image'));
   return [
     {
@@ -84,12 +75,35 @@ function summaryOf(path: string, text: string): readonly FoundFile[] {
       services,
       partial,
       needsBuild: partial.some((name) => has(name, 'build')),
-      isForSwarm: services.some((name) => has(name, 'deploy')),
+      isForSwarm: isRecord(content) ? services.some((name) => has(name, 'deploy')) : /\bdeploy:/.test(text),
+      routers: text.match(/(?<=traefik\.http\.routers\.)[^.\s]+/g) ?? [],
+      namesContainers: /^\s+container_name:/m.test(text),
+      networks: networksOf(sectionOf(content, 'networks')),
     },
   ];
 }
 
-function contentOf(text: string): unknown {
+function sectionOf(parent: unknown, key: string): Readonly<Record<string, unknown>> {
+  return isRecord(parent) && isRecord(parent[key]) ? parent[key] : {};
+}
+
+function networksOf(section: Readonly<Record<string, unknown>>): FoundFile['networks'] {
+  const networks = Object.keys(section).map((key) => {
+    const network = sectionOf(section, key);
+    return {
+      key,
+      isExternal: Boolean(network.external),
+      name: network.name ?? sectionOf(network, 'external').name,
+    };
+  });
+  return {
+    own: networks.filter(({ isExternal, name }) => !isExternal && name === undefined).map(({ key }) => key),
+    external: networks.filter(({ isExternal }) => isExternal).map(({ key, name }) => String(name ?? key)),
+  };
+}
+
+/** Undefined for invalid YAML. */
+export function contentOf(text: string): unknown {
   try {
     const document = parseDocument(text, { merge: true, uniqueKeys: false, logLevel: 'silent' });
     return document.errors.length > 0 ? undefined : document.toJS();

@@ -2,6 +2,7 @@
 
 /** Worst first. Each name identifies one cause. Users write them under `accept:`, so they must not change. */
 export const findingNames = [
+  'invalid-file',
   'never-comes-up',
   'network-full',
   'no-shared-network',

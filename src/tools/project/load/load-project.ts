@@ -1,24 +1,20 @@
 // The one loader: from a stack file, a folder or a `swarmlab.yml` to a project.
 
 import { ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
-import { quoted } from '../../../lab/base/shell-words.ts';
 import type { ClusterRequest } from '../../../lab/setup/cluster.ts';
-import { neededFrom, objectText } from '../cluster/externals.ts';
 import type { Project, StackText } from '../project.ts';
+import { MountedFiles } from '../proxy-files/mounted.ts';
 import { readProxyFiles } from '../proxy-files/read.ts';
 import { isIn } from '../services/storage.ts';
-import { choiceLines, chooseStacks, type FoundStack, inDeploymentOrder } from './choose-stacks.ts';
 import { inSwarm } from './existing-swarm.ts';
-import { type FileTree, folderIn, isFolderIn, textIfFile } from './file-tree.ts';
+import { confined, type FileTree, folderIn, textIfFile } from './file-tree.ts';
 import type { StackOptions } from './files.ts';
-import { findStackFiles } from './find-files.ts';
-import { type KeyPath, locator } from './locate.ts';
-import { stackFileOf } from './read-stack.ts';
-import { StackRejection } from './rejection.ts';
-import { readSettings } from './settings.ts';
-import { isWholeProjectIn, settingsIn, settingsPathIn } from './settings-file.ts';
+import { ProjectFolder } from './folder.ts';
+import { type FolderLoader, type FolderStacks, listedFolder, searchedFolder } from './folder-stacks.ts';
+import { listedStacks } from './listed-stacks.ts';
+import { stackFileOf, variablesOf } from './read-stack.ts';
+import { isWholeProjectIn, settingsIn } from './settings-file.ts';
 import { folder, type OpenStack, openStack, type StackFile } from './stack-file.ts';
-import { isStackName } from './stack-name.ts';
 import type { Source } from './written.ts';
 
 export interface LoadOptions {
@@ -28,6 +24,8 @@ export interface LoadOptions {
   readonly root?: string;
   /** The user may deploy the real files again. Docker refuses that if a config has another content, so those are read. */
   readonly isRedeployed?: boolean;
+  /** A script of the folder is under test, so what its commands deploy must not be there before it starts. */
+  readonly ignoresCommands?: boolean;
   /** The real swarm that `swarm` describes. */
   readonly cluster?: ClusterRequest;
   /** Gets the stacks that were found in a folder, as lines of YAML. */
@@ -48,16 +46,12 @@ export function loadProject(
   const options = { swarm, name, envFile, project, engine };
   const [path = swarm] = paths;
   if (path === undefined) throw new ScenarioFailure('give a file, or a real swarm with --swarm');
-  const readSource = (file: string) => ({ path: file, text: tree.read(file, 'the stack file') });
-  const { read = readSource, root = folderIn(tree, path), isRedeployed = false, onChoice } = how;
+  const { root = folderIn(tree, path), isRedeployed = false } = how;
   const settings = settingsIn(tree, path);
-  const load: LoadStack = ([first = '', ...overrides], stack) => ({
-    ...stackFileOf(tree, [read(first), ...overrides.map(read)], { envFile, name: stack }),
-    folder: simulatedFolder(tree.steps(root, tree.parent(first))),
-  });
+  const { files, skipped, mounted } = stacksAt(tree, paths, given, { ...how, root });
   let { cluster } = how;
   const loaded: { readonly file: StackFile; readonly open: OpenStack }[] = [];
-  for (const own of stacksAt(paths, name, { tree, load, onChoice })) {
+  for (const own of files) {
     const placed = cluster && inSwarm(own, cluster);
     cluster = placed?.cluster;
     const file = placed?.file ?? own;
@@ -65,24 +59,16 @@ export function loadProject(
   }
   const all = loaded.map(({ open }) => open);
   const stacks = loaded.map(({ file, open }, position): StackText => {
-    const proxyFiles = readProxyFiles(tree, root, open, all);
+    const proxyFiles = readProxyFiles(mounted, open, all);
     return {
       ...file,
       env: [...open.variables].filter(([variable]) => file.env.has(variable)),
       position,
-      ...(isRedeployed && { realFiles: realFiles(tree, open.files, root) }),
+      ...(isRedeployed && { realFiles: realFiles(confined(tree, root), open.files, root) }),
       ...(proxyFiles.length > 0 && { proxyFiles }),
     };
   });
-  return { options, settings, stacks, ...(cluster && { cluster }) };
-}
-
-/** @param name default: from the name of the first file */
-type LoadStack = (paths: readonly string[], name: string | undefined) => StackFile;
-
-interface Loader extends Pick<LoadOptions, 'onChoice'> {
-  readonly tree: FileTree;
-  readonly load: LoadStack;
+  return { options, settings, stacks, ...(skipped.length > 0 && { skipped }), ...(cluster && { cluster }) };
 }
 
 /** @param steps from the project's folder, which may start with `..` */
@@ -106,70 +92,54 @@ function realFiles(
     });
 }
 
-function stacksAt(paths: readonly string[], name: string | undefined, loader: Loader): readonly StackFile[] {
-  const { tree, load } = loader;
+function stacksAt(
+  tree: FileTree,
+  paths: readonly string[],
+  { name, envFile = [] }: StackOptions,
+  how: LoadOptions & { readonly root: string },
+): Omit<FolderStacks, 'configs'> & { readonly mounted: MountedFiles } {
+  const { root, read = (path) => ({ path, text: tree.read(path, 'the stack file') }) } = how;
+  const folderOnManager = ({ path }: Required<Source>) =>
+    simulatedFolder(tree.steps(root, tree.parent(path)));
+  const whole = wholeProject(tree, paths, name);
+  if (whole === undefined) {
+    const [first, ...overrides] = paths.map((path) => read(path));
+    const files = (first === undefined ? [] : [first]).map((source) => ({
+      ...stackFileOf(tree, [source, ...overrides], name, variablesOf(tree, envFile)),
+      folder: folderOnManager(source),
+    }));
+    return { files, skipped: [], mounted: new MountedFiles(tree, root) };
+  }
+  const own = folderIn(tree, whole);
+  const listed = listedStacks(tree, whole);
+  const loader: FolderLoader = {
+    tree: confined(tree, own),
+    folder: new ProjectFolder(tree, own),
+    read: (path) => read(tree.join(own, path)),
+    folderOnManager,
+    variables: variablesOf(tree, envFile),
+    stated: variablesOf({ ...tree, variables: () => new Map() }, envFile),
+    ignoresCommands: how.ignoresCommands ?? false,
+    settings: settingsIn(tree, whole)[1],
+    onChoice: how.onChoice,
+  };
+  const { configs, ...found } = listed === undefined ? searchedFolder(loader) : listedFolder(listed, loader);
+  return { ...found, mounted: new MountedFiles(tree, root, { root: own, folder: loader.folder, configs }) };
+}
+
+/** The folder or the `swarmlab.yml` among the paths. */
+function wholeProject(
+  tree: FileTree,
+  paths: readonly string[],
+  name: string | undefined,
+): string | undefined {
   const whole = paths.find((path) => isWholeProjectIn(tree, path));
-  if (whole === undefined) return paths.length === 0 ? [] : [load(paths, name)];
+  if (whole === undefined) return undefined;
   if (paths.length > 1) throw new UsageError(`${whole} is a whole project: give it alone`);
   if (tree.stat(whole) === undefined) throw new ScenarioFailure('there is no such file');
   if (name !== undefined)
     throw new UsageError(
       '--name is for a stack file: name the stacks of a folder under stacks: in its swarmlab.yml',
     );
-  return listedStacks(whole, loader) ?? foundStacks(whole, loader);
-}
-
-/** Undefined without `stacks:`. */
-function listedStacks(project: string, { tree, load }: Loader): readonly StackFile[] | undefined {
-  const [text, path] = settingsIn(tree, project);
-  const { stacks } = readSettings(text, path);
-  if (stacks === undefined) return undefined;
-  const locate = locator([{ text, path }]);
-  const mistake = (keys: KeyPath, message: string) =>
-    new StackRejection(locate(['stacks', ...keys])?.place ?? {}, message);
-  const files = Object.entries(stacks).map(([name, written]) => {
-    if (!isStackName(name))
-      throw mistake([name], `${quoted(name)} is not a stack name: use letters, digits, - and _`);
-    const paths = [written].flat().map((each) => tree.join(tree.parent(path), each.replaceAll('\\', '/')));
-    const missing = paths.findIndex((each) => tree.stat(each) === undefined || isFolderIn(tree, each));
-    if (missing >= 0)
-      throw mistake(
-        [name, missing],
-        `there is no file ${paths[missing]}: give its path from the folder of ${tree.name(path)}`,
-      );
-    return load(paths, name);
-  });
-  if (files.length === 0)
-    throw mistake([], 'stacks is empty: list the stacks, or remove it to have them found');
-  const open = files.map(openStack);
-  for (const [i, stack] of open.entries())
-    for (const later of open.slice(i + 1)) {
-      const object = neededFrom(stack, later);
-      if (object !== undefined)
-        throw mistake(
-          [stack.stack],
-          `${stack.stack} needs ${objectText(object)}, which ${later.stack} creates: list ${later.stack} first`,
-        );
-    }
-  return files;
-}
-
-/** Reports its choice, also if a file has a mistake, so that the user can leave that one out. */
-function foundStacks(project: string, { tree, load, onChoice }: Loader): readonly StackFile[] {
-  const root = folderIn(tree, project);
-  const choice = chooseStacks(findStackFiles(tree, root), tree.name(root));
-  const loadFound = ({ name, paths }: FoundStack): StackFile =>
-    load(
-      paths.map((path) => tree.join(root, path)),
-      name,
-    );
-  let { stacks } = choice;
-  try {
-    if (choice.doubt !== undefined)
-      throw new ScenarioFailure(`${choice.doubt}: list the right files under stacks: in swarmlab.yml`);
-    stacks = inDeploymentOrder(stacks, (stack) => openStack(loadFound(stack)));
-    return stacks.map(loadFound);
-  } finally {
-    onChoice(choiceLines({ ...choice, stacks }, settingsPathIn(tree, project)));
-  }
+  return whole;
 }

@@ -40,6 +40,7 @@ export function memoryTree(texts: ReadonlyMap<string, string>, root: string): Fi
       const common = parting < 0 ? start.length : parting;
       return [...start.slice(common).map(() => '..'), ...end.slice(common)];
     },
+    realPath: normalized,
     variables: () => new Map(),
   };
 }

@@ -27,11 +27,15 @@ export function readProject(paths: readonly string[], given: StackOptions, how: 
 }
 
 /** A project on which the user's own commands go on. */
-export function readStart(path: string, options: StackOptions, root = folderIn(disk, path)): Project {
+export function readStart(
+  path: string,
+  options: StackOptions,
+  how: Pick<ReadOptions, 'root' | 'ignoresCommands'> = {},
+): Project {
   try {
     if (!isProject(path))
       throw new ScenarioFailure('it is no project: name a stack file, a folder or its swarmlab.yml');
-    return readProject([path], options, { root, isRedeployed: true });
+    return readProject([path], options, { ...how, isRedeployed: true });
   } catch (error) {
     throw inFile(path, error);
   }

@@ -6,18 +6,20 @@ import { buildSections, isComposeFileName } from './builds.ts';
 import { readDockerfile } from './dockerfile.ts';
 import { readEnvFile } from './env-file.ts';
 import { type FileTree, textIfFile } from './file-tree.ts';
-import type { StackOptions } from './files.ts';
 import { openStack, type StackFile, shellVariables } from './stack-file.ts';
 import { defaultStackName, isStackName } from './stack-name.ts';
 import type { Source } from './written.ts';
 
-/** @throws ScenarioFailure if an option is invalid, or docker rejects the files */
+/**
+ * @param name default: from the name of the first file
+ * @throws ScenarioFailure if the name is invalid, or docker rejects the files
+ */
 export function stackFileOf(
   tree: FileTree,
   [first, ...overrides]: readonly [Required<Source>, ...Source[]],
-  { name, envFile = [] }: StackOptions,
+  name: string | undefined,
+  env: ReadonlyMap<string, string>,
 ): StackFile {
-  const env = variablesOf(tree, envFile);
   if (name !== undefined && !isStackName(name))
     throw new ScenarioFailure(`--name ${quoted(name)} is not a stack name: use letters, digits, - and _`);
   const { path } = first;
@@ -35,7 +37,7 @@ export function stackFileOf(
 }
 
 /** The user's own `HOME` or `HOSTNAME` is not that of the swarm, but one from a file is meant for it. */
-function variablesOf(tree: FileTree, envFiles: readonly string[]): ReadonlyMap<string, string> {
+export function variablesOf(tree: FileTree, envFiles: readonly string[]): ReadonlyMap<string, string> {
   const inherited = tree.variables();
   const all = envFiles.reduce<ReadonlyMap<string, string>>(
     (variables, path) => readEnvFile(tree.read(path, `--env-file ${path}`), path, variables),

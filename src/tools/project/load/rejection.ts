@@ -14,8 +14,11 @@ export class StackRejection extends ScenarioFailure {
   readonly place: Place;
   /** The message without the place. */
   readonly reason: string;
+  /** The reason without advice. */
+  readonly error: string;
+  /** The variables whose stand-ins may have caused it. */
+  readonly unset: readonly string[];
 
-  /** @param unset the variables whose stand-ins may have caused it */
   constructor(place: Place, error: string, unset: readonly UnsetVariable[] = []) {
     const names = unset.filter(({ standIn }) => standIn !== undefined).map(({ name }) => name);
     const hint = `\nNot set: ${listOf(names, 10)}. Export the values, or pass --env-file.`;
@@ -23,6 +26,8 @@ export class StackRejection extends ScenarioFailure {
     super([placeText(place), reason].filter((part) => part !== '').join(': '));
     this.place = place;
     this.reason = reason;
+    this.error = error;
+    this.unset = names;
   }
 }
 

@@ -1,5 +1,6 @@
-// Adds what the user's repository says about its images to the settings, so that the check need not guess it.
+// Adds what the user's repository says about its images and its swarm to the settings, so that the check need not guess it.
 
+import { groupsOf } from '../../../lab/base/groups.ts';
 import {
   booleanAt,
   mappingAt,
@@ -34,7 +35,27 @@ export function withRepository<S extends Settings>(settings: S, stacks: readonly
       ? { ...stated, hasHealthCheck: true, isHealthCheckImplied: true }
       : stated;
   };
-  return { ...settings, images: new Map([...images].map((image) => [image, settingsOf(image)])) };
+  return {
+    ...withCommands(settings, stacks[0] ?? {}),
+    images: new Map([...images].map((image) => [image, settingsOf(image)])),
+  };
+}
+
+/** `swarmlab.yml` overrides the commands too. */
+function withCommands<S extends Settings>(
+  settings: S,
+  { nodeLabels = [], subnets }: Pick<OpenStack, 'nodeLabels' | 'subnets'>,
+): S {
+  const counts = groupsOf(nodeLabels, ([, label]) => label).map((own) => {
+    const nodes = own.map(([node], i) => node || i);
+    return [own[0][1], new Set(nodes).size] as const;
+  });
+  const ingress = new Map(subnets).get('ingress');
+  return {
+    ...(ingress !== undefined && { ingress }),
+    ...settings,
+    labels: new Map([...counts, ...settings.labels]),
+  };
 }
 
 /** The author's health check says more about the startup of an image than an assumed time does. */

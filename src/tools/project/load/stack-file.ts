@@ -17,7 +17,7 @@ import type { ImageSettings } from '../services/images.ts';
 import { invisibleMistake, StackRejection, searchCause, syntaxErrorPlace } from './rejection.ts';
 import { secretName } from './shown-values.ts';
 import { placeholder, resolveVariables, type UnsetVariable } from './variables.ts';
-import type { Source } from './written.ts';
+import { namesIn, type Source } from './written.ts';
 
 export interface StackFile extends Source {
   /** The name of the stack, as `docker stack deploy` gets it. */
@@ -36,6 +36,19 @@ export interface StackFile extends Source {
   readonly builds?: readonly (readonly [image: string, settings: ImageSettings])[];
   /** What the mounted settings of its proxies say, by the key of each service. */
   readonly proxyFiles?: readonly (readonly [service: string, files: ProxyFiles])[];
+  /**
+   * Why a mistake in it may not be the user's: another program rewrites the files, the project's commands deploy only
+   * others, or it seems to be for Docker Compose.
+   */
+  readonly doubt?: 'rendered' | 'undeployed' | 'compose';
+  /** The files of the folder from which it has variables, although the user has not named them. */
+  readonly envFiles?: readonly string[];
+  /** The unset variables whose stand-ins differ from those of other stacks. */
+  readonly ownVariables?: readonly string[];
+  /** The labels that the project's commands give to nodes. The node is empty if it is not known. */
+  readonly nodeLabels?: readonly (readonly [node: string, label: string])[];
+  /** The subnets with which the project's commands create networks. */
+  readonly subnets?: readonly (readonly [network: string, subnet: string])[];
   /** The user's environment, for variable interpolation. */
   readonly env: ReadonlyMap<string, string>;
 }
@@ -53,16 +66,22 @@ export interface OpenStack extends StackFile {
 
 /** The folder of a project on the first manager. */
 export const folder = '/root';
+/** The first manager, on which the commands of a project run. */
+export const scriptHost = 'manager1';
 /** Variables that every shell has. The simulated shell uses its own values. */
 export const shellVariables: ReadonlyMap<string, string> = new Map([
   ['HOME', folder],
   ['PWD', folder],
   ['USER', 'root'],
-  ['HOSTNAME', 'manager1'],
+  ['HOSTNAME', scriptHost],
 ]);
 
 /** The stack file and its overrides. */
-export function sourcesOf({ path, text, overrides = [] }: Omit<StackFile, 'stack'>): readonly Source[] {
+export function sourcesOf({
+  path,
+  text,
+  overrides = [],
+}: Source & Pick<StackFile, 'overrides'>): readonly Source[] {
   return [{ ...(path !== undefined && { path }), text }, ...overrides];
 }
 
@@ -76,12 +95,7 @@ export function withTexts<F extends StackFile>(file: F, texts: readonly string[]
 export function openStack(file: StackFile): OpenStack {
   const sources = sourcesOf(file);
   const contents = sources.map(contentOf);
-  const { values, unset } = resolveVariables(
-    contents,
-    file.env,
-    new Set(shellVariables.keys()),
-    file.position,
-  );
+  const { values, unset } = resolveVariables(contents, file.env, new Set(shellVariables.keys()), file);
   const loadWith = (files: readonly Mapping[], variables: readonly UnsetVariable[]) => {
     const standIns = variables.map(({ name, standIn = placeholder }) => [name, standIn] as const);
     const open = (): OpenStack => ({
@@ -108,13 +122,18 @@ export function openStack(file: StackFile): OpenStack {
     const loaded = loadWith(step.value, unset);
     step = search.next(typeof loaded === 'string' ? loaded : undefined);
   }
-  throw new StackRejection(step.value, withoutSecrets(first, values), unset);
+  throw new StackRejection(step.value, withoutSecrets(first, values, contents), unset);
 }
 
 /** Docker quotes the value that it rejects, and a project that does not load has no masks yet. */
-function withoutSecrets(error: string, values: ReadonlyMap<string, string>): string {
+function withoutSecrets(
+  error: string,
+  values: ReadonlyMap<string, string>,
+  contents: readonly Mapping[],
+): string {
+  const services = namesIn(contents, 'services');
   return [...values]
-    .filter(([name, value]) => secretName.test(name) && value.length > 3)
+    .filter(([name, value]) => secretName.test(name) && value.length > 3 && !services.includes(value))
     .reduce((text, [name, value]) => text.replaceAll(value, () => `$${name}`), error);
 }
 

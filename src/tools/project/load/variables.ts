@@ -1,6 +1,7 @@
 // Chooses the values of a stack file's variables. An unset variable gets a stand-in that is valid where it is
 // used, and that differs from all others where docker needs unique values.
 
+import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { isContainerOnly, settingBefore, type Use, usesIn } from './variable-uses.ts';
 import { namesIn } from './written.ts';
@@ -9,6 +10,14 @@ export interface UnsetVariable {
   readonly name: string;
   /** Absent if only containers read the variable: then its value does not matter to docker. */
   readonly standIn?: string;
+  /** Whether a volume can be mounted depends on it. */
+  readonly isMountOption?: true;
+}
+
+interface StackPlace {
+  readonly stack?: string;
+  readonly position?: number;
+  readonly ownVariables?: readonly string[];
 }
 
 /** Stands for a value that is not known, or must not be shown. */
@@ -17,14 +26,15 @@ export const placeholder = 'redacted';
 /**
  * @param contents the files before interpolation
  * @param predefined variables that the simulated shell sets, unless `env` does
- * @param position that of the stack in its project. Each gets other ports
+ * @param place that of the stack in its project. Each gets other ports
  */
 export function resolveVariables(
   contents: readonly Mapping[],
   env: ReadonlyMap<string, string>,
   predefined: ReadonlySet<string>,
-  position = 0,
+  place: StackPlace = {},
 ): { readonly values: ReadonlyMap<string, string>; readonly unset: readonly UnsetVariable[] } {
+  const { position = 0 } = place;
   const { uses, text } = usesIn(contents);
   const taken = new Set([text, ...[...uses.keys()].map((name) => env.get(name))].join(' ').match(/\d+/g));
   let port = 20_000 + 101 * position;
@@ -43,7 +53,13 @@ export function resolveVariables(
     else if (byDocker.length > 0 && !all.every(({ hasDefault }) => hasDefault))
       unset.push({
         name,
-        standIn: definedName(byDocker, contents, unset) ?? standInFor(name, byDocker, freePort, position),
+        ...(byDocker.some(({ path }) => path.at(-1) === 'o' && path[0] === 'volumes') && {
+          isMountOption: true,
+        }),
+        standIn:
+          definedName(byDocker, contents, unset) ??
+          mountOption(wordOf(name, place), byDocker, contents) ??
+          standInFor(name, byDocker, freePort, place),
       });
     else if (!all.every(({ hasDefault }) => hasDefault)) unset.push({ name });
   }
@@ -92,8 +108,30 @@ function definedName(
   return candidates.find((value) => others.every(({ standIn }) => standIn !== value)) ?? candidates[0];
 }
 
-function standInFor(name: string, uses: readonly Use[], freePort: () => string, position: number): string {
-  const word = name.toLowerCase().replace(/_+/g, '-').replace(/^-|-$/g, '') || 'unset';
+function wordOf(name: string, { stack, ownVariables = [] }: StackPlace): string {
+  const text = ownVariables.includes(name) ? `${stack}_${name}` : name;
+  return text.toLowerCase().replace(/_+/g, '-').replace(/^-|-$/g, '') || 'unset';
+}
+
+/** For the options of a volume, which can be mounted only if they fit its type. */
+function mountOption(word: string, uses: readonly Use[], contents: readonly Mapping[]): string | undefined {
+  const use = uses.find(({ path }) => path[0] === 'volumes' && path[2] === 'driver_opts');
+  if (use === undefined) return undefined;
+  const { path, before, after } = use;
+  const type = contents
+    .map((content) => path.slice(0, 3).reduce((parent, key) => mappingAt(parent, key) ?? new Map(), content))
+    .map((options) => stringAt(options, 'type'))
+    .findLast((each) => each !== '');
+  const isWholeOption = /(?:^|,)$/.test(before) && /^(?:,|$)/.test(after);
+  if (path[3] === 'type') return 'nfs';
+  if (path[3] === 'device' && before === '') return type === 'cifs' ? `//${word}` : undefined;
+  if (path[3] !== 'o' || !isWholeOption || /addr=|bind/.test(before + after)) return undefined;
+  return /^(?:none|bind)$/.test(type ?? '') ? 'bind' : `addr=${word}`;
+}
+
+function standInFor(name: string, uses: readonly Use[], freePort: () => string, place: StackPlace): string {
+  const { position = 0 } = place;
+  const word = wordOf(name, place);
   for (const use of uses) {
     const value = typedStandIn(name, word, use, freePort);
     if (value !== undefined) return value;
@@ -115,6 +153,7 @@ function typedStandIn(name: string, word: string, use: Use, freePort: () => stri
   if (/^traefik\..*\.entrypoints=$/i.test(settingBefore(use)) && after === '') return '';
   if (/\.ports(?:\.published|\.target)?$|\.expose$/.test(path))
     return /IP|ADDR|HOST|BIND/i.test(name) && !/PORT/i.test(name) ? '0.0.0.0' : freePort();
+  if (path.endsWith('.limits.memory')) return withUnit('8192', 'M');
   if (/\.(?:memory|size|shm_size)$/.test(path)) return withUnit('128', 'M');
   if (/\.(?:delay|monitor|window|interval|timeout|start_period|start_interval|stop_grace_period)$/.test(path))
     return withUnit('10', 's');

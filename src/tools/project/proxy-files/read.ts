@@ -1,28 +1,25 @@
 // Reads the files that the proxies of a project mount.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingsAt, pairsAt, stringAt, stringsAt } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { attempt } from '../../../simulation/model/failure.ts';
 import type { FileTree } from '../load/file-tree.ts';
-import { folder, type OpenStack } from '../load/stack-file.ts';
+import type { OpenStack } from '../load/stack-file.ts';
 import { profileOf } from '../services/images.ts';
-import { isIn } from '../services/storage.ts';
 import { readCaddyfile } from './caddyfile.ts';
 import { type Format, formatOf, mayHaveRoutes } from './formats.ts';
+import type { MountedFile, MountedFiles } from './mounted.ts';
 import { readNginx } from './nginx.ts';
 import { readTraefik } from './traefik.ts';
 import { type MountedTexts, type ProxyFiles, unreadFile } from './types.ts';
 
 const maxBytes = 1_000_000;
 
-/**
- * By the key of each service.
- * @param root the real folder of the project
- */
+/** By the key of each service. */
 export function readProxyFiles(
-  tree: FileTree,
-  root: string,
+  mounted: MountedFiles,
   stack: OpenStack,
   all: readonly OpenStack[],
 ): readonly (readonly [string, ProxyFiles])[] {
@@ -30,31 +27,50 @@ export function readProxyFiles(
     const image = stringAt(service, 'image');
     const format = formatOf(image, profileOf(image, new Map(stack.builds).get(image)));
     if (format === undefined) return [];
-    const mounts = mountsOf(service, stack).filter(({ target }) => mayHaveRoutes(format, target));
+    const mounts = mountsOf(service, stack, mounted).filter(({ target }) => mayHaveRoutes(format, target));
     if (mounts.length === 0) return [];
-    const texts = mounts.flatMap(({ source, target }): readonly Entry[] => {
-      const path = tree.join(root, `.${source.slice(folder.length)}`);
-      const found = isIn(source, folder) ? textsAt(tree, path, target, format) : [];
+    const texts = mounts.flatMap(({ file, target }): readonly Entry[] => {
+      const found = file === undefined ? [] : textsAt(mounted.tree, file.path, target, format);
       return found.length > 0 ? found : [[target, undefined]];
     });
-    return [[key, parse(format, new Map(texts), service, all)] as const];
+    const copies = mounts.flatMap(({ source, file }) =>
+      file?.original ? [[source, file.original] as const] : [],
+    );
+    return [
+      [
+        key,
+        { ...parse(format, new Map(texts), service, all), ...(copies.length > 0 && { copies }) },
+      ] as const,
+    ];
   });
 }
 
-/** `source` is a path on the first manager, unless the content is in a volume or an external object. */
-function mountsOf(service: Mapping, { config }: OpenStack): readonly { source: string; target: string }[] {
+interface Mount {
+  /** A path on the first manager, unless the content is in a volume or an external object. */
+  readonly source: string;
+  readonly target: string;
+  readonly file: MountedFile | undefined;
+}
+
+function mountsOf(service: Mapping, { config }: OpenStack, mounted: MountedFiles): readonly Mount[] {
   const objects = (kind: 'configs' | 'secrets', base: string) =>
     mappingsAt(service, kind).map((reference) => {
       const name = stringAt(reference, 'source');
       const target = stringAt(reference, 'target') || name;
+      const object = config[kind].get(name) ?? new Map();
+      const source = stringAt(object, 'file');
       return {
-        source: stringAt(config[kind].get(name) ?? new Map(), 'file'),
+        source,
         target: target.startsWith('/') ? target : `${base}/${target}`,
+        file: isExternal(object)
+          ? mounted.ofConfig(stringAt(object, 'name') || name)
+          : mounted.atPath(source),
       };
     });
   const volumes = mappingsAt(service, 'volumes').map((mount) => ({
     source: stringAt(mount, 'source'),
     target: stringAt(mount, 'target').replace(/\/+$/, ''),
+    file: mounted.atPath(stringAt(mount, 'source')),
   }));
   return [...volumes, ...objects('configs', ''), ...objects('secrets', '/run/secrets')];
 }

@@ -8,6 +8,8 @@ export interface ProxyFiles {
   readonly routes?: readonly FileRoute[];
   /** The hosts that it needs for every request, as far as is known. */
   readonly hosts?: readonly string[];
+  /** The paths on the machine that are taken to be copies of files of the project. */
+  readonly copies?: readonly (readonly [source: string, path: string])[];
   /** Why they may say more, as a clause. It quotes no value. */
   readonly unread?: string;
 }

@@ -109,7 +109,12 @@ function tableOf(asked: readonly Question<FindingWithFix>[], { result, t }: Cont
 }
 
 /** The findings whose name does not tell their cause. */
-const withOwnCause: readonly FindingName[] = ['never-comes-up', 'address-fails', 'promise-broken'];
+const withOwnCause: readonly FindingName[] = [
+  'invalid-file',
+  'never-comes-up',
+  'address-fails',
+  'promise-broken',
+];
 
 /** The same mistake in several services is one cause. Below `volumes`, the key is the service's own path. */
 function causeOf({ name, cause, why }: FindingWithFix): unknown {

@@ -5,6 +5,7 @@ import type { FindingName } from '../../project/load/finding-names.ts';
 export type Rule = FindingName | 'not-checked' | 'not-tested' | 'unused-acceptance';
 
 export const ruleTexts: Readonly<Record<Rule, readonly [summary: string, remedy: string]>> = {
+  'invalid-file': ['Docker rejects the files of a stack', 'Correct the line that the message names'],
   'never-comes-up': [
     'The service does not run even without a failure',
     'Correct what the message names: the placement, the reservations, the start period of the health check, or a missing variable',

@@ -1,0 +1,115 @@
+// Decides which of the stacks that were found belong on one swarm, and in which order.
+
+import { mappingsAt, numberAt, stringAt } from '../../../simulation/docker/compose/read.ts';
+import { list, msg } from '../catalogue/message.ts';
+import { neededFrom } from '../cluster/externals.ts';
+import type { Opened, Rejected } from './open-stacks.ts';
+import type { SkippedStack } from './skipped.ts';
+import type { OpenStack } from './stack-file.ts';
+
+type Stack = Opened | Rejected;
+
+/** Each stack comes after those that create its external networks, secrets and configs, if there is such an order. */
+export function inDeploymentOrder(stacks: readonly Stack[]): readonly Stack[] {
+  const [ordered, seen] = [new Set<Stack>(), new Set<Stack>()];
+  const add = (stack: Stack): void => {
+    if (seen.has(stack)) return;
+    seen.add(stack);
+    for (const other of stacks) if (!seen.has(other) && needs(stack, other)) add(other);
+    ordered.add(stack);
+  };
+  for (const stack of stacks) add(stack);
+  return [...ordered];
+}
+
+function needs(user: Stack, creator: Stack): boolean {
+  return 'open' in user && 'open' in creator && neededFrom(user.open, creator.open) !== undefined;
+}
+
+/**
+ * Scripts that deploy most files show what the swarm has. Of the others, it can only have those that these need:
+ * one that creates their network, or the only one on the ports of the web.
+ */
+export function undeployedStacks(stacks: readonly Stack[]): readonly Stack[] {
+  const others = stacks.filter(({ candidate }) => candidate.doubt === 'undeployed');
+  const deployed = stacks.filter((stack) => !others.includes(stack));
+  const filesOf = (some: readonly Stack[]): number => some.flatMap(({ candidate }) => candidate.paths).length;
+  if (filesOf(deployed) <= filesOf(others)) return [];
+  const isEntrance = (stack: Stack): boolean =>
+    'open' in stack && portsOf(stack.open).some(({ port }) => webPorts.includes(port));
+  const isWanted = (stack: Stack): boolean =>
+    deployed.some((user) => needs(user, stack)) || (isEntrance(stack) && !deployed.some(isEntrance));
+  return others.filter((stack) => !isWanted(stack));
+}
+
+const webPorts = ['80/tcp', '443/tcp'];
+
+type Port = { readonly port: string; readonly isOnHost: boolean };
+
+/** Without the stand-ins, which differ once the stacks have their order. */
+function portsOf({ config, unset }: OpenStack): readonly Port[] {
+  const standIns = unset.map(({ standIn }) => Number(standIn));
+  return [...config.services.values()]
+    .flatMap((service) => mappingsAt(service, 'ports'))
+    .filter((port) => ![0, ...standIns].includes(numberAt(port, 'published') ?? 0))
+    .map((port) => ({
+      port: `${numberAt(port, 'published')}/${stringAt(port, 'protocol') || 'tcp'}`,
+      isOnHost: stringAt(port, 'mode') === 'host',
+    }));
+}
+
+/**
+ * Two stacks that publish one port are alternatives, unless one script deploys both. The one that a command deploys
+ * is taken, or else the one that more of the other files mention.
+ */
+export function alternatives(stacks: readonly Opened[]): readonly SkippedStack[] {
+  const withPorts = stacks.map((stack) => ({ stack, ports: portsOf(stack.open) }));
+  const contested = withPorts
+    .filter((one) => withPorts.some((other) => other !== one && commonPort(one.ports, other.ports)))
+    .map((each) => ({ ...each, rank: rankOf(each.stack, stacks) }))
+    .sort((a, b) => b.rank - a.rank);
+  const taken: typeof contested = [];
+  const skipped: SkippedStack[] = [];
+  for (const each of contested) {
+    const { name, paths } = each.stack.candidate;
+    const rival = taken.find(
+      (other) => commonPort(each.ports, other.ports) && !areDeployedTogether(each.stack, other.stack),
+    );
+    if (rival === undefined) taken.push(each);
+    else {
+      const reason = msg(
+        'samePort',
+        list(paths),
+        rival.stack.file.stack,
+        commonPort(each.ports, rival.ports) ?? '',
+      );
+      skipped.push({ stack: name, kind: 'unused', place: {}, reason });
+    }
+  }
+  return skipped;
+}
+
+function isScripted({ candidate: { run } }: Opened): boolean {
+  return run !== undefined && run.kind !== 'example' && !run.isGeneric;
+}
+
+function areDeployedTogether(one: Opened, other: Opened): boolean {
+  return isScripted(one) && one.candidate.run === other.candidate.run;
+}
+
+/** Other stacks use the network of a proxy, and have labels that start with the name of its image. */
+function rankOf(stack: Opened, all: readonly Opened[]): number {
+  const products = [...stack.open.config.services.values()].flatMap(
+    (service) => /([a-z]+)[^/]*$/.exec(stringAt(service, 'image'))?.[1] ?? [],
+  );
+  const label = new RegExp(`^\\s*(?:- )?["']?(?:${products.join('|')})\\.`, 'm');
+  const users = all.filter((other) => needs(other, stack) || label.test(other.open.text));
+  return users.length + (isScripted(stack) ? all.length : 0);
+}
+
+/** Ports of the host can be on different machines, but those of the web mean a second proxy. */
+function commonPort(ours: readonly Port[], theirs: readonly Port[]): string | undefined {
+  return ours.find(({ port, isOnHost }) =>
+    theirs.some((each) => each.port === port && (!(isOnHost && each.isOnHost) || webPorts.includes(port))),
+  )?.port;
+}

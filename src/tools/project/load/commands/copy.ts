@@ -1,0 +1,114 @@
+// The files of a dry run: a copy of the project's folder in memory, on an otherwise empty machine.
+
+import { DiskSpace } from '../../../../lab/bash/disk-space.ts';
+import { Device, FileNode, FileTree, Folder } from '../../../../lab/bash/files.ts';
+import { bytesOfText } from '../../../../simulation/model/encoding/bytes.ts';
+import { baseName } from '../../../../simulation/text/path.ts';
+import { originalOf } from '../env-beside.ts';
+import { scriptPath } from '../file-names.ts';
+import { below, folderOf, type ProjectFolder } from '../folder.ts';
+
+export class FolderCopy {
+  /** The absolute path of the copy. Scripts often take the name of a stack from it. */
+  readonly root: string;
+  /** By all runs. */
+  charactersRead = 0;
+  readonly #folder: ProjectFolder;
+  /** The names in each folder. */
+  readonly #names = new Map<string, Set<string>>([['', new Set()]]);
+  /** The file whose text each path has. A missing `.env` has that of its example. */
+  readonly #sources = new Map<string, string>();
+
+  constructor(folder: ProjectFolder) {
+    this.root = `/srv/${folder.name || 'project'}`;
+    this.#folder = folder;
+    for (const path of folder.paths) this.#add(path, path);
+    for (const path of folder.paths) this.#add(originalOf(path) ?? path, path);
+  }
+
+  /** New for each run, which may change them. */
+  files(programs: Iterable<string>): FileTree {
+    const files = new FileTree(() => 0);
+    for (const path of ['/dev/fd', '/etc', '/home', '/opt', '/root', '/srv', '/tmp', '/usr/bin'])
+      files.makeFolder(path, true);
+    files.link('/usr/bin', '/bin');
+    for (const name of programs) files.put(`/usr/bin/${name}`, new FileNode('', 0o755, 0));
+    for (const name of ['null', 'tty', 'urandom']) files.put(`/dev/${name}`, new Device(name, counter(), 0));
+    files.put(this.root, this.#folderAt(''));
+    files.space = new DiskSpace(() => [files.root]);
+    return files;
+  }
+
+  /** That of a file as the project has it. */
+  text(path: string): string {
+    return this.#folder.text(path) ?? '';
+  }
+
+  /** The path below the project's folder, if an absolute path leads there. */
+  pathOf(files: FileTree, path: string): string | undefined {
+    const real = files.realPath(path);
+    return real?.startsWith(`${this.root}/`) ? real.slice(this.root.length + 1) : undefined;
+  }
+
+  /**
+   * Scripts name the place of the project on the user's server, as in `cd /opt/infra/proxy`. If such a path is
+   * missing, its start becomes a link into the copy.
+   * @param isFolder whether the path may be that of the project itself
+   */
+  provide(files: FileTree, path: string, isFolder: boolean): void {
+    if (files.find(path) !== undefined) return;
+    const steps = path.split('/').slice(1);
+    const known = steps.findIndex(
+      (_, i) => files.find([this.root, ...steps.slice(i)].join('/')) !== undefined,
+    );
+    if (known < 0 && (!isFolder || path.startsWith(`${this.root}/`))) return;
+    const start = ['', ...(known < 0 ? steps : steps.slice(0, known))].join('/');
+    const end = files.find(start) === undefined ? '' : `/${steps[known]}`;
+    files.makeFolder(folderOf(start + end) || '/', true);
+    files.link(this.root + end, start + end);
+  }
+
+  #add(path: string, source: string): void {
+    if (!this.#sources.has(path)) this.#sources.set(path, source);
+    for (let each = path; each !== ''; each = folderOf(each)) {
+      const names = this.#names.get(folderOf(each)) ?? new Set();
+      this.#names.set(folderOf(each), names.add(baseName(each)));
+    }
+  }
+
+  #folderAt(path: string): Folder {
+    const folder: Folder = new Folder(0, () => {
+      for (const name of this.#names.get(path) ?? []) {
+        const source = this.#sources.get(below(path, name));
+        folder.entries.set(
+          name,
+          source === undefined ? this.#folderAt(below(path, name)) : this.#fileAt(source),
+        );
+      }
+    });
+    return folder;
+  }
+
+  #fileAt(path: string): FileNode {
+    const read = (): Uint8Array => {
+      const text = this.text(path).replaceAll('\r\n', '\n');
+      this.charactersRead += text.length;
+      return bytesOfText(scriptPath.test(path) ? withoutRequirements(text) : text);
+    };
+    return new FileNode({ size: 1, read }, 0o755, 0);
+  }
+}
+
+/** `${NAME:?}` would end the shell, and the user has such a variable. */
+export function withoutRequirements(script: string): string {
+  return script.replace(/(?<=\$\{\w+):?\?/g, ':-');
+}
+
+/** Stands in for random numbers, so that every load gives the same project. */
+export function counter(): (bound: number) => number {
+  let count = 0;
+  return (bound) => {
+    count += 7;
+    return count % bound;
+  };
+}

@@ -1,0 +1,193 @@
+// The stacks of a folder: those that `swarmlab.yml` lists, or else those that its commands and files show.
+
+import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { listOf } from '../../../lab/base/wording.ts';
+import { list, msg } from '../catalogue/message.ts';
+import { alternatives, inDeploymentOrder, undeployedStacks } from './arrange-stacks.ts';
+import { choiceLines } from './choice-lines.ts';
+import { chooseStacks, type FoundStack } from './choose-stacks.ts';
+import { type Run, readCommands } from './commands/read-commands.ts';
+import { deployedStacks, rankedRuns } from './deployed-stacks.ts';
+import { type FoundFile, findStackFiles } from './find-files.ts';
+import type { ListedStacks } from './listed-stacks.ts';
+import { type Candidate, type FolderReader, type Opened, openStacks, type Rejected } from './open-stacks.ts';
+import { dependents, rejectedStack, type SkippedStack } from './skipped.ts';
+import type { StackFile } from './stack-file.ts';
+
+export interface FolderLoader extends FolderReader {
+  readonly ignoresCommands: boolean;
+  /** The path of `swarmlab.yml`. */
+  readonly settings: string;
+  readonly onChoice: (lines: readonly string[]) => void;
+}
+
+export interface FolderStacks {
+  readonly files: readonly StackFile[];
+  readonly skipped: readonly SkippedStack[];
+  /** The file from which a command creates each config, below the folder. */
+  readonly configs: ReadonlyMap<string, string>;
+}
+
+/** The commands still give each stack its variables. */
+export function listedFolder(
+  { stacks: listed, checkOrder }: ListedStacks,
+  loader: FolderLoader,
+): FolderStacks {
+  const runs = runsOf([...new Set(listed.flatMap(({ paths }) => paths))], listed, loader);
+  const commands = runs.flatMap((run) => run.deploys.map((command) => ({ run, command })));
+  const candidates = listed.map((stack): Candidate => {
+    const own = commands.filter(({ command }) => command.paths[0] === stack.paths[0]);
+    return withDoubt({ ...stack, ...(own.find(({ command }) => command.name === stack.name) ?? own[0]) });
+  });
+  const stacks = openStacks(candidates, loader);
+  checkOrder(stacks.filter(isOpened).map(({ open }) => open));
+  const notes = variableLines(stacks);
+  if (notes.length > 0) loader.onChoice(notes);
+  return resultOf(stacks, [], runs);
+}
+
+/** Reports its choice, also if a file has a mistake, so that the user can leave that one out. */
+export function searchedFolder(loader: FolderLoader): FolderStacks {
+  const files = findStackFiles(loader.folder);
+  const paths = files.map(({ path }) => path);
+  const guessed = chooseStacks(files, loader.folder.name);
+  const runs = runsOf(paths, guessed, loader);
+  const all = openStacks(candidatesOf(files, guessed, runs), loader);
+  const undeployed = undeployedStacks(all);
+  const possible = all.filter((stack) => !undeployed.includes(stack));
+  const unused = [
+    ...undeployedNote(undeployed),
+    ...possible.flatMap(({ candidate }) => rivalNote(candidate)),
+  ];
+  const beaten = alternatives(possible.filter(isOpened));
+  const stacks = inDeploymentOrder(
+    possible.filter(({ file }) => beaten.every(({ stack }) => stack !== file.stack)),
+  );
+  const chosen = stacks.filter(
+    (stack) => isOpened(stack) || rejectedStack(stack.file, stack.rejection).kind !== 'unused',
+  );
+  loader.onChoice([
+    ...choiceLines(
+      chosen.map(({ candidate }) => candidate),
+      paths,
+      loader.settings,
+    ),
+    ...variableLines(stacks),
+  ]);
+  if (stacks.length === 0)
+    throw new ScenarioFailure(
+      'no file in this folder has services that all have an image: list the right files under stacks: in swarmlab.yml',
+    );
+  return resultOf(stacks, [...unused, ...beaten], runs);
+}
+
+function runsOf(
+  paths: readonly string[],
+  stacks: readonly FoundStack[],
+  loader: FolderLoader,
+): readonly Run[] {
+  if (loader.ignoresCommands) return [];
+  const names = stacks.map(({ name }) => name);
+  return rankedRuns(readCommands(loader.folder, paths, names, loader.variables));
+}
+
+/** What the commands deploy, and then the files that none of them mentions. */
+function candidatesOf(
+  files: readonly FoundFile[],
+  guessed: readonly FoundStack[],
+  runs: readonly Run[],
+): readonly Candidate[] {
+  const deployed = deployedStacks(runs, files, guessed);
+  const mentioned = deployed.flatMap(({ paths, rivals }) => [...paths, ...rivals]);
+  const others = guessed.filter(
+    ({ name, paths, rivals }) =>
+      ![...paths, ...rivals].some((path) => mentioned.includes(path)) &&
+      deployed.every((each) => each.name !== name),
+  );
+  const isScripted = deployed.some(({ run }) => run.kind !== 'example' && !run.isGeneric);
+  const hasSwarmFiles = files.some(({ isForSwarm }) => isForSwarm);
+  const isForCompose = ({ paths }: FoundStack): boolean =>
+    files.every(
+      (file) => !paths.includes(file.path) || (!file.isForSwarm && (hasSwarmFiles || file.namesContainers)),
+    );
+  return [
+    ...deployed.map(withDoubt),
+    ...others.map((stack): Candidate => {
+      const guess = { ...stack, isGuessed: true } as const;
+      if (isScripted) return { ...guess, doubt: 'undeployed' };
+      return isForCompose(stack) ? { ...guess, doubt: 'compose' } : guess;
+    }),
+  ];
+}
+
+function withDoubt(candidate: Candidate): Candidate {
+  return candidate.command?.isRendered ? { ...candidate, doubt: 'rendered' } : candidate;
+}
+
+function isOpened(stack: Opened | Rejected): stack is Opened {
+  return 'open' in stack;
+}
+
+function undeployedNote(stacks: readonly (Opened | Rejected)[]): readonly SkippedStack[] {
+  if (stacks.length === 0) return [];
+  const reason = msg('notDeployed', list(stacks.flatMap(({ candidate }) => candidate.paths)));
+  return [{ stack: listOf(stacks.map(({ file }) => file.stack)), kind: 'unused', place: {}, reason }];
+}
+
+function rivalNote({ name, paths, rivals }: FoundStack): readonly SkippedStack[] {
+  if (rivals.length === 0) return [];
+  return [
+    { stack: name, kind: 'unused', place: {}, reason: msg('otherFiles', name, list(paths), list(rivals)) },
+  ];
+}
+
+function variableLines(stacks: readonly (Opened | Rejected)[]): readonly string[] {
+  const files = [...new Set(stacks.flatMap(({ file }) => file.envFiles ?? []))];
+  return files.length === 0
+    ? []
+    : [`# Variables are from ${listOf(files, 4)}. docker stack deploy itself reads no such file.`];
+}
+
+/** @throws StackRejection if docker rejects every stack */
+function resultOf(
+  stacks: readonly (Opened | Rejected)[],
+  unused: readonly SkippedStack[],
+  runs: readonly Run[],
+): FolderStacks {
+  const opened = stacks.filter(isOpened);
+  const rejected = stacks.flatMap((stack) =>
+    isOpened(stack) ? [] : { ...stack, skipped: rejectedStack(stack.file, stack.rejection) },
+  );
+  const missing = rejected.filter(({ skipped }) => skipped.kind !== 'unused');
+  const [first] = [...missing, ...rejected];
+  if (opened.length === 0 && first !== undefined) throw first.rejection;
+  const blocked = dependents(
+    missing.map(({ file }) => file),
+    opened.map(({ open }) => open),
+  );
+  return {
+    files: opened
+      .filter(({ file }) => blocked.every(({ stack }) => stack !== file.stack))
+      .map(({ file }) => ({ ...file, ...preparation(runs) })),
+    skipped: [...rejected.map(({ skipped }) => skipped), ...blocked, ...unused],
+    configs: new Map(runs.toReversed().flatMap(({ configs }) => [...configs])),
+  };
+}
+
+/** What the commands do to the swarm besides. For each label and network, the first run that has it counts. */
+function preparation(runs: readonly Run[]): Pick<StackFile, 'nodeLabels' | 'subnets'> {
+  const all = runs.map(certainLabels);
+  const nodeLabels = all.flatMap((own) =>
+    own.filter(([, label]) => all.find((labels) => labels.some((each) => each[1] === label)) === own),
+  );
+  const subnets = [...new Map(runs.toReversed().flatMap((run) => [...run.subnets]))];
+  return { ...(nodeLabels.length > 0 && { nodeLabels }), ...(subnets.length > 0 && { subnets }) };
+}
+
+/** An example, or a command for any node, does not show how many have the label. One for each value of a label does. */
+function certainLabels({ kind, labels }: Run): Run['labels'] {
+  const keyOf = (label: string): string => label.replace(/=.*/, '');
+  const hasOtherValue = (label: string): boolean =>
+    labels.some(([, other]) => other !== label && keyOf(other) === keyOf(label));
+  return kind === 'example' ? [] : labels.filter(([node, label]) => node !== '' || hasOtherValue(label));
+}

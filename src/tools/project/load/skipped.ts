@@ -1,0 +1,101 @@
+// The stacks of a folder that are not checked, and why. A problem costs only its stack and those that need it.
+
+import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
+import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts';
+import type { Mapping } from '../../../simulation/docker/compose/value.ts';
+import { readYaml } from '../../../simulation/docker/compose/yaml/read.ts';
+import { attempt } from '../../../simulation/model/failure.ts';
+import { list, type Message, msg, type Text } from '../catalogue/message.ts';
+import { type Place, placeText } from './locate.ts';
+import type { StackRejection } from './rejection.ts';
+import { type OpenStack, type StackFile, sourcesOf } from './stack-file.ts';
+import { usesIn } from './variable-uses.ts';
+import { namesIn } from './written.ts';
+
+export interface SkippedStack {
+  readonly stack: string;
+  /** Docker rejects an `invalid` one. An `untested` one is part of the swarm, and an `unused` one is taken not to be. */
+  readonly kind: 'invalid' | 'untested' | 'unused';
+  readonly place: Place;
+  /** Docker's error for an invalid one. */
+  readonly reason: Text;
+  /** The variables for which it needs values. */
+  readonly unset?: readonly string[];
+}
+
+export type WrittenStack = Omit<StackFile, 'env'>;
+
+/** A rejection is the user's mistake only if no guess can have caused it. */
+export function rejectedStack(file: WrittenStack, rejection: StackRejection): SkippedStack {
+  const { stack, doubt } = file;
+  const { place, error } = rejection;
+  const quote = [placeText(place), error.replace(/\s*\n\s*/g, ' ')].join(': ');
+  const unset = variablesAt(file, place).filter((name) => rejection.unset.includes(name));
+  const skipped = (kind: SkippedStack['kind'], reason: Message) => ({ stack, kind, place, reason });
+  // Docker replaces no variable in a key, so another program must.
+  const isTemplate = /^\s*[\w.-]*\$\S*:(?:\s|$)|\{\{ \w|\{%/.test(lineAt(file, place));
+  if (doubt === 'undeployed' || doubt === 'compose')
+    return skipped('unused', msg('rejectedAndUnused', quote));
+  if (doubt === 'rendered' || isTemplate) return skipped('untested', msg('rejectedAsWritten', quote));
+  if (unset.length > 0) return { ...skipped('untested', msg('rejectedWithout', list(unset), quote)), unset };
+  return { stack, kind: 'invalid', place, reason: error };
+}
+
+/** The names of the variables in a line. */
+export function variablesAt(file: WrittenStack, place: Place): readonly string[] {
+  return lineAt(file, place).match(/(?<=\$\{?)\w+/g) ?? [];
+}
+
+function lineAt(file: WrittenStack, { file: path, line = 0 }: Place): string {
+  const source = sourcesOf(file).find((each) => each.path === path);
+  return source?.text.split('\n')[line - 1] ?? '';
+}
+
+/**
+ * The stacks that need one that is not deployed, directly or through others. If that would leave none, they are
+ * checked without it.
+ */
+export function dependents(
+  missing: readonly WrittenStack[],
+  stacks: readonly OpenStack[],
+): readonly SkippedStack[] {
+  const gone = [...missing];
+  const skipped: SkippedStack[] = [];
+  for (const other of gone) {
+    const needs = needsOf(other);
+    for (const stack of stacks.filter((each) => !gone.includes(each) && needs(each))) {
+      gone.push(stack);
+      const place = stack.path === undefined ? {} : { file: stack.path };
+      skipped.push({ stack: stack.stack, kind: 'untested', place, reason: msg('needsSkipped', other.stack) });
+    }
+  }
+  return skipped.length < stacks.length ? skipped : [];
+}
+
+/** The file may be invalid, so only its names count: those of its services, and of the objects that it creates. */
+function needsOf(file: WrittenStack): (user: OpenStack) => boolean {
+  const contents = sourcesOf(file).flatMap(({ text }) => attempt(Error, () => readYaml(text)) ?? []);
+  const keys = namesIn(contents, 'services');
+  const objects = contents
+    .flatMap((content) => ['networks', 'secrets', 'configs'].flatMap((kind) => entriesOf(content, kind)))
+    .filter(([, object]) => !isExternal(object))
+    .map(([key, object]) => stringAt(object, 'name') || `${file.stack}_${key}`);
+  const own = [...objects, `${file.stack}_default`, ...keys.map((key) => `${file.stack}_${key}`)];
+  return ({ config, contents: written, variables }) => {
+    const external = [...config.networks, ...config.secrets, ...config.configs]
+      .filter(([, object]) => isExternal(object))
+      .map(([key, object]) => stringAt(object, 'name') || key);
+    const text = [usesIn(written).text, ...variables.values()].join(' ');
+    const hosts: readonly string[] = text.match(hostName) ?? [];
+    const names = [...own, ...keys.filter((key) => !config.services.has(key))];
+    return external.some((name) => own.includes(name)) || hosts.some((host) => names.includes(host));
+  };
+}
+
+/** A name after a scheme, a user or a key such as `DB_HOST`, before a port, or with the name of its stack. */
+const hostName = /(?<=:\/\/|@|HOST=)[\w-]+(?![\w.-])|(?<![\w./-])(?:[\w-]+(?=:\d{4,5}\b)|[a-z\d-]+_[\w-]+)/g;
+
+function entriesOf(content: Mapping, section: string): readonly (readonly [string, Mapping])[] {
+  const objects = mappingAt(content, section) ?? new Map();
+  return [...objects.keys()].map((key) => [key, mappingAt(objects, key) ?? new Map()]);
+}

@@ -1,0 +1,134 @@
+// The variables of the stacks in a folder, and the answer for a folder with alternatives or invalid files.
+
+import { expect, test } from 'vitest';
+import { withoutRejected } from '../../../src/tools/project/deploy/deploy.ts';
+import { stackFilesOf } from '../../../src/tools/project/project.ts';
+import { Deployments } from '../../../src/tools/project/workload.ts';
+import { checkStack } from '../../../src/tools/stack-check/check.ts';
+import { verdictOf } from '../../../src/tools/stack-check/result.ts';
+import { type Files, loaded, site } from './in-memory.ts';
+
+const two = { 'a/stack.yml': site('a'), 'b/stack.yml': site('b') };
+
+test.each<[string, Files, string, string]>([
+  ['.env', { 'a/.env': 'SITE=one', 'a/.env.example': 'SITE=no', 'b/.env.sample': 'SITE=two' }, 'one', 'two'],
+  ['a folder above', { '.env': 'if true; then\nSITE=all\nfi', 'b/.env': 'SITE=two' }, 'all', 'two'],
+  ['nothing', {}, 'a-site', 'b-site'],
+  ['blanks', { 'a/.env': 'SITE=', 'b/.env.example': 'SITE=<your domain>' }, 'a-site', 'b-site'],
+  [
+    'equal examples',
+    { 'a/.env.example': 'SITE=example.com', 'b/.env.example': 'SITE=example.com' },
+    'a-site',
+    'b-site',
+  ],
+])('the host names of two sites come from %s', (_, files, first, second) => {
+  expect(loaded({ ...two, ...files }).stacks).toEqual([
+    `a a/stack.yml SITE=${first}`,
+    `b b/stack.yml SITE=${second}`,
+  ]);
+});
+
+test('the choice names the files of variables, which an exported value overrides', () => {
+  const files = { 'a/stack.yml': site('a'), 'a/.env': 'SITE=one' };
+  expect(loaded(files).printed).toContain('# Variables are from a/.env.');
+  expect(loaded(files, { SITE: 'mine' }).stacks).toEqual(['a a/stack.yml SITE=mine']);
+});
+
+test('an example that docker rejects gives way to a stand-in', () => {
+  const files = {
+    'a.yml': 'services:\n  a:\n    image: nginx\n    ports: ["$PORT:80"]',
+    '.env.example': 'PORT=xxxx',
+  };
+  expect(loaded(files).stacks).toEqual(['a a.yml PORT=20001']);
+});
+
+test.each([
+  ['nfs', 'addr=options'],
+  ['none', 'bind'],
+])('the stand-in for the options of a volume of type %s can be mounted', (type, value) => {
+  const text = `services: { a: { image: nginx } }\nvolumes: { v: { driver_opts: { type: ${type}, o: $OPTIONS, device: /v } } }`;
+  expect(loaded({ 'a.yml': text }).stacks).toEqual([`a a.yml OPTIONS=${value}`]);
+});
+
+const web = (rest = '') => `services:\n  web:\n    image: nginx\n${rest}`;
+const more = 'services: { web: { deploy: { replicas: 2 } } }';
+const front = 'networks: { front: { name: front } }';
+const user = web('    networks: [front]\nnetworks: { front: { external: true } }');
+
+test.each<[Files, readonly string[], string]>([
+  [
+    { 'stack.yml': web(), 'eu.yml': more, 'us.yml': more },
+    ['infra stack.yml eu.yml'],
+    'unused infra: .*without us.yml',
+  ],
+  [
+    { 'a/web.yml': user, 'b/web.yml': user, 'z.yml': web(`    networks: [front]\n${front}`) },
+    ['z z.yml', 'web a/web.yml'],
+    'unused web: .*without b/web.yml',
+  ],
+  [
+    { 'a.yml': web('    ports: ["80:80"]'), 'b.yml': web('    ports: ["80:80"]') },
+    ['a a.yml'],
+    'unused b: .*port 80',
+  ],
+  [{ 'a.yml': web(), 'b.yml': web('    port: 80') }, ['a a.yml'], 'invalid b: .*port is not allowed'],
+  [{ 'a.yml': web(), 'b.yml': web('    port: 80\n    container_name: b') }, ['a a.yml'], 'unused b: '],
+  [{ 'a.yml': web(), 'b.yml': web('configs:\n  c_$V: { file: c }') }, ['a a.yml'], 'untested b: .*template'],
+  [
+    { 'a.yml': web(), 'b.yml': web(`    port: 80\n${front}`), 'c.yml': user },
+    ['a a.yml'],
+    'invalid b: .*\nuntested c: it needs the stack b',
+  ],
+])(
+  'what cannot be checked is named, and the printed list gives the same stacks: %#',
+  (files, expected, skipped) => {
+    const first = loaded(files);
+    expect(first.stacks).toEqual(expected);
+    expect(first.skipped.join('\n')).toMatch(new RegExp(`^${skipped}`));
+    expect(loaded({ ...files, 'swarmlab.yml': first.printed }).stacks).toEqual(expected);
+  },
+);
+
+test('a stack gets the name by which another knows its network', () => {
+  const files = {
+    'a.yml': user.replaceAll('front', 'edge_front'),
+    'b.yml': web('    networks: [front]\nnetworks: { front: }'),
+  };
+  expect(loaded(files).stacks).toEqual(['edge b.yml', 'a a.yml']);
+});
+
+test('the settings of a proxy are found by the end of their path on the server', () => {
+  const { project } = loaded({
+    'a.yml': web('    volumes: ["/opt/infra/nginx/conf.d:/etc/nginx/conf.d"]'),
+    'nginx/conf.d/a.conf': 'server { server_name a.example; location / { proxy_pass http://app; } }',
+    'local/nginx/conf.d/a.conf': 'server { server_name a.test; location / { proxy_pass http://app; } }',
+  });
+  expect(project.stacks[0]?.proxyFiles?.[0]?.[1].routes?.map(({ address }) => address.host)).toEqual([
+    'a.example',
+  ]);
+});
+
+test('a stack that a manager rejects is an error, and one that no script deploys has only warnings', async () => {
+  const project = await withoutRejected(
+    loaded({
+      'a.yml': web('    networks: [nowhere]'),
+      'b.yml': 'services: { db: { image: "postgres:16" } }',
+      'c.yml': web(),
+      'go.sh': 'docker stack deploy -c a.yml a',
+    }).project,
+  );
+  const settings = {
+    skipped: project.skipped,
+    managers: 1,
+    workers: 0,
+    groups: new Set(['deploy'] as const),
+  };
+  const result = await checkStack(stackFilesOf(project), settings);
+  expect(result.weaknesses.map(({ name, severity, file }) => [name, severity, file])).toEqual([
+    ['invalid-file', 'error', 'a.yml'],
+    ['never-comes-up', 'warning', 'b.yml'],
+  ]);
+  expect(result.weaknesses[0]).toMatchObject({ line: 4, why: 'service web: undefined network "nowhere"' });
+  expect(verdictOf({ ...result, failOn: 'error' })).toBe('violated');
+  expect(() => new Deployments(project)).toThrow('a.yml:4: service web: undefined network');
+});
