@@ -37,6 +37,7 @@ export function localize(diagnosis: Diagnosis, catalogue: Catalogue): Explanatio
     chain: chain.map(link),
     ...(faults && { faults: faults.map(link) }),
     ...(since && { since: { at: since.at, what: text(since.what) } }),
+    ...(diagnosis.picture && { picture: text(diagnosis.picture) }),
     ...(nodes && { nodes: nodes.map((row) => localizeRow(row, text)) }),
     ...(decidedBy && { decidedBy }),
     ...(rule && { rule: { ...rule, text: text(rule.text) } }),

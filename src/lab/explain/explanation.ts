@@ -101,6 +101,8 @@ export interface Explanation<Text = string> {
   readonly faults?: readonly ExplanationLink<Text>[];
   /** The event that relative times are measured from, such as `the crash`. */
   readonly since?: { readonly at: number; readonly what: Text };
+  /** For the route of a request: a drawing of it, in rows of at most 80 columns. */
+  readonly picture?: Text;
   /** For placements: all nodes, best ranked first. */
   readonly nodes?: readonly NodeRow<Text>[];
   /** For placements: what decided between the nodes that qualify. */

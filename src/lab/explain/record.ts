@@ -19,8 +19,9 @@ import type { StoreEvent } from '../../simulation/store/event.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
 import { reader } from '../../simulation/store/store.ts';
 import { SplitVotes } from '../observe/raft/split-vote.ts';
+import type { RequestTraces } from '../observe/view-model/network/request-traces.ts';
 import type { SplitVote } from '../observe/view-model/view-model.ts';
-import { type ReplayableRun, replay, replayBefore, replayModified } from './replay.ts';
+import { type ReplayableRun, replay, replayBefore, replayModified, replayRequests } from './replay.ts';
 import { OutageHistory } from './services/outage-history.ts';
 import { ContainerHistory } from './tasks/container-history.ts';
 import type { TypedCommand } from './typed-commands.ts';
@@ -131,6 +132,11 @@ export class RunRecord implements Watcher<SwarmTypes> {
   /** Replays `run` up to its current time and records it. */
   static of(run: ReplayableRun, typed: readonly TypedCommand[] = []): RunRecord {
     return RunRecord.#record(run, typed);
+  }
+
+  /** The paths of the run's requests. It takes another replay. */
+  requestTraces(): RequestTraces {
+    return replayRequests(this.#run);
   }
 
   /** The record of the run as if it had ended with event `seq`. It knows nothing that came later. */

@@ -6,6 +6,7 @@ import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import type { Input } from '../../simulation/sim/event.ts';
 import { type SavedWorld, type Watcher, World, WorldError } from '../../simulation/sim/world.ts';
+import { RequestTraces } from '../observe/view-model/network/request-traces.ts';
 
 interface ReplayOptions {
   /** Creates a watcher, which can inspect the world during the replay. */
@@ -29,6 +30,14 @@ export function replay(run: ReplayableRun, { watcher, events }: ReplayOptions = 
     assert(world.digest === run.digest, 'a run made again is the same run');
   }
   return world;
+}
+
+/** Replays `run`, and follows its requests. */
+export function replayRequests(run: ReplayableRun): RequestTraces {
+  const world = startingPointOf(run)();
+  const traces = RequestTraces.of({ world });
+  feedInputs(world, run, run.handled);
+  return traces;
 }
 
 /** Replays `run` up to an earlier virtual time, with all events of that time. */

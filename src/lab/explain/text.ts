@@ -4,7 +4,7 @@ import { formatTime } from '../base/time.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
 import type { Explanation, ExplanationLink, NodeRow } from './explanation.ts';
 
-/** Renders the summary line, the chain, the node table if there is one, and the closing notes. */
+/** Renders the summary line, the chain, the picture or node table if there is one, and the closing notes. */
 export function explanationText(explanation: Explanation): string {
   return localizedText(explanation, english);
 }
@@ -17,6 +17,7 @@ export function localizedText(explanation: Explanation, catalogue: Catalogue): s
   return [
     line,
     ...chain.map((link) => `  ${linkText(link, since, catalogue)}`),
+    ...note((rows) => `\n${rows}\n`, explanation.picture),
     ...(nodes === undefined ? [] : [...tableText(nodes, catalogue), ...remediesText(nodes, catalogue)]),
     ...(faults === undefined ? [] : faultsText(faults, catalogue)),
     ...note(catalogue.ruleLine, rule && `${rule.text} [${rule.tag} ${rule.reference}]`),

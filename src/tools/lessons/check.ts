@@ -191,7 +191,7 @@ class Playthrough {
 
   #missingSubjects(subjects: readonly Subject[]): readonly Subject[] {
     if (subjects.length === 0) return [];
-    const world = subjectWorldOf(this.#host);
+    const world = subjectWorldOf(this.#host, this.#player.state.startedAt);
     return subjects.filter((subject) => stateOf(subject, world).kind === 'missing');
   }
 

@@ -39,6 +39,8 @@ export type Phase = 'working' | 'showing' | 'done' | 'differs';
 /** The progress within the current section, as plain data. */
 export interface PlayerState {
   readonly position: Position;
+  /** The virtual time at which the section began. */
+  readonly startedAt: number;
   readonly phase: Phase;
   /** How many commands have run: first those of `before`, then those of `after`. */
   readonly commandsRun: number;
@@ -391,7 +393,8 @@ export class LessonPlayer {
   #start(position: Position): [Section, PlayerState] {
     const section = sectionAt(this.lesson, position);
     if (section === undefined) throw new RangeError(`the lesson has no section ${JSON.stringify(position)}`);
-    return [section, { position, phase: 'working', commandsRun: 0, hintsShown: 0 }];
+    const startedAt = this.#host.session.swarm.world.now;
+    return [section, { position, startedAt, phase: 'working', commandsRun: 0, hintsShown: 0 }];
   }
 
   #enter(position: Position): void {

@@ -1,6 +1,7 @@
-// The states and captions of the subjects `network` and `request`.
+// The states and captions of the subjects `network`, `request` and `packet`.
 
-import { isSuccess, type RequestTrace } from '../../lab/observe/view-model/network/network-view.ts';
+import type { RequestTrace } from '../../lab/observe/view-model/network/network-view.ts';
+import { hasFailed, mainRequest } from '../../lab/observe/view-model/network/summary.ts';
 import type { ViewModel } from '../../lab/observe/view-model/view-model.ts';
 import { type Caption, listed } from './caption.ts';
 
@@ -12,8 +13,9 @@ export interface NetworkState {
 }
 
 export interface RequestState {
-  readonly kind: 'request';
-  readonly request: RequestTrace;
+  readonly kind: 'request' | 'packet';
+  /** One for each path that they have taken; at least one. */
+  readonly requests: readonly RequestTrace[];
 }
 
 export function networkState(name: string, { objects, machines }: ViewModel): NetworkState | undefined {
@@ -22,8 +24,11 @@ export function networkState(name: string, { objects, machines }: ViewModel): Ne
   return { kind: 'network', name, machines: members.map((machine) => machine.name) };
 }
 
-export function requestState(request: RequestTrace | undefined): RequestState | undefined {
-  return request && { kind: 'request', request };
+export function requestState(
+  kind: RequestState['kind'],
+  requests: readonly RequestTrace[],
+): RequestState | undefined {
+  return requests.length === 0 ? undefined : { kind, requests };
 }
 
 export function networkCaption({ name, machines }: NetworkState): Caption {
@@ -33,9 +38,39 @@ export function networkCaption({ name, machines }: NetworkState): Caption {
   return { en: `The network ${name} is set up on ${en}.`, zh: `网络 ${name} 已在 ${zh} 上建立。` };
 }
 
-export function requestCaption({ request: { target, outcome } }: RequestState): Caption {
-  const [en, zh] = [`The request to ${target}`, `发往 ${target} 的请求`];
-  if (outcome === undefined) return { en: `${en} is on its way.`, zh: `${zh}还在路上。` };
-  if (isSuccess(outcome)) return { en: `${en} gets an answer.`, zh: `${zh}得到了响应。` };
-  return { en: `${en} fails.`, zh: `${zh}失败了。` };
+export function requestCaption({ requests }: RequestState): Caption {
+  const targets = new Set(requests.map(({ target }) => target));
+  const [target] = targets.size === 1 ? targets : [];
+  const [en, zh] = target === undefined ? ['', ''] : [` to ${target}`, `发往 ${target} 的`];
+  const [all, failed] = [countOf(requests), countOf(requests.filter(hasFailed))];
+  if (requests.some(({ outcome }) => outcome === undefined))
+    return { en: `A request${en} is on its way.`, zh: `${zh}请求还在路上。` };
+  if (all === 1 && failed === 1) return { en: `The request${en} fails.`, zh: `${zh}请求失败了。` };
+  if (all === 1) return { en: `The request${en} gets an answer.`, zh: `${zh}请求得到了响应。` };
+  if (failed === 0) return { en: `Every request${en} gets an answer.`, zh: `${zh}每个请求都得到了响应。` };
+  if (requests.every(hasFailed)) return { en: `Every request${en} fails.`, zh: `${zh}每个请求都失败了。` };
+  if (all === undefined) return { en: `Some requests${en} fail.`, zh: `${zh}请求有一部分失败了。` };
+  return {
+    en: `${failed} of ${all} requests${en} ${failed === 1 ? 'fails' : 'fail'}.`,
+    zh: `${zh}请求共 ${all} 个，其中 ${failed} 个失败了。`,
+  };
+}
+
+export function packetCaption(state: RequestState): Caption {
+  const steps = mainRequest(state.requests)?.steps ?? [];
+  const failure = steps.find((step) => step.kind === 'failure')?.failure;
+  if (failure?.why === 'no machine') {
+    return {
+      en: `The machines' network cannot deliver to ${failure.address}.`,
+      zh: `机器网络无法把数据包送到 ${failure.address}。`,
+    };
+  }
+  if (failure !== undefined || steps.every(({ kind }) => kind !== 'tunnel')) return requestCaption(state);
+  return { en: 'The packet travels inside another packet.', zh: '数据包装在另一个数据包里传送。' };
+}
+
+/** Undefined if some were not counted. */
+function countOf(requests: readonly RequestTrace[]): number | undefined {
+  const counts = requests.flatMap(({ count }) => count ?? []);
+  return counts.length < requests.length ? undefined : counts.reduce((sum, count) => sum + count, 0);
 }

@@ -20,8 +20,8 @@ export interface SubjectWorld {
   readonly picture: ViewModel;
   /** Oldest first, up to the moment of the picture. Without them, a vote and an entry have no past. */
   readonly raftEvents: readonly RaftEvent[];
-  /** The one that is followed. */
-  readonly request: RequestTrace | undefined;
+  /** Those that were sent during the step. */
+  readonly requests: readonly RequestTrace[];
   /** The text of a file in the learner's folder. */
   readonly readFile: (name: string) => string | undefined;
 }
@@ -118,7 +118,8 @@ const finders: Readonly<Record<SubjectKind, Finder>> = {
     managers.length === 0 ? undefined : { kind: 'message', messages },
   entry: (name, { picture, raftEvents }) => entryState(name, picture, raftEvents),
   network: (name, { picture }) => networkState(name, picture),
-  request: (_name, { request }) => requestState(request),
+  request: (_name, { requests }) => requestState('request', requests),
+  packet: (_name, { requests }) => requestState('packet', requests),
 };
 
 export function stateOf(subject: Subject, world: SubjectWorld): SubjectState {

@@ -10,7 +10,7 @@ import type {
 import { second } from '../../simulation/model/duration.ts';
 import { type Caption, counted, listed } from './caption.ts';
 import type { SubjectKind } from './subject.ts';
-import { networkCaption, requestCaption } from './subject-network.ts';
+import { networkCaption, packetCaption, requestCaption } from './subject-network.ts';
 import type { EntryState, VoteState } from './subject-raft.ts';
 import type { Placement, SubjectState, VolumeCopy } from './subject-state.ts';
 
@@ -53,6 +53,8 @@ export function captionOf(state: SubjectState): Caption {
       return networkCaption(state);
     case 'request':
       return requestCaption(state);
+    case 'packet':
+      return packetCaption(state);
   }
 }
 
@@ -75,6 +77,7 @@ const nouns: Readonly<Record<SubjectKind, Caption>> = {
   network: { en: 'network', zh: '网络' },
   entry: { en: 'log entry for', zh: '日志条目' },
   request: { en: 'request', zh: '请求' },
+  packet: { en: 'packet', zh: '数据包' },
   quorum: swarm,
   vote: swarm,
   message: swarm,

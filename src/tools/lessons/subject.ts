@@ -34,7 +34,10 @@ const kinds = {
   /** The newest Raft entry that changes an object, or the newest of all. */
   entry: { name: '[OBJECT]', view: 'log' },
   network: { name: 'NETWORK', view: 'network' },
+  /** Those that are sent during the step. */
   request: { name: undefined, view: 'network' },
+  /** Like `request`, with the packet that crosses the machines' network. */
+  packet: { name: undefined, view: 'network' },
 } as const satisfies Record<string, KindRecord>;
 
 export type SubjectKind = keyof typeof kinds;

@@ -266,7 +266,7 @@ ${create} edge --network front -p 80:80 ${onManager} edge --providers.swarm; lab
   );
   expect(
     await failureAfter('docker service update -d --network-rm front --network-add back web; lab wait 40s'),
-  ).toContain('OTHER NETWORK edge');
+  ).toContain('NO MACHINE edge');
 });
 
 test('the requests of health checks and properties are not followed', async () => {

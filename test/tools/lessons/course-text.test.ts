@@ -16,7 +16,7 @@ function textOf(prose: readonly Prose[]): string {
 }
 
 const files = course()
-  .filter(({ isExercise, number }) => !isExercise && ![8, 9, 24].includes(number))
+  .filter(({ isExercise }) => !isExercise)
   .flatMap(({ folder, name }) => ['en', 'zh'].map((language) => ({ name, language, folder })));
 
 describe.each(files)('$name in $language', ({ folder, language }) => {

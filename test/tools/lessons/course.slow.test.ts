@@ -65,6 +65,7 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
     const givenUp = {
       position: { step: 0 },
       phase: 'working',
+      startedAt: 0,
       commandsRun: 0,
       hintsShown: 0,
       showsSolution: true,

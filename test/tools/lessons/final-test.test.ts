@@ -22,6 +22,7 @@ const course = [...numbered('', 20), ...numbered('e', 12)].flatMap((name) => cou
 const exercise = variantOf(parseLesson('a.md', exerciseText), '1');
 const stateOf = (fields: Partial<PlayerState>): PlayerState => ({
   position: { step: 0 },
+  startedAt: 0,
   phase: 'done',
   commandsRun: 0,
   hintsShown: 0,

@@ -16,7 +16,7 @@ async function captions(commands: readonly string[], subjects: readonly string[]
   const host = createHost(lesson, '1', { print: () => {} });
   const player = new LessonPlayer(lesson, host);
   await player.open();
-  const world = subjectWorldOf(host);
+  const world = subjectWorldOf(host, 0);
   const all = player.section.subjects.map((subject) => captionOf(stateOf(subject, world)));
   for (const { zh } of all) expect(zh).toMatch(/\p{Script=Han}.*。$/u);
   return all.map(({ en }) => en);

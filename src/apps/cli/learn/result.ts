@@ -35,18 +35,18 @@ export class StepResult {
     this.#evidence = [];
   }
 
-  /** Runs and prints what follows `until`. The verdict stands right above the first text. */
+  /** Runs and prints what follows `until`. The picture and the verdict stand right above the first text. */
   async show(shell: LessonShell): Promise<void> {
     const { player } = shell;
     const { after } = player.section;
     const firstText = after.find(({ kind }) => kind === 'prose');
     this.clear();
     for (const block of after) {
-      if (block === firstText) this.#showVerdict(player);
+      if (block === firstText) this.#showOutcome(shell);
       if (block.kind === 'commands') await this.#run(block, shell);
       else this.#print.block(block);
     }
-    if (firstText === undefined) this.#showVerdict(player);
+    if (firstText === undefined) this.#showOutcome(shell);
     shell.highlights = [];
     await player.poll();
     this.#showSolution(player);
@@ -70,6 +70,11 @@ export class StepResult {
     }
     this.#out('\n');
     await shell.runNext();
+  }
+
+  #showOutcome({ player, picture }: LessonShell): void {
+    if (picture.length > 0) this.#out(`\n${picture.join('\n')}\n`);
+    this.#showVerdict(player);
   }
 
   #showVerdict({ section, state, isRepair }: LessonPlayer): void {

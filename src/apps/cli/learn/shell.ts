@@ -3,6 +3,7 @@
 import { noColour } from '../../../lab/base/screen.ts';
 import { formatTime } from '../../../lab/base/time.ts';
 import type { Answer } from '../../../lab/bash/interact.ts';
+import { RequestTraces } from '../../../lab/observe/view-model/network/request-traces.ts';
 import { endLine, interruptLine } from '../../../lab/session/plan/command-history.ts';
 import { complete } from '../../../lab/shell/completion.ts';
 import type { Console } from '../../../lab/shell/console.ts';
@@ -11,6 +12,7 @@ import { createHost, firstMachine, type LessonHost } from '../../../tools/lesson
 import { type Lesson, matchesOutput, type Position, type SourceLine } from '../../../tools/lessons/lesson.ts';
 import { clockTime } from '../../../tools/lessons/moments.ts';
 import { LessonPlayer } from '../../../tools/lessons/player.ts';
+import { pictureRows } from '../../../tools/lessons/subject-picture.ts';
 
 /** Virtual microseconds per wall-clock millisecond: a minute per second, as in `swarmlab shell`. */
 const rate = 60_000;
@@ -53,6 +55,13 @@ export class LessonShell {
   async open(position: Position): Promise<void> {
     await this.player.open(position);
     this.#isOpen = true;
+    // From here on, the paths of requests are recorded for `picture`.
+    RequestTraces.of(this.#host.session.swarm);
+  }
+
+  /** The rows of the step's subject, if it can be drawn in text. */
+  get picture(): readonly string[] {
+    return pictureRows(this.player, this.#host.session.swarm);
   }
 
   /** Virtual time, in microseconds. */

@@ -25,6 +25,12 @@ interface Hop {
 
 /** @param request the client's machine and the request's number there, such as `client/12` */
 export function explainRequestRoute(record: RunRecord, request: string): Diagnosis | undefined {
+  const route = explainHops(record, request);
+  const trace = route && record.requestTraces().find(request);
+  return trace === undefined ? route : route && { ...route, picture: msg('pathPicture', trace) };
+}
+
+function explainHops(record: RunRecord, request: string): Diagnosis | undefined {
   const hops = record.events.flatMap((event): readonly Hop[] =>
     event.kind === 'message' && isTraffic(event.body) && keyOf(event.body, event.to) === request
       ? [{ event, body: event.body }]

@@ -21,6 +21,7 @@ import { explainAborted } from './aborted.ts';
 import { type BrokenHop, brokenHopOf } from './broken-hop.ts';
 import { nameRule, networkGap, serviceNamed } from './dependencies.ts';
 import { explainErrorResponse } from './error-response.ts';
+import { explainForeignAddress } from './foreign-address.ts';
 import { explainHostsEntry } from './hosts-entry.ts';
 import { Incident } from './incident.ts';
 import { isSuccess, sendTestRequests } from './network-faults.ts';
@@ -114,6 +115,7 @@ function explainOutcome(record: RunRecord, request: Request): Diagnosis {
   const service = serviceOf(past, target);
   const found =
     explainHostsEntry(past, request, outcome) ??
+    explainForeignAddress(past, request, outcome) ??
     explainRefusal(past, request, outcome) ??
     explainAborted(past, request, outcome) ??
     explainHostMode(past, request, service, outcome) ??

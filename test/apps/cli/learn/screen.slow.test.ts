@@ -98,6 +98,24 @@ test.each(plays)(
   120_000,
 );
 
+test('lesson 9 draws the picture of each step, all of it in sight', async () => {
+  const lesson = readLesson(join(import.meta.dirname, '../../../../docs/lessons/09-overlay-networks/en.md'));
+  const pictures = [
+    ['client.1 on manager1', "Machines' network ✕ lost: no machine has 10.0.1.3"],
+    ['Overlay network shop 10.0.1.0/24', 'worker2 192.168.99.102 (does not have shop)'],
+    ['Overlay network shop client.1', 'Outer packet', 'Inner packet', 'worker1 unwraps the packet'],
+    ['Overlay network shop client.1', 'DNS: api is 10.0.1.2', 'takes the virtual IP'],
+    ['Overlay network shop client.1', '→ api.1: HTTP 200', '→ api.2: HTTP 200', '→ api.3: HTTP 200'],
+  ];
+  await play(lesson, (output, { state, isAsking }) => {
+    if (isAsking) return '1';
+    if (state.phase !== 'done') return '';
+    for (const text of pictures.shift() ?? []) expect(inSight(output)).toContain(squeezed(text));
+    return pictures.length > 0 ? '' : undefined;
+  });
+  expect(pictures).toEqual([]);
+}, 120_000);
+
 test('a task lists its goal, the evidence is one command away, and the ending waits for Enter', async () => {
   const text = lessonText(
     fence('sh solution', 'docker service scale -d web=2'),

@@ -6,6 +6,8 @@ import {
   type NetworkViewModel,
   type RequestTrace,
 } from '../../../../lab/observe/view-model/network/network-view.ts';
+import { requestsSince } from '../../../../lab/observe/view-model/network/summary.ts';
+import { lessonView } from './lesson.ts';
 import { tell } from './worker-link.ts';
 
 /** Whether the network view takes the whole stage. */
@@ -13,6 +15,11 @@ export const networkStage = signal(false);
 
 /** Undefined until the worker has answered. */
 export const network = signal<NetworkViewModel | undefined>(undefined);
+
+const stepStart = computed(() => lessonView.value?.state.startedAt ?? 0);
+
+/** Those that were sent during the lesson's step. */
+export const stepRequests = computed(() => requestsSince(network.value?.requests ?? [], stepStart.value));
 
 /** The user's choice of a request and of a step of it. It lasts until another client asks for something. */
 export const requestChoice = signal<{ readonly id: string; readonly step?: number } | undefined>(undefined);

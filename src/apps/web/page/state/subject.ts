@@ -9,7 +9,7 @@ import { type SubjectState, stateOf } from '../../../../tools/lessons/subject-st
 import { captionOf } from '../../../../tools/lessons/subject-text.ts';
 import type { TimelineEvent } from '../../protocol.ts';
 import { lessonView } from './lesson.ts';
-import { networkStage, shownRequest } from './network.ts';
+import { networkStage, stepRequests } from './network.ts';
 import { language } from './preferences.ts';
 import { beside, branches, files, machines, marks, now, shown, swarm } from './world.ts';
 
@@ -63,7 +63,7 @@ export const subjectStates = computed((): readonly SubjectState[] => {
   const world = {
     picture: { ...swarm.value, now: now.value, machines: machines.value },
     raftEvents: marks.value.timelineEvents.filter(isRaftEvent).filter(({ at }) => at <= now.value),
-    request: shownRequest.value,
+    requests: stepRequests.value,
     readFile: (name: string) => files.value.find((file) => file.name === name)?.text,
   };
   return subjects.value.map((subject) => stateOf(subject, world));

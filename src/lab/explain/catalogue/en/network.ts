@@ -1,8 +1,15 @@
 // English messages for requests, DNS and network faults.
 
 import { hopText } from '../../../observe/hops.ts';
+import { en } from '../../../observe/view-model/network/labels.ts';
+import type { RequestTrace } from '../../../observe/view-model/network/network-view.ts';
+import { pathRows } from '../../../observe/view-model/network/text-picture.ts';
 
 export const network = {
+  pathPicture: (trace: RequestTrace) => pathRows(trace, true, en).join('\n'),
+  notOnNetwork: (client: string, network: string) => `${client} is not on the network ${network}`,
+  ruleOverlayAddress: () =>
+    "The machines' network does not know the addresses of an overlay. Only containers on that overlay reach them.",
   noOverlayNetwork: () => 'no overlay network',
   noSharedNetwork: (task: string, networks: string, service: string, serviceNetworks: string) =>
     `${task} is on ${networks}, and ${service} is on ${serviceNetworks}: they share no network.`,
@@ -52,7 +59,8 @@ export const network = {
     'The routing mesh accepts requests at a published port on every node, and balances them over the tasks.',
   nextRequestElsewhere: () => 'The next request to this machine goes to the next task in turn.',
   requestAccepted: (host: string, port: number) => `${host} accepts the request on port ${port}.`,
-  requestForwarded: (from: string, task: string, to: string) => `${from} forwards it to ${task} on ${to}.`,
+  requestForwarded: (from: string, task: string, to: string) =>
+    `${from} forwards it to ${task} on ${to}, inside a VXLAN packet.`,
   requestRefusedBy: (host: string) => `${host} refuses it.`,
   taskResponds: (task: string) => `${task} responds.`,
   responseForwarded: (host: string) => `${host} forwards the response.`,

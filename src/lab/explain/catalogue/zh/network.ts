@@ -1,9 +1,15 @@
 // Chinese messages for requests, DNS and network faults.
 
+import { zh as labels } from '../../../observe/view-model/network/labels.ts';
+import { pathRows } from '../../../observe/view-model/network/text-picture.ts';
 import type { network as english } from '../en/network.ts';
 import { zh } from './spacing.ts';
 
 export const network: typeof english = {
+  pathPicture: (trace) => pathRows(trace, true, labels).join('\n'),
+  notOnNetwork: (client, name) => zh`${client} 不在网络 ${name} 中`,
+  ruleOverlayAddress: () =>
+    '机器网络不认识 overlay 网络中的地址，只有同一个 overlay 网络中的容器才能访问它们。',
   noOverlayNetwork: () => '（无 overlay 网络）',
   noSharedNetwork: (task, networks, service, serviceNetworks) =>
     zh`${task} 连接的是 ${networks}，${service} 连接的是 ${serviceNetworks}：两者没有共同的网络。`,
@@ -40,7 +46,7 @@ export const network: typeof english = {
   ruleRoutingMesh: () => '路由网格在每个节点的发布端口上接收请求，并轮流转发给各个任务。',
   nextRequestElsewhere: () => '发往这台机器的下一个请求会按顺序转给下一个任务。',
   requestAccepted: (host, port) => zh`${host} 在端口 ${port} 收到请求。`,
-  requestForwarded: (from, task, to) => zh`${from} 把它转给 ${to} 上的 ${task}。`,
+  requestForwarded: (from, task, to) => zh`${from} 把它封装进 VXLAN 包，转给 ${to} 上的 ${task}。`,
   requestRefusedBy: (host) => zh`${host} 拒绝了它。`,
   taskResponds: (task) => zh`${task} 作出响应。`,
   responseForwarded: (host) => zh`${host} 把响应传回去。`,

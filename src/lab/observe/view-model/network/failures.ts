@@ -1,5 +1,6 @@
 // Why a name has not resolved or a message has not arrived, as the world shows it at that moment.
 
+import { hasGateway } from '../../../../simulation/agent/commands/addresses.ts';
 import type { Container } from '../../../../simulation/agent/container.ts';
 import { ingressOf } from '../../../../simulation/agent/network/endpoints.ts';
 import type { AgentState } from '../../../../simulation/agent/state.ts';
@@ -71,8 +72,10 @@ function networksWithDns(all: readonly Located[]): readonly string[] {
 
 /** For an address that the client's node does not know. */
 export function addressFailure(world: SwarmWorld, { host, id }: ContainerStop, address: string): PathFailure {
-  const isNear = daemonOf(world, host)
-    ?.containers.get(id)
-    ?.networks.some(({ addresses }) => addresses.some((own) => isInBlock(address, own)));
-  return { why: isNear ? 'unknown address' : 'other network', address };
+  const daemon = daemonOf(world, host);
+  const container = daemon?.containers.get(id);
+  if (daemon === undefined || container === undefined) return { why: 'other network', address };
+  if (container.networks.some(({ addresses }) => addresses.some((own) => isInBlock(address, own))))
+    return { why: 'unknown address', address };
+  return { why: hasGateway(daemon, container) ? 'no machine' : 'other network', address };
 }

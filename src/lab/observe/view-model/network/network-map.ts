@@ -33,10 +33,13 @@ export function networkMap(swarm: Swarm): NetworkMap {
     ...(state?.list('service') ?? []).map(memberOfService),
   ];
   const services = lastOfEach(members, ({ name }) => name).sort((a, b) => compareNames(a.name, b.name));
+  const hostsWith = ({ id }: Network) =>
+    daemons.filter((each) => each.networks.some((own) => own.id === id)).map(({ host }) => host);
   return {
     machines: hosts.map((host) => machineAddress(world, host)),
     overlays: lastOfEach(networks.filter(isOverlay), ({ id }) => id)
-      .map((network) => overlayView(network, services))
+      .sort((a, b) => a.meta.createdAt - b.meta.createdAt)
+      .map((network, index) => ({ ...overlayView(network, services), index, hosts: hostsWith(network) }))
       .filter((overlay) => !overlay.isIngress || overlay.services.length > 0)
       .sort((a, b) => Number(b.isIngress) - Number(a.isIngress) || compareNames(a.name, b.name)),
     containers: daemons.flatMap(({ host, daemon }) => containersOn(host, daemon)),
@@ -69,7 +72,10 @@ function machineAddress(world: SwarmWorld, host: string): MachineAddress {
   return { ...hostStop(world, host), ...(world.isClosed(host, port) && { closedPort: port }) };
 }
 
-function overlayView(network: Network, members: readonly Member[]): OverlayViewModel {
+function overlayView(
+  network: Network,
+  members: readonly Member[],
+): Omit<OverlayViewModel, 'index' | 'hosts'> {
   const { id, spec, ipam } = network;
   const services = members.flatMap(({ name, endpoint, networkIds }) => {
     const address = endpoint?.virtualIps.find(({ networkId }) => networkId === id)?.addr;

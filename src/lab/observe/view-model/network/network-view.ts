@@ -30,6 +30,10 @@ export interface OverlayName {
 
 export interface OverlayViewModel extends OverlayName {
   readonly isIngress: boolean;
+  /** Its place among the swarm's overlay networks in the order of their creation, from 0. */
+  readonly index: number;
+  /** The machines that have set it up. */
+  readonly hosts: readonly string[];
   /** With its prefix length; absent until it is allocated. */
   readonly subnet?: string;
   readonly services: readonly OverlayService[];
@@ -81,6 +85,10 @@ export interface RequestTrace {
   /** The client's host and the request's number there. */
   readonly id: string;
   readonly at: number;
+  /** When its source has last sent a request that took the same path. */
+  readonly lastAt: number;
+  /** How many of those there were, with this one; absent if its source was too fast for all to be followed. */
+  readonly count?: number;
   /** Equal for the requests of one stream, or of one session in a container. */
   readonly source: string;
   readonly client: string;
@@ -160,8 +168,10 @@ export type PathFailure =
   | { readonly why: 'closed port'; readonly port: string }
   | { readonly why: LinkFailure | 'off' | 'frozen' | 'no overlay' }
   | { readonly why: Exclude<StopReason, 'unknown address'> }
-  /** `other network`: the address is in no subnet of the client. `no container`: its machine has none with it. */
-  | { readonly why: 'unknown address' | 'other network' | 'no container'; readonly address: string }
+  /** `no container`: its machine has none with the address. */
+  | { readonly why: 'unknown address' | 'no container'; readonly address: string }
+  /** The address is in no subnet of the client. `no machine`: so the packet has left by the client's gateway. */
+  | { readonly why: 'other network' | 'no machine'; readonly address: string }
   /** A proxy has the address of a task that has stopped. */
   | { readonly why: 'stale address'; readonly address: string; readonly service: string }
   | { readonly why: 'not listening'; readonly port: number }

@@ -4,8 +4,7 @@
 import { probeSession } from '../../../../simulation/agent/commands/state.ts';
 import type { PathNote } from '../../../../simulation/agent/network/path-note.ts';
 import { requestKey } from '../../../../simulation/agent/network/serve.ts';
-import type { Swarm } from '../../../../simulation/cluster/swarm.ts';
-import type { SwarmTypes } from '../../../../simulation/cluster/types.ts';
+import type { SwarmTypes, SwarmWorld } from '../../../../simulation/cluster/types.ts';
 import { minute, second } from '../../../../simulation/model/duration.ts';
 import type { SimEvent } from '../../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../../simulation/sim/world.ts';
@@ -19,8 +18,8 @@ import { daemonOf, hostStop, stopOn } from './stops.ts';
 const maxKept = 500;
 const maxShown = 8;
 /** How many requests of one source are followed at once. */
-const maxOpen = 8;
-/** For this long, a source's further requests on the same path are not kept. */
+const maxOpen = 16;
+/** For this long, a source's further requests on the same path are only counted. */
 const repeatTime = 10 * second;
 /** A request that is open for longer has lost its client. */
 const maxWait = 5 * minute;
@@ -44,12 +43,14 @@ interface KeptTrace {
   readonly trace: RequestTrace;
   /** Equal for requests with the same steps. */
   readonly path: string;
+  /** The later requests that it stands for. */
+  readonly repeats: Pick<RequestTrace, 'id' | 'at'>[];
 }
 
-const recorders = new WeakMap<Swarm, RequestTraces>();
+const recorders = new WeakMap<SwarmWorld, RequestTraces>();
 
 export class RequestTraces implements Watcher<SwarmTypes> {
-  readonly #swarm: Swarm;
+  readonly #world: SwarmWorld;
   /** What the present event has done. A command reports its connection only after it has sent the request. */
   #seen: (Noted | Sent)[] = [];
   /** The source of each request that a stream has announced in the present event. */
@@ -57,26 +58,41 @@ export class RequestTraces implements Watcher<SwarmTypes> {
   readonly #exchanges = new Map<string, { readonly exchange: Exchange; readonly trace: OpenTrace }>();
   readonly #open = new Set<OpenTrace>();
   readonly #kept: KeptTrace[] = [];
+  /** The sources of which some requests were not followed. */
+  readonly #sampled = new Set<string>();
+  /** The number of nodes; undefined if it must be counted again. */
+  #nodes: number | undefined;
 
-  /** The recorder of a swarm. It records from the first call on. */
-  static of(swarm: Swarm): RequestTraces {
-    const recorder = recorders.get(swarm) ?? new RequestTraces(swarm);
-    recorders.set(swarm, recorder);
+  /** The recorder of a world. It records from the first call on. */
+  static of({ world }: { readonly world: SwarmWorld }): RequestTraces {
+    const recorder = recorders.get(world) ?? new RequestTraces(world);
+    recorders.set(world, recorder);
     return recorder;
   }
 
-  private constructor(swarm: Swarm) {
-    this.#swarm = swarm;
-    swarm.watch(this);
+  private constructor(world: SwarmWorld) {
+    this.#world = world;
+    world.watch(this);
   }
 
   /** The last requests that were sent in a period, oldest first, each as far as it has come by now. */
   between(from: number, to: number): readonly RequestTrace[] {
     const open = [...this.#open].filter(({ isFirst }) => isFirst).map((each) => traceOf(each, undefined));
-    return [...this.#kept.map(({ trace }) => trace), ...open]
-      .filter(({ at }) => from <= at && at <= to)
-      .sort((a, b) => a.at - b.at)
-      .slice(-maxShown);
+    return [...this.#kept, ...open.map((trace) => ({ trace, repeats: [] }))]
+      .filter(({ trace: { at } }) => from <= at && at <= to)
+      .sort((a, b) => a.trace.at - b.trace.at)
+      .slice(-maxShown)
+      .map(({ trace, repeats }) => {
+        const times = [trace, ...repeats].map(({ at }) => at).filter((at) => at <= to);
+        const lastAt = times.reduce((a, b) => Math.max(a, b));
+        return { ...trace, lastAt, ...(!this.#sampled.has(trace.source) && { count: times.length }) };
+      });
+  }
+
+  /** A request that has ended, or an earlier one with the same steps. Undefined if it was not followed. */
+  find(id: string): RequestTrace | undefined {
+    return this.#kept.findLast(({ trace, repeats }) => [trace, ...repeats].some((each) => each.id === id))
+      ?.trace;
   }
 
   event({ at, kind, to, body }: SimEvent<SwarmTypes>): void {
@@ -95,6 +111,7 @@ export class RequestTraces implements Watcher<SwarmTypes> {
   }
 
   handled({ body }: SimEvent<SwarmTypes>): void {
+    if (body.kind === 'add') this.#nodes = undefined;
     if (this.#seen.length === 0) return;
     const seen = this.#seen;
     this.#seen = [];
@@ -110,7 +127,9 @@ export class RequestTraces implements Watcher<SwarmTypes> {
   }
 
   #see(seen: Noted | Sent): void {
-    if (this.#swarm.machines.length <= maxDetailedMachines) this.#seen.push(seen);
+    const world = this.#world;
+    this.#nodes ??= world.hostNames().filter((host) => world.configOf(host).role === 'node').length;
+    if (this.#nodes <= maxDetailedMachines) this.#seen.push(seen);
   }
 
   #exchangeOf(key: string | undefined): Exchange | undefined {
@@ -123,7 +142,7 @@ export class RequestTraces implements Watcher<SwarmTypes> {
     const [networkId] = notes.flatMap(({ note: other }) =>
       other.kind === 'request.path' && other.step === 'sent' && other.id === id ? [other.networkId] : [],
     );
-    const { world } = this.#swarm;
+    const world = this.#world;
     const client = stopOn(world, host, container, networkId);
     if (client === undefined) return;
     // A request that was never sent has no number.
@@ -159,12 +178,12 @@ export class RequestTraces implements Watcher<SwarmTypes> {
     const { from, to, body } = message;
     const key = keyOf(body, to);
     if (body.kind === 'request' && !this.#exchanges.has(key)) {
-      const { world } = this.#swarm;
+      const world = this.#world;
       const { address } = hostStop(world, to);
       const opening = {
         key,
         client: hostStop(world, from),
-        name: to,
+        name: body.http?.site?.host ?? to,
         port: body.port,
         address,
         networkId: undefined,
@@ -172,7 +191,7 @@ export class RequestTraces implements Watcher<SwarmTypes> {
       const state = world.stateOf(from);
       const passed = state?.role === 'load-balancer' ? state.pending.get(body.id)?.passed : undefined;
       if (passed === undefined) this.#begin(this.#announced.get(key), opening);
-      else this.#beginCall(requestKey(passed.request), { ...opening, role: 'proxy' });
+      else this.#beginCall(requestKey(passed.request), { ...opening, name: to, role: 'proxy' });
     }
     this.#exchangeOf(key)?.takeMessage(message);
   }
@@ -182,7 +201,7 @@ export class RequestTraces implements Watcher<SwarmTypes> {
     const key = requestKey(note);
     const isFollowed = served === undefined ? this.#announced.has(key) : this.#exchanges.has(served);
     if (!isFollowed || this.#exchanges.has(key)) return;
-    const { world } = this.#swarm;
+    const world = this.#world;
     const client = stopOn(world, host, container, networkId);
     if (client === undefined) return;
     const opening = { key, client, name, port, address, networkId };
@@ -197,8 +216,11 @@ export class RequestTraces implements Watcher<SwarmTypes> {
   #begin(source: string | undefined, opening: Omit<Opening, 'role'>): OpenTrace | undefined {
     if (source === undefined) return undefined;
     const open = [...this.#open].filter((each) => each.source === source).length;
-    if (open >= maxOpen) return undefined;
-    const { world } = this.#swarm;
+    if (open >= maxOpen) {
+      this.#sampled.add(source);
+      return undefined;
+    }
+    const world = this.#world;
     const root = new Exchange(world, { ...opening, role: 'client' });
     const isFirst = open === 0 && !this.#kept.some((each) => each.trace.source === source);
     const trace = { root, calls: [], source, at: world.now, isFirst };
@@ -210,7 +232,7 @@ export class RequestTraces implements Watcher<SwarmTypes> {
   #beginCall(served: string, opening: Opening): void {
     const parent = this.#exchanges.get(served);
     if (parent === undefined) return;
-    const exchange = new Exchange(this.#swarm.world, opening);
+    const exchange = new Exchange(this.#world, opening);
     if (!parent.exchange.adopt(opening.client.host, exchange)) return;
     parent.trace.calls.push(opening.key);
     this.#exchanges.set(opening.key, { exchange, trace: parent.trace });
@@ -228,8 +250,8 @@ export class RequestTraces implements Watcher<SwarmTypes> {
     const trace = traceOf(open, outcome);
     const path = JSON.stringify(trace.steps);
     const same = this.#kept.findLast((each) => each.trace.source === source && each.path === path);
-    if (same !== undefined && at - same.trace.at < repeatTime) return;
-    this.#kept.push({ trace, path });
+    if (same !== undefined && at - same.trace.at < repeatTime) same.repeats.push({ id: trace.id, at });
+    else this.#kept.push({ trace, path, repeats: [] });
     if (this.#kept.length > maxKept) this.#kept.shift();
   }
 }
@@ -240,6 +262,7 @@ function traceOf({ root, at, source }: OpenTrace, outcome: TraceOutcome | undefi
   return {
     id: key,
     at,
+    lastAt: at,
     source,
     client: client.kind === 'container' ? client.name : client.host,
     target: `${name}:${port}`,

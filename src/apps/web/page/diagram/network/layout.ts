@@ -43,6 +43,8 @@ export interface Cell {
   readonly containers: readonly ContainerStop[];
   /** The number of those that are left out. */
   readonly more: number;
+  /** A firewall keeps the packets of other machines from its containers. */
+  readonly isCutOff: boolean;
 }
 
 export function layOut(map: NetworkMap, steps: readonly TraceStep[], current: number, room: Room): MapLayout {
@@ -70,7 +72,13 @@ export function layOut(map: NetworkMap, steps: readonly TraceStep[], current: nu
   const overlays: (OverlayViewModel | undefined)[] = [...map.overlays];
   for (const each of removed)
     if (!overlays.some((overlay) => overlay?.id === each.id))
-      overlays.push({ ...each, isIngress: false, services: [] });
+      overlays.push({
+        ...each,
+        isIngress: false,
+        index: map.overlays.length + overlays.length,
+        hosts: [],
+        services: [],
+      });
   if (isOn(containers, undefined)) overlays.push(undefined);
   const isNeeded = (overlay: OverlayViewModel | undefined) =>
     isOn(passed, overlay) || named.includes(overlay?.name ?? '');
@@ -79,7 +87,7 @@ export function layOut(map: NetworkMap, steps: readonly TraceStep[], current: nu
   );
 
   const keys = new Set(passed.map(placeKey));
-  const cellOf = (host: string, overlay: OverlayViewModel | undefined): Cell => {
+  const cellOf = ({ host, closedPort }: MachineAddress, overlay: OverlayViewModel | undefined): Cell => {
     const isHere = (stop: ContainerStop | BalancerStop) =>
       stop.host === host && stop.network?.id === overlay?.id;
     const all = containers.filter(isHere);
@@ -87,11 +95,18 @@ export function layOut(map: NetworkMap, steps: readonly TraceStep[], current: nu
     const own = best(all, Math.max(room.containers, all.filter(isPassed).length), (stop) =>
       rank(isPassed(stop)),
     );
-    return { host, balancer: balancers.find(isHere), containers: own, more: all.length - own.length };
+    const isCutOff = overlay !== undefined && closedPort !== undefined;
+    return {
+      host,
+      balancer: balancers.find(isHere),
+      containers: own,
+      more: all.length - own.length,
+      isCutOff,
+    };
   };
   const rows = shown.map((overlay) => ({
     ...(overlay && { overlay }),
-    cells: machines.map(({ host }) => cellOf(host, overlay)),
+    cells: machines.map((machine) => cellOf(machine, overlay)),
   }));
   return {
     outside: passed.filter((stop) => stop.kind === 'host').filter(({ isNode }) => !isNode),
@@ -103,6 +118,17 @@ export function layOut(map: NetworkMap, steps: readonly TraceStep[], current: nu
       rows.some(({ cells }) => cells.some(({ more }) => more > 0)),
     gone: new Set(missing.filter((stop) => stop.kind !== 'container' || !running.has(stop.id)).map(placeKey)),
   };
+}
+
+/** The runs of neighbouring machines that have the network of a row. `first` is the index of a cell. */
+export function bandsOf({
+  overlay,
+  cells,
+}: Row): readonly { readonly first: number; readonly length: number }[] {
+  const isSetUp = cells.map(({ host }) => overlay?.hosts.includes(host) === true);
+  return isSetUp.flatMap((has, first) =>
+    has && !isSetUp[first - 1] ? [{ first, length: [...isSetUp, false].indexOf(false, first) - first }] : [],
+  );
 }
 
 /** The place of the first reason that holds. */

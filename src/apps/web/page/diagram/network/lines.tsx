@@ -4,16 +4,24 @@
 import type { JSX } from 'preact';
 import type { TraceStep } from '../../../../../lab/observe/view-model/network/network-view.ts';
 import type { Place } from '../ring-layout.ts';
-import { hostKey, type Route, routeOf } from './route.ts';
+import { hostKey, type Route, routeOf, wireKey } from './route.ts';
 
 /** The position of each element that has `data-place`: where a line meets it. */
 export type Places = ReadonlyMap<string, Place>;
 
-/** The key of the network between the machines. */
-export const wireKey = 'wire';
+export interface Line {
+  readonly step: TraceStep;
+  readonly corners: readonly Place[];
+  /** The part of it that is on the wire. */
+  readonly onWire: readonly [Place, Place] | undefined;
+}
 
 /** From the left edge of a machine to its lines. */
 const inset = 7;
+/** How far a packet for an unknown address is drawn along the wire. */
+const strayLength = 90;
+/** From the top of a place to where a line meets it, unless it is lower. */
+const anchor = 12;
 
 export function measure(map: HTMLElement): Places {
   const origin = map.getBoundingClientRect();
@@ -24,13 +32,14 @@ export function measure(map: HTMLElement): Places {
       const { left, top, height } = element.getBoundingClientRect();
       const place = element.dataset.place ?? '';
       const x = (left - origin.left) * scale + (place.startsWith(hostKey('')) ? inset : 0);
-      return [place, { x: Math.round(x), y: Math.round((top + height / 2 - origin.top) * scale) }];
+      const y = (top - origin.top) * scale + Math.min(anchor, (height / 2) * scale);
+      return [place, { x: Math.round(x), y: Math.round(y) }];
     }),
   );
 }
 
 /** The corners of a route, and the part of it that is on the wire. Undefined if one of its places is not drawn. */
-function cornersOf({ places: keys, crossing, isCutShort }: Route, host: string, places: Places) {
+function cornersOf({ places: keys, crossing, isCutShort, isStray }: Route, host: string, places: Places) {
   const corners: Place[] = [];
   let onWire: readonly [Place, Place] | undefined;
   let here = host;
@@ -49,6 +58,12 @@ function cornersOf({ places: keys, crossing, isCutShort }: Route, host: string, 
       if (isCutShort) break;
     } else if (last !== undefined) corners.push({ x: edge.x, y: last.y }, { x: edge.x, y: place.y });
     corners.push(place);
+    if (isStray)
+      corners.push(
+        { x: edge.x, y: place.y },
+        { x: edge.x, y: wire.y },
+        { x: edge.x + strayLength, y: wire.y },
+      );
   }
   return {
     corners: corners.filter(({ x, y }, i) => x !== corners[i - 1]?.x || y !== corners[i - 1]?.y),
@@ -56,47 +71,53 @@ function cornersOf({ places: keys, crossing, isCutShort }: Route, host: string, 
   };
 }
 
-function pathOf(corners: readonly Place[]): string {
+export function pathOf(corners: readonly Place[]): string {
   return corners.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x} ${y}`).join('');
 }
 
-interface LinesProps {
-  readonly steps: readonly TraceStep[];
-  readonly current: number;
-  readonly places: Places;
+/** Those of the steps whose places are drawn. */
+export function linesOf(steps: readonly TraceStep[], places: Places): readonly Line[] {
+  return steps.flatMap((step, i) => {
+    const route = routeOf(steps, i);
+    const line = route && cornersOf(route, step.from.host, places);
+    return line === undefined ? [] : [{ step, ...line }];
+  });
 }
 
-export function Lines({ steps, current, places }: LinesProps): JSX.Element {
-  const lines = steps.map((step, i) => {
-    const route = routeOf(steps, i);
-    return route && cornersOf(route, step.from.host, places);
-  });
-  const [step, line] = [steps[current], lines[current]];
-  const [before, end] = [line?.corners.at(-2), line?.corners.at(-1)];
-  const isFailure = step?.kind === 'failure';
+interface LinesProps {
+  readonly all: readonly Line[];
+  /** Those that are highlighted. */
+  readonly present: readonly Line[];
+  /** The steps that are still to come. */
+  readonly ahead: readonly TraceStep[];
+}
+
+export function Lines({ all, present, ahead }: LinesProps): JSX.Element {
+  const highlight = present.map(({ corners }) => pathOf(corners)).join('');
+  const last = present.at(-1);
+  const arrivals = all.filter(
+    (line) =>
+      line.step.kind !== 'failure' &&
+      (line === last || (line.step.kind === 'accept' && !ahead.includes(line.step))),
+  );
   return (
     <svg class="net-lines" aria-hidden="true">
-      {steps.map(({ kind }, i) => {
-        const onWire = lines[i]?.onWire;
-        return kind === 'tunnel' && onWire && <path key={i} class="tube" d={pathOf(onWire)} />;
-      })}
-      {lines.map(
-        (each, i) =>
-          each && <path key={i} class={i > current ? 'ahead' : 'passed'} d={pathOf(each.corners)} />,
+      {all.map(
+        ({ step, onWire }, i) =>
+          step.kind === 'tunnel' && onWire && <path key={i} class="tube" d={pathOf(onWire)} />,
       )}
-      {line && !isFailure && <path class="present edge" d={pathOf(line.corners)} />}
-      {line && !isFailure && <path class="present" d={pathOf(line.corners)} />}
-      {before && end && !isFailure && (
-        <path
-          class="head"
-          d="M2 0l-9 -5.5v11z"
-          transform={`translate(${end.x} ${end.y}) rotate(${(Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI})`}
-        />
-      )}
-      {steps.map(({ kind }, i) => {
-        const at = lines[i]?.corners.at(-1);
+      {all.map(({ step, corners }, i) => (
+        <path key={i} class={ahead.includes(step) ? 'ahead' : 'passed'} d={pathOf(corners)} />
+      ))}
+      <path class="present edge" d={highlight} />
+      <path class="present" d={highlight} />
+      {arrivals.map(({ corners }, i) => (
+        <Head key={i} corners={corners} />
+      ))}
+      {all.map(({ step, corners }, i) => {
+        const at = corners.at(-1);
         return (
-          kind === 'failure' &&
+          step.kind === 'failure' &&
           at && (
             <g key={i} class="death" transform={`translate(${at.x} ${at.y})`}>
               <circle r="8" />
@@ -106,5 +127,14 @@ export function Lines({ steps, current, places }: LinesProps): JSX.Element {
         );
       })}
     </svg>
+  );
+}
+
+function Head({ corners }: { readonly corners: readonly Place[] }): JSX.Element | null {
+  const [before, end] = [corners.at(-2), corners.at(-1)];
+  if (before === undefined || end === undefined) return null;
+  const angle = (Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI;
+  return (
+    <path class="head" d="M2 0l-9 -5.5v11z" transform={`translate(${end.x} ${end.y}) rotate(${angle})`} />
   );
 }

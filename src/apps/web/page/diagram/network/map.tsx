@@ -1,62 +1,74 @@
-// The map of the network view: a column for each machine, and a band across them for each overlay network.
+// The map of the network view: a column for each machine, the machines' network above them, and a band for each
+// overlay network across the machines that have it.
 
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type {
-  ContainerStop,
   MachineAddress,
   NetworkMap,
-  OverlayViewModel,
-  PathStop,
   TraceStep,
 } from '../../../../../lab/observe/view-model/network/network-view.ts';
-import { Term } from '../../panels/term.tsx';
-import { phone } from '../../state/preferences.ts';
+import { phone, prefersReducedMotion } from '../../state/preferences.ts';
 import { machines } from '../../state/world.ts';
 import { texts } from '../../texts/texts.ts';
-import { Name } from '../name.tsx';
-import { colourOf, serviceMarks } from '../service-colours.ts';
-import { type Cell, layOut, type Room } from './layout.ts';
-import { Lines, measure, type Places, wireKey } from './lines.tsx';
-import { placeKey, stopsOf } from './route.ts';
+import type { Focus } from './focus.ts';
+import { labels } from './labels.ts';
+import { layOut, type Room } from './layout.ts';
+import { Lines, linesOf, measure, type Places } from './lines.tsx';
+import { MovingPacket } from './moving-packet.tsx';
+import { notesOf } from './notes.ts';
+import { hueOf, OverlayRow } from './overlay-row.tsx';
+import { hasPacket, Packet } from './packet.tsx';
+import { markOf, Notes, type Scene } from './place.tsx';
+import { hostKey, placeKey, stopsOf, wireKey } from './route.ts';
 
 /** Pixels that a machine needs for its address. */
 const minColumn = 108;
-/** With more services than this on a network, only the one that the request goes to is named. */
-const maxServices = 4;
+/** Pixels of the column with the names of the networks. A narrow map has them below the machines. */
+const gutter = 128;
 const unlimited: Room = { machines: Infinity, overlays: Infinity, containers: Infinity };
+/** The stage scales a subject until it fits. */
+const focusedRoom: Room = { machines: 5, overlays: 4, containers: 4 };
+/** The rows of the grid: clients, the machines' network, the machines' names, and then the overlay networks. */
+const machineRow = 3;
 
 interface MapProps {
   readonly map: NetworkMap;
-  readonly steps: readonly TraceStep[];
-  readonly current: number;
+  /** The steps of each request. The first is highlighted. */
+  readonly paths: readonly (readonly TraceStep[])[];
+  /** The step of the first that is highlighted; undefined for all of them. */
+  readonly current: number | undefined;
+  readonly focus: Focus | undefined;
+  /** The packet moves again when this changes. */
+  readonly motionKey: string;
 }
 
-/** The attributes of the element that stands for a place. */
-type Marker = (stop: PathStop, classes: string) => { readonly class: string; readonly 'data-place': string };
-
-export function OverlayMap({ map, steps, current }: MapProps): JSX.Element {
+export function OverlayMap({ map, paths, current, focus, motionKey }: MapProps): JSX.Element {
   const t = texts.value.network;
   const [box, grid] = [useRef<HTMLElement>(null), useRef<HTMLDivElement>(null)];
   const [[width, height], setSize] = useState([0, 0]);
   const [places, setPlaces] = useState<Places>(new Map());
   const [showsAll, setShowsAll] = useState(false);
+  const [main = [], steps] = [paths[0], paths.flat()];
   const room = {
-    machines: Math.max(2, Math.floor(width / minColumn)),
+    machines: Math.max(2, Math.floor((phone.value ? width : width - gutter) / minColumn)),
     overlays: phone.value && steps.length > 0 ? 1 : 3,
     containers: 3,
   };
-  const fitted = layOut(map, steps, current, room);
-  const { outside, machines: shown, rows, gone } = showsAll ? layOut(map, steps, current, unlimited) : fitted;
-  const step = steps[current];
-  const active = new Set(step && stopsOf(step).map(placeKey));
-  const mark: Marker = (stop, classes) => {
-    const key = placeKey(stop);
-    return {
-      class: `${classes} ${active.has(key) ? 'is-here' : ''} ${gone.has(key) ? 'gone' : ''}`,
-      'data-place': key,
-    };
-  };
+  const fitted = layOut(map, steps, current ?? 0, focus === undefined ? room : focusedRoom);
+  const { outside, machines: shown, rows, gone } = showsAll ? layOut(map, steps, 0, unlimited) : fitted;
+  const present = current === undefined ? main : main.slice(current, current + 1);
+  const stops =
+    current === undefined
+      ? main.map(({ to }) => to).filter(({ kind }) => kind === 'container')
+      : present.flatMap(stopsOf);
+  const notes = notesOf(paths, focus, labels.value);
+  const scene: Scene = { steps, present, active: new Set(stops.map(placeKey)), gone, notes, focus };
+  const packetStep = focus?.showsPacket === false ? undefined : present.find(hasPacket);
+  const lines = paths.map((path) => linesOf(path, places));
+  const presentLines = lines[0]?.filter(({ step }) => present.includes(step)) ?? [];
+  const tunnel = present.find((step) => step.kind === 'tunnel');
+  const tunnelled = map.overlays.find(({ name }) => name === tunnel?.packet.network);
 
   useLayoutEffect(() => {
     const element = box.current;
@@ -68,25 +80,33 @@ export function OverlayMap({ map, steps, current }: MapProps): JSX.Element {
     return () => observer.disconnect();
   }, []);
   useLayoutEffect(() => {
-    const measured = grid.current && measure(grid.current);
-    if (measured && JSON.stringify([...measured]) !== JSON.stringify([...places])) setPlaces(measured);
+    if (grid.current === null) return;
+    const measured = measure(grid.current);
+    if (JSON.stringify([...measured]) !== JSON.stringify([...places])) setPlaces(measured);
   });
-  const target = step && stopsOf(step).map(placeKey).at(-1);
+  const target = current === undefined ? undefined : stops.map(placeKey).at(-1);
   const at = places.get(target ?? '');
   useLayoutEffect(() => {
     const element = box.current;
-    if (element !== null && at !== undefined)
-      element.scrollTo(at.x + minColumn - element.clientWidth, at.y + 24 - element.clientHeight);
+    if (element === null || at === undefined) return;
+    // A step with a packet is about what is above the machines.
+    const top = packetStep === undefined ? at.y + 24 - element.clientHeight : 0;
+    element.scrollTo(at.x + minColumn - element.clientWidth, top);
   }, [target, at?.x, at?.y, width, height]);
 
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it
     <section ref={box} class="net-map" aria-label={t.map} tabIndex={0}>
-      <div ref={grid} class="net-grid" style={{ '--columns': shown.length }}>
+      <div
+        ref={grid}
+        class="net-grid"
+        style={{ '--columns': shown.length, '--rows': rows.length, '--hue': hueOf(tunnelled) }}
+      >
         <div class="net-outside">
           {outside.map((stop) => (
-            <span key={stop.host} {...mark(stop, 'net-host')}>
+            <span key={stop.host} {...markOf(stop, 'net-host', scene)}>
               <b>{stop.host}</b> <span class="address">{stop.address}</span>
+              <Notes place={hostKey(stop.host)} scene={scene} />
             </span>
           ))}
           {fitted.isPartial && (
@@ -100,21 +120,28 @@ export function OverlayMap({ map, steps, current }: MapProps): JSX.Element {
             </button>
           )}
         </div>
-        <div class="net-wire" data-place={wireKey} />
-        {shown.map((machine, i) => (
-          <Machine key={machine.host} machine={machine} column={i + 1} rows={rows.length} mark={mark} />
-        ))}
-        {rows.map(({ overlay, cells }, i) => (
-          <div key={overlay?.id} class={`net-band ${overlay ? '' : 'none'}`} style={{ gridRow: i + 4 }}>
-            <p class="net-name">
-              {overlay ? <Overlay overlay={overlay} steps={steps} step={step} /> : t.noOverlay}
-            </p>
-            {cells.map((cell) => (
-              <Members key={cell.host} cell={cell} mark={mark} gone={gone} />
-            ))}
+        <div class="net-underlay">
+          <b class="net-underlay-name">{labels.value.machinesNetwork}</b>
+          <div class="net-freight">
+            {packetStep && <Packet step={packetStep} />}
+            <Notes place={wireKey} scene={scene} />
           </div>
+          <div class="net-wire" data-place={wireKey} />
+        </div>
+        {shown.map((machine, i) => (
+          <Machine key={machine.host} machine={machine} column={i + 2} rows={rows.length} scene={scene} />
         ))}
-        <Lines steps={steps} current={current} places={places} />
+        {rows.map((row, i) => (
+          <OverlayRow key={row.overlay?.id} row={row} gridRow={machineRow + 1 + i} scene={scene} />
+        ))}
+        <Lines
+          all={lines.flat()}
+          present={presentLines}
+          ahead={current === undefined ? [] : main.slice(current + 1)}
+        />
+        {!prefersReducedMotion.value && (
+          <MovingPacket key={motionKey} lines={presentLines} labelled={packetStep} />
+        )}
       </div>
     </section>
   );
@@ -124,101 +151,33 @@ interface MachineProps {
   readonly machine: MachineAddress;
   readonly column: number;
   readonly rows: number;
-  readonly mark: Marker;
+  readonly scene: Scene;
 }
 
-function Machine({ machine, column, rows, mark }: MachineProps): JSX.Element {
+function Machine({ machine, column, rows, scene }: MachineProps): JSX.Element {
   const t = texts.value;
   const { host, address, closedPort } = machine;
-  const truth = machines.value.find(({ name }) => name === host)?.truth ?? 'on';
+  const { truth = 'on', belief } = machines.value.find(({ name }) => name === host) ?? {};
+  const hasFault = truth !== 'on' || closedPort !== undefined;
+  const isExplained = scene.notes.some(({ place, isFailure }) => isFailure && place === hostKey(host));
   return (
     <>
       <div
         class={`net-plate ${truth === 'on' ? '' : 'down'}`}
-        style={{ gridColumn: column, gridRow: `3 / span ${rows + 2}` }}
+        data-host={host}
+        style={{ gridColumn: column, gridRow: `${machineRow} / span ${rows + 2}` }}
       />
-      <p {...mark(machine, 'net-host')} style={{ gridColumn: column, gridRow: 3 }}>
+      <p {...markOf(machine, 'net-host', scene)} style={{ gridColumn: column, gridRow: machineRow }}>
         <b>{host}</b> <span class="address">{address}</span>{' '}
         {truth !== 'on' && <span class="alarm">{t.truths[truth]}</span>}{' '}
-        {closedPort !== undefined && <span class="alarm">{t.network.closed(closedPort)}</span>}
-      </p>
-    </>
-  );
-}
-
-interface OverlayProps {
-  readonly overlay: OverlayViewModel;
-  readonly steps: readonly TraceStep[];
-  readonly step: TraceStep | undefined;
-}
-
-function Overlay({ overlay: { name, subnet, isIngress, services }, steps, step }: OverlayProps): JSX.Element {
-  const t = texts.value.network;
-  const isAbout = (each: TraceStep | undefined, service: OverlayViewModel['services'][number]): boolean => {
-    if (each?.kind === 'mesh') return isIngress && each.service === service.name;
-    return (each?.kind === 'dns' || each?.kind === 'virtual-ip') && each.address === service.virtualIp;
-  };
-  const listed = services.filter(
-    (service) =>
-      service.virtualIp !== undefined &&
-      (services.length <= maxServices || steps.some((each) => isAbout(each, service))),
-  );
-  return (
-    <>
-      <Term of="network">{name}</Term> {subnet !== undefined && <span class="address subnet">{subnet}</span>}{' '}
-      {listed.map((service) => (
-        <span key={service.name} class={`net-service ${isAbout(step, service) ? 'is-here' : ''}`}>
-          {service.name}{' '}
-          <span class="address">
-            {isIngress
-              ? service.ports.map((port) => `:${port}`).join(' ')
-              : t.virtualIp(service.virtualIp ?? '')}
-          </span>
-        </span>
-      ))}
-    </>
-  );
-}
-
-interface MembersProps {
-  readonly cell: Cell;
-  readonly mark: Marker;
-  readonly gone: ReadonlySet<string>;
-}
-
-function Members({ cell: { host, balancer, containers, more }, mark, gone }: MembersProps): JSX.Element {
-  const t = texts.value;
-  if (balancer === undefined && containers.length === 0) return <div />;
-  return (
-    <ul class="net-members" aria-label={host}>
-      {balancer !== undefined && (
-        <li {...mark(balancer, 'net-member own')} title={t.network.nodeAddressMore}>
-          {t.network.nodeAddress} <span class="address">{balancer.address}</span>
-        </li>
-      )}
-      {containers.map((stop) => (
-        <li key={stop.id} {...mark(stop, 'net-member')} title={stop.name}>
-          <Container stop={stop} /> {gone.has(placeKey(stop)) && <span class="alarm">{t.network.gone}</span>}
-        </li>
-      ))}
-      {more > 0 && <li class="net-more">{t.moreTasks(more)}</li>}
-    </ul>
-  );
-}
-
-function Container({ stop: { name, serviceId, address } }: { readonly stop: ContainerStop }): JSX.Element {
-  const mark = serviceMarks.value.get(serviceId);
-  return (
-    <>
-      <b>
-        {mark !== undefined && (
-          <i class={`tile ${colourOf(mark)}`} aria-hidden="true">
-            {mark.letter}
-          </i>
+        {closedPort !== undefined && !isExplained && (
+          <span class="alarm">{t.network.closed(closedPort)}</span>
         )}
-        <Name text={name} />
-      </b>{' '}
-      <span class="address">{address}</span>
+        <Notes place={hostKey(host)} scene={scene} />
+        {hasFault && belief !== undefined && (
+          <span class="net-note quiet-note">{t.swarmSays(t.beliefs[belief])}</span>
+        )}
+      </p>
     </>
   );
 }

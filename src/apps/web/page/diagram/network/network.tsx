@@ -1,27 +1,100 @@
-// The network view: the overlay networks across the machines, and one request that is followed through them.
+// The network view: the overlay networks across the machines, and the requests that pass through them.
 
 import type { JSX } from 'preact';
-import { isSuccess, type RequestTrace } from '../../../../../lab/observe/view-model/network/network-view.ts';
+import { useState } from 'preact/hooks';
+import type {
+  NetworkViewModel,
+  RequestTrace,
+} from '../../../../../lab/observe/view-model/network/network-view.ts';
+import {
+  hasFailed,
+  mainRequest,
+  outboundSteps,
+  outcomeLines,
+} from '../../../../../lab/observe/view-model/network/summary.ts';
 import { openMenu } from '../../panels/menu.tsx';
-import { network, networkStage, requestChoice, shownRequest, shownStep } from '../../state/network.ts';
+import {
+  network,
+  networkStage,
+  requestChoice,
+  shownRequest,
+  shownStep,
+  stepRequests,
+} from '../../state/network.ts';
+import { prefersReducedMotion } from '../../state/preferences.ts';
+import { subjects } from '../../state/subject.ts';
 import { texts } from '../../texts/texts.ts';
 import { moment } from '../../timeline/format-time.ts';
+import { type Focus, focusedMap, focusOf } from './focus.ts';
+import { labels } from './labels.ts';
 import { OverlayMap } from './map.tsx';
 import { Steps } from './steps.tsx';
 import { testRequests } from './test-requests.ts';
 
 export function NetworkView(): JSX.Element {
-  const t = texts.value.network;
-  const [map, request] = [network.value, shownRequest.value];
-  const offers = map === undefined ? [] : testRequests(map);
+  const [model, focus] = [network.value, focusOf(subjects.value)];
   return (
-    <section class="net" aria-label={t.view}>
+    <section class={`net ${focus ? 'focused' : ''}`} aria-label={texts.value.network.view}>
+      {model && (focus ? <Subject model={model} focus={focus} /> : <Explorer model={model} />)}
+    </section>
+  );
+}
+
+interface SubjectProps {
+  readonly model: NetworkViewModel;
+  readonly focus: Focus;
+}
+
+/** What a lesson's step is about: all of its requests at once, and only the places that concern them. */
+function Subject({ model, focus }: SubjectProps): JSX.Element {
+  const t = texts.value.network;
+  const [replays, setReplays] = useState(0);
+  const requests = focus.showsRequests ? stepRequests.value : [];
+  const main = mainRequest(requests);
+  const paths = [main ?? [], requests.filter((each) => each !== main)]
+    .flat()
+    .map(({ steps }) => outboundSteps(steps));
+  return (
+    <>
+      <OverlayMap
+        map={focusedMap(model, paths.flat(), focus)}
+        paths={paths}
+        current={undefined}
+        focus={focus}
+        motionKey={`${main?.id} ${replays}`}
+      />
+      {main !== undefined && (
+        <div class="net-bar">
+          <ul class="net-outcomes" aria-label={t.outcomes}>
+            {outcomeLines(requests).map(({ title, request }) => (
+              <li key={request.id} class={hasFailed(request) ? 'alarm' : ''}>
+                {title}: <b>{labels.value.outcome(request.outcome)}</b>
+              </li>
+            ))}
+          </ul>
+          {!prefersReducedMotion.value && (
+            <button type="button" class="quiet" onClick={() => setReplays(replays + 1)}>
+              {t.replay}
+            </button>
+          )}
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Everything, and one request that is followed step by step. */
+function Explorer({ model }: { readonly model: NetworkViewModel }): JSX.Element {
+  const t = texts.value.network;
+  const [request, step] = [shownRequest.value, shownStep.value];
+  const offers = testRequests(model);
+  const close = () => {
+    networkStage.value = false;
+  };
+  return (
+    <>
       <div class="net-bar">
-        {request === undefined ? (
-          <p>{t.noRequest}</p>
-        ) : (
-          <Requests all={map?.requests ?? []} shown={request} />
-        )}
+        {request === undefined ? <p>{t.noRequest}</p> : <Requests all={model.requests} shown={request} />}
         {offers.length > 0 && (
           <button
             type="button"
@@ -32,23 +105,21 @@ export function NetworkView(): JSX.Element {
             {t.send}
           </button>
         )}
-        <button
-          type="button"
-          class="quiet"
-          aria-label={t.close}
-          title={t.close}
-          onClick={() => {
-            networkStage.value = false;
-          }}
-        >
+        <button type="button" class="quiet" aria-label={t.close} title={t.close} onClick={close}>
           ✕
         </button>
       </div>
       <div class="net-body">
-        {map && <OverlayMap map={map} steps={request?.steps ?? []} current={shownStep.value} />}
-        {request && <Steps request={request} current={shownStep.value} />}
+        <OverlayMap
+          map={model}
+          paths={request === undefined ? [] : [request.steps]}
+          current={step}
+          focus={undefined}
+          motionKey={`${request?.id} ${step}`}
+        />
+        {request && <Steps request={request} current={step} />}
       </div>
-    </section>
+    </>
   );
 }
 
@@ -59,11 +130,10 @@ function Requests({
   readonly all: readonly RequestTrace[];
   readonly shown: RequestTrace;
 }): JSX.Element {
-  const t = texts.value.network;
   return (
     <select
-      class={shown.outcome === undefined || isSuccess(shown.outcome) ? '' : 'alarm'}
-      aria-label={t.request}
+      class={hasFailed(shown) ? 'alarm' : ''}
+      aria-label={texts.value.network.request}
       value={shown.id}
       onChange={({ currentTarget }) => {
         requestChoice.value = { id: currentTarget.value };
@@ -71,7 +141,7 @@ function Requests({
     >
       {all.toReversed().map(({ id, at, client, target, outcome }) => (
         <option key={id} value={id}>
-          {`${client} → ${target} · ${t.outcome(outcome)} · ${moment(at, 3)}`}
+          {`${client} → ${target} · ${labels.value.outcome(outcome)} · ${moment(at, 3)}`}
         </option>
       ))}
     </select>

@@ -13,7 +13,12 @@ export interface Route {
   readonly crossing?: readonly [from: string, to: string];
   /** It ends halfway between those hosts. */
   readonly isCutShort: boolean;
+  /** From its last place it goes onto the network between the machines, and ends there. */
+  readonly isStray: boolean;
 }
+
+/** The key of the network between the machines. */
+export const wireKey = 'wire';
 
 export function hostKey(host: string): string {
   return `host ${host}`;
@@ -40,6 +45,7 @@ export function routeOf(steps: readonly TraceStep[], index: number): Route | und
     places: [...new Set([placeKey(from), ...between, ...(isDropped ? [] : [placeKey(to)])])],
     ...(isCrossing && { crossing: [from.host, to.host] as const }),
     isCutShort,
+    isStray: step.kind === 'failure' && step.failure.why === 'no machine',
   };
 }
 

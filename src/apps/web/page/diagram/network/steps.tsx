@@ -1,11 +1,8 @@
-// The steps of a request: a button for each, what happens in the chosen one, and its packet.
+// The steps of a request: a button for each, and what happens in the chosen one.
 
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type {
-  RequestTrace,
-  TunnelPacket,
-} from '../../../../../lab/observe/view-model/network/network-view.ts';
+import type { RequestTrace } from '../../../../../lab/observe/view-model/network/network-view.ts';
 import { requestChoice } from '../../state/network.ts';
 import { SentenceText } from '../../texts/sentence.tsx';
 import { texts } from '../../texts/texts.ts';
@@ -50,7 +47,6 @@ export function Steps({ request: { id, steps }, current }: StepsProps): JSX.Elem
       </div>
       <div class="net-step" role="status">
         <p>{step && <SentenceText sentence={t.step(step)} />}</p>
-        {step?.kind === 'tunnel' && <Packet packet={step.packet} isReply={step.isReply} />}
       </div>
       <ol ref={list} aria-label={t.steps}>
         {steps.map(({ kind }, i) => (
@@ -66,30 +62,6 @@ export function Steps({ request: { id, steps }, current }: StepsProps): JSX.Elem
           </li>
         ))}
       </ol>
-    </div>
-  );
-}
-
-function Packet({
-  packet: { outer, network, vni, inner },
-  isReply,
-}: {
-  readonly packet: TunnelPacket;
-  readonly isReply: boolean;
-}): JSX.Element {
-  const t = texts.value.network;
-  const port = `:${inner.port}`;
-  return (
-    <div class="net-packet">
-      <span class="address">
-        {outer.from} → {outer.to}:<b>{outer.port}</b>
-      </span>
-      <span>{t.vxlanHeader(network, vni)}</span>
-      <span class="address inner">
-        {inner.from}
-        {isReply && port} → {inner.to}
-        {!isReply && port}
-      </span>
     </div>
   );
 }

@@ -4,7 +4,6 @@ import type {
   PathFailure,
   PathStop,
   ReplyStatus,
-  TraceOutcome,
   TraceStep,
 } from '../../../../../lab/observe/view-model/network/network-view.ts';
 import { b, type Name, type Sentence, say } from '../sentence.tsx';
@@ -14,14 +13,6 @@ export function nameOf(stop: PathStop): Name {
   return b(stop.kind === 'container' ? stop.name : stop.host);
 }
 
-const outcomes = {
-  refused: 'refused',
-  closed: 'connection closed',
-  timeout: 'timed out',
-  unresolved: 'unknown name',
-  unreachable: 'no route',
-};
-
 export const network = {
   view: 'Network view',
   open: 'Show the network view',
@@ -30,21 +21,17 @@ export const network = {
   noOverlay: 'On no overlay network',
   showAll: 'Show all',
   closed: (port: string) => `${port} closed`,
-  virtualIp: (address: string) => `VIP ${address}`,
   nodeAddress: 'node',
   nodeAddressMore: 'The address of the node itself on this network. It forwards connections from there.',
   gone: 'gone',
+  stillRuns: 'still running',
   request: 'Request to follow',
   noRequest: 'Send a request, and follow it here step by step.',
   send: 'Send a request',
   fromOutside: (target: string) => `From outside to ${target}`,
   fromTask: (task: string, service: string) => `From ${task} to ${service}`,
-  outcome: (outcome: TraceOutcome | undefined): string =>
-    outcome === undefined
-      ? 'no response yet'
-      : typeof outcome === 'number'
-        ? `HTTP ${outcome}`
-        : outcomes[outcome],
+  outcomes: 'Outcomes of the requests',
+  replay: 'Replay',
   steps: 'Steps of the request',
   previous: 'Previous step of the request',
   next: 'Next step of the request',
@@ -63,8 +50,6 @@ export const network = {
     failure: 'Dies here',
     timeout: 'Timeout',
   } satisfies Record<TraceStep['kind'], string>,
-  vxlanHeader: (network: string, vni: number | undefined) =>
-    `VXLAN: ${network}${vni === undefined ? '' : `, ID ${vni}`}`,
   step: stepSentence,
 };
 
@@ -156,6 +141,8 @@ function failureSentence(failure: PathFailure, at: Name, here: Name, there: Name
       return say`${there} knows no container with the address ${b(failure.address)}, so the packet goes nowhere.`;
     case 'other network':
       return say`${b(failure.address)} is on none of the networks of ${at}, so the packet goes nowhere.`;
+    case 'no machine':
+      return say`${b(failure.address)} is on none of the networks of ${at}, so the packet leaves for the machines' network. No machine has that address.`;
     case 'stale address':
       return say`${b(failure.address)} was a task of ${b(failure.service)}, and ${at} still has that address: a stale endpoint. The packet goes nowhere.`;
     case 'no container':

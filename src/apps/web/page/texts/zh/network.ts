@@ -8,14 +8,6 @@ import type {
 import { type network as english, nameOf } from '../en/network.ts';
 import { b, type Name, type Sentence, say } from '../sentence.tsx';
 
-const outcomes = {
-  refused: '连接被拒绝',
-  closed: '连接被关闭',
-  timeout: '超时',
-  unresolved: '名字无法解析',
-  unreachable: '没有路由',
-};
-
 export const network: typeof english = {
   view: '网络视图',
   open: '显示网络视图',
@@ -24,17 +16,17 @@ export const network: typeof english = {
   noOverlay: '不在任何 overlay 网络中',
   showAll: '显示全部',
   closed: (port) => `${port} 已关闭`,
-  virtualIp: (address) => `VIP ${address}`,
   nodeAddress: '节点',
   nodeAddressMore: '节点自己在这个网络中的地址。节点用它来转发连接。',
   gone: '已不存在',
+  stillRuns: '仍在运行',
   request: '要跟踪的请求',
   noRequest: '发送一个请求，就可以在这里逐步跟踪它。',
   send: '发送请求',
   fromOutside: (target) => `从外部访问 ${target}`,
   fromTask: (task, service) => `从 ${task} 访问 ${service}`,
-  outcome: (outcome) =>
-    outcome === undefined ? '尚无应答' : typeof outcome === 'number' ? `HTTP ${outcome}` : outcomes[outcome],
+  outcomes: '各请求的结果',
+  replay: '重放',
   steps: '请求的各个环节',
   previous: '请求的上一环节',
   next: '请求的下一环节',
@@ -53,7 +45,6 @@ export const network: typeof english = {
     failure: '止步于此',
     timeout: '超时',
   },
-  vxlanHeader: (network, vni) => `VXLAN：${network}${vni === undefined ? '' : `，ID ${vni}`}`,
   step: stepSentence,
 };
 
@@ -141,6 +132,8 @@ function failureSentence(failure: PathFailure, at: Name, here: Name, there: Name
       return say`${there} 不知道哪个容器的地址是 ${b(failure.address)}，数据包无处可去。`;
     case 'other network':
       return say`${b(failure.address)} 不在 ${at} 的任何网络中，数据包无处可去。`;
+    case 'no machine':
+      return say`${b(failure.address)} 不在 ${at} 的任何网络中，所以数据包被送上机器网络，但没有哪台机器使用这个地址。`;
     case 'stale address':
       return say`${b(failure.address)} 曾是 ${b(failure.service)} 的一个任务，${at} 还在使用这个地址：这是一个过期端点。数据包无处可去。`;
     case 'no container':

@@ -1,0 +1,76 @@
+// Leaves out of the map what does not concern the subject of a lesson's step.
+
+import type {
+  ContainerStop,
+  NetworkMap,
+  OverlayService,
+  OverlayViewModel,
+  TraceStep,
+} from '../../../../../lab/observe/view-model/network/network-view.ts';
+import type { Subject, SubjectKind } from '../../../../../tools/lessons/subject.ts';
+import { placeKey, stopsOf } from './route.ts';
+
+export interface Focus {
+  readonly showsRequests: boolean;
+  readonly showsPacket: boolean;
+  /** The names of what is drawn even if no request passes it. */
+  readonly networks: readonly string[];
+  readonly services: readonly string[];
+  readonly machines: readonly string[];
+}
+
+/** Undefined without a subject. */
+export function focusOf(subjects: readonly Subject[]): Focus | undefined {
+  if (subjects.length === 0) return undefined;
+  const namesOf = (wanted: SubjectKind) =>
+    subjects.filter(({ kind }) => kind === wanted).map(({ name }) => name);
+  const showsPacket = namesOf('packet').length > 0;
+  return {
+    showsRequests: showsPacket || namesOf('request').length > 0,
+    showsPacket,
+    networks: namesOf('network'),
+    services: namesOf('service'),
+    machines: namesOf('node'),
+  };
+}
+
+/** @param steps those of all requests that are drawn */
+export function focusedMap(map: NetworkMap, steps: readonly TraceStep[], focus: Focus): NetworkMap {
+  const passed = steps.flatMap(stopsOf);
+  const keys = new Set(passed.map(placeKey));
+  const used = new Set([
+    ...focus.networks,
+    ...passed.flatMap((stop) => (stop.kind === 'host' ? [] : (stop.network?.name ?? []))),
+  ]);
+  const isOnUsed = ({ network }: ContainerStop) => network !== undefined && used.has(network.name);
+  // A container on several networks is drawn on those that matter, if it is on any of them.
+  const isAtBestPlace = (stop: ContainerStop) =>
+    isOnUsed(stop) || !map.containers.some((other) => other.id === stop.id && isOnUsed(other));
+  const isNamed = ({ name }: ContainerStop) =>
+    focus.services.some((service) => name.startsWith(`${service}.`));
+  const containers = map.containers.filter(
+    (stop) =>
+      keys.has(placeKey(stop)) ||
+      focus.networks.includes(stop.network?.name ?? '') ||
+      (isNamed(stop) && isAtBestPlace(stop)),
+  );
+  const hosts = new Set([...focus.machines, ...[...passed, ...containers].map(({ host }) => host)]);
+  const showsAllMachines = steps.length === 0 || focus.networks.length > 0;
+  return {
+    machines: map.machines.filter(({ host }) => showsAllMachines || hosts.has(host)),
+    overlays: map.overlays
+      .filter(({ id, name }) => used.has(name) || containers.some(({ network }) => network?.id === id))
+      .map((overlay) => ({
+        ...overlay,
+        services: overlay.services.filter((service) => steps.some((step) => isAbout(step, overlay, service))),
+      })),
+    containers,
+    balancers: map.balancers.filter((stop) => keys.has(placeKey(stop))),
+  };
+}
+
+/** Whether a step uses the virtual IP of a service, or its port in the routing mesh. */
+export function isAbout(step: TraceStep, { isIngress }: OverlayViewModel, service: OverlayService): boolean {
+  if (step.kind === 'mesh') return isIngress && step.service === service.name;
+  return (step.kind === 'dns' || step.kind === 'virtual-ip') && step.address === service.virtualIp;
+}

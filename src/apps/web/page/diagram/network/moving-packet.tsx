@@ -1,0 +1,66 @@
+// Moves a packet along the lines of a request, once. Between two machines it is inside its VXLAN packet.
+
+import type { JSX } from 'preact';
+import type { TraceStep } from '../../../../../lab/observe/view-model/network/network-view.ts';
+import type { Place } from '../ring-layout.ts';
+import { type Line, pathOf } from './lines.tsx';
+
+/** A part of the way on which the packet looks the same. */
+interface Leg {
+  readonly corners: readonly Place[];
+  readonly isWrapped: boolean;
+}
+
+/** Wall-clock milliseconds. A wrapped packet also rests while it is wrapped and unwrapped. */
+const timePerPixel = 4;
+const wrappingTime = 1_000;
+
+interface MovingPacketProps {
+  readonly lines: readonly Line[];
+  /** The step whose addresses the packet shows, if any. */
+  readonly labelled: TraceStep | undefined;
+}
+
+export function MovingPacket({ lines, labelled }: MovingPacketProps): JSX.Element {
+  const legs = lines.flatMap(legsOf).filter(({ corners }) => corners.length > 1);
+  const times = legs.map(
+    ({ corners, isWrapped }) => lengthOf(corners) * timePerPixel + (isWrapped ? wrappingTime : 0),
+  );
+  const packet = labelled?.kind === 'tunnel' ? labelled.packet : undefined;
+  return (
+    <div aria-hidden="true" class="net-motion">
+      {legs.map(({ corners, isWrapped }, i) => (
+        <span
+          key={i}
+          class={`net-token ${isWrapped ? 'wrapped' : ''}`}
+          style={{
+            offsetPath: `path("${pathOf(corners)}")`,
+            animationDuration: `${times[i]}ms`,
+            animationDelay: `${times.slice(0, i).reduce((sum, time) => sum + time, 0)}ms`,
+          }}
+        >
+          {isWrapped && packet?.outer.to}
+          <i>{packet?.inner.to}</i>
+        </span>
+      ))}
+    </div>
+  );
+}
+
+function legsOf({ step, corners, onWire }: Line): readonly Leg[] {
+  // A packet is lost where the step before its failure ends, unless that failure has a line of its own.
+  if (step.kind === 'failure' && step.failure.why !== 'no machine') return [];
+  if (step.kind !== 'tunnel' || onWire === undefined) return [{ corners, isWrapped: false }];
+  const start = corners.findIndex(({ x, y }) => x === onWire[0].x && y === onWire[0].y);
+  return [
+    { corners: corners.slice(0, start + 1), isWrapped: false },
+    { corners: corners.slice(start), isWrapped: true },
+  ];
+}
+
+function lengthOf(corners: readonly Place[]): number {
+  const distances = corners.map(({ x, y }, i) =>
+    Math.hypot(x - (corners[i - 1]?.x ?? x), y - (corners[i - 1]?.y ?? y)),
+  );
+  return distances.reduce((sum, distance) => sum + distance, 0);
+}

@@ -1,0 +1,50 @@
+// The few words that the map has beside the places of a request.
+
+import type { Labels } from '../../../../../lab/observe/view-model/network/labels.ts';
+import { isOnLink, type TraceStep } from '../../../../../lab/observe/view-model/network/network-view.ts';
+import type { Focus } from './focus.ts';
+import { hostKey, placeKey, wireKey } from './route.ts';
+
+export interface Note {
+  /** The key of its place. */
+  readonly place: string;
+  readonly text: string;
+  readonly isFailure: boolean;
+}
+
+/** Without a focus, each step has a sentence beside the map, so only failures get a note. */
+export function notesOf(
+  paths: readonly (readonly TraceStep[])[],
+  focus: Focus | undefined,
+  labels: Labels,
+): readonly Note[] {
+  // A port gets its check mark only for a request that has arrived.
+  const steps = paths.flatMap((path) =>
+    path.some(({ kind }) => kind === 'failure') ? path.filter(({ kind }) => kind !== 'mesh') : path,
+  );
+  const notes = steps.flatMap((step): readonly Note[] => {
+    if (step.kind === 'failure') {
+      const isOnWire = isOnLink(step.failure) || step.failure.why === 'no machine';
+      return [
+        { place: isOnWire ? wireKey : placeKey(step.to), text: `✕ ${labels.step(step)}`, isFailure: true },
+      ];
+    }
+    const [place, text] = (focus && (focus.showsPacket ? packetNote : routeNote)(step, labels)) ?? [];
+    return place === undefined || text === undefined ? [] : [{ place, text, isFailure: false }];
+  });
+  return [...new Map(notes.map((note) => [`${note.place} ${note.text}`, note])).values()];
+}
+
+type Entry = readonly [place: string, text: string | undefined];
+
+function packetNote(step: TraceStep, labels: Labels): Entry | undefined {
+  if (step.kind === 'tunnel') return [hostKey(step.from.host), labels.wraps];
+  return step.kind === 'accept' && step.isUnwrapped ? [hostKey(step.to.host), labels.unwraps] : undefined;
+}
+
+function routeNote(step: TraceStep, labels: Labels): Entry | undefined {
+  if (step.kind === 'mesh') return [hostKey(step.to.host), `✓ ${labels.port(step.port)}`];
+  return step.kind === 'dns' || step.kind === 'virtual-ip'
+    ? [placeKey(step.to), labels.step(step)]
+    : undefined;
+}
