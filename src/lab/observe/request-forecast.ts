@@ -16,6 +16,7 @@ import { maxCallDepth } from '../../simulation/agent/network/query-ids.ts';
 import { defaultServeTime, hangs, refusalReason } from '../../simulation/agent/network/serve.ts';
 import type { Balancer } from '../../simulation/agent/network/state.ts';
 import { findByHostPort } from '../../simulation/agent/ports.ts';
+import { healthyBackends } from '../../simulation/agent/proxy/health.ts';
 import { routeFor } from '../../simulation/agent/proxy/requests.ts';
 import type { AgentState } from '../../simulation/agent/state.ts';
 import { overlayPortOf } from '../../simulation/cluster/ports.ts';
@@ -178,6 +179,8 @@ class RouteWalk {
       const forecast = this.#call(node, proxy, service, request);
       if (forecast?.kind !== 'served') return callResult(proxy, service, forecast);
     }
+    if (proxy.proxy !== undefined && healthyBackends(proxy.proxy, route).length < backends.length)
+      return undefined;
     const backend = probedAmong(backends, request.probe, request.depth);
     if (backend === undefined) return { kind: 'no backend', hasPolled: proxy.proxy?.failures === 0 };
     const forecast = this.#call(node, proxy, backend.to, request);

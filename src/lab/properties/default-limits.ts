@@ -2,12 +2,19 @@
 
 import { maxReconnectDelay } from '../../simulation/manager/connection.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
-import { minute, second } from '../../simulation/model/duration.ts';
+import { millisecond, minute, second } from '../../simulation/model/duration.ts';
 
 /** A follower asks for votes after 10 to 19 ticks of 1 s (R-R3). */
 const electionRound = 20 * second;
-/** A new leader waits twice the grace period of three heartbeats, each of up to 5.5 s, for a node to register. */
-const registrationGrace = 33 * second;
+/** A node is down after three heartbeat periods of up to 5.5 s. */
+const heartbeatGrace = 16_500 * millisecond;
+/** A new leader waits twice as long for a node to register. */
+const registrationGrace = 2 * heartbeatGrace;
+
+/** The longest time until a lost machine is marked down, without a split vote. */
+export function detectionLimit(isLeader: boolean): number {
+  return isLeader ? electionRound + registrationGrace : heartbeatGrace;
+}
 
 /** After the loss of a leader. A split vote costs a round. */
 export const electionLimit = wholeMinutes(3 * electionRound);

@@ -67,6 +67,8 @@ export type NetworkTimer =
   | { readonly what: 'asks'; readonly key: string }
   /** The timer of a proxy. */
   | { readonly what: 'poll'; readonly taskId: string }
+  /** A proxy checks the health of the backend with this address. */
+  | { readonly what: 'check'; readonly taskId: string; readonly to: string }
   /** A call to a dependency has had no response yet. */
   | { readonly what: 'query'; readonly id: number };
 

@@ -1,4 +1,4 @@
 // Written by `npm run forms`.
 
 /** Hash of the schema of the programs' volatile state. Saved state with another hash is rebuilt (docs/dev/determinism.md). */
-export const memoryForm = '7fbf41d3b0a9';
+export const memoryForm = '61870b95281b';

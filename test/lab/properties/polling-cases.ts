@@ -70,6 +70,8 @@ function filesOf(system: System): PollingCase['files'] {
     `traefik.swarm.lbswarm=${front === 'proxy to the virtual IP'}`,
     'traefik.http.routers.shop.rule=Host(`shop.example`)',
     'traefik.http.services.shop.loadbalancer.server.port=80',
+    `traefik.http.services.shop.loadbalancer.healthcheck.path=${system.hasHealthChecks ? '/' : ''}`,
+    'traefik.http.services.shop.loadbalancer.healthcheck.interval=4s',
     'traefik.http.middlewares.again.retry.attempts=2',
     'traefik.http.middlewares.login.forwardauth.address=http://api',
     `traefik.http.routers.shop.middlewares=${['', 'again', 'login'][apis - 1]}`,

@@ -257,3 +257,32 @@ lab balancer lb manager1:80 worker1:80
 lab crash ${machines}; sleep 70`);
   expect(text).toMatch(verdict);
 });
+
+// The recording addresses/portal.txt has such a check, and its requests to the other replicas succeed after 5 s.
+test.each([
+  ['with a path', { path: '/', interval: '3s', timeout: '2s' }, 0, /503/],
+  ['without a path', { interval: '3s' }, 2, /502|504/],
+])("Traefik's own health check %s, and a lost task", (_, check, failed, withoutTasks) => {
+  play({ managers: 1, workers: 2 }, (lab) => {
+    const labels = Object.entries(check).map(([key, value]) => [
+      `traefik.http.services.shop.loadbalancer.healthcheck.${key}`,
+      value,
+    ]);
+    site(lab, 'traefik-3', { ...traefik, ...Object.fromEntries(labels) });
+    lab.docker(
+      'service update -d --constraint-rm node.hostname==worker1 --constraint-add node.role==worker --replicas 2 shop',
+    );
+    lab.docker('swarm update --dispatcher-heartbeat 5m');
+    lab.wait('20s');
+    lab.isolate('worker2');
+    lab.wait('5s');
+    const answers = [1, 2, 3, 4].map(() => lab.request(url, { timeout: '1s' }).error);
+    expect(answers.filter(Boolean)).toHaveLength(failed);
+    lab.isolate('worker1');
+    lab.wait('5s');
+    expect(ask(lab)).toMatch(withoutTasks);
+    lab.heal();
+    lab.wait('40s');
+    expect(ask(lab)).toBe('ok');
+  });
+});

@@ -8,6 +8,7 @@ import { unreachable } from '../../sim/assert.ts';
 import { isCommandRequest } from '../commands/listening.ts';
 import { handleCommandAnswer } from '../commands/network.ts';
 import type { AgentContext, NetworkTimer } from '../context.ts';
+import { checkAnswered, checkBackend } from '../proxy/health.ts';
 import { handlePollTimer } from '../proxy/poll.ts';
 import { backendAnswered, passToBackend } from '../proxy/requests.ts';
 import type { AgentState } from '../state.ts';
@@ -156,6 +157,9 @@ export function handleNetworkTimer(context: AgentContext, state: AgentState, mom
     case 'poll':
       handlePollTimer(context, state, moment.taskId);
       return;
+    case 'check':
+      checkBackend(context, state, moment.taskId, moment.to);
+      return;
     case 'query':
       handleQuery(context, state, moment.id, undefined);
       return;
@@ -169,5 +173,6 @@ function handleQuery(context: AgentContext, state: AgentState, id: number, answe
   const query = takeQuery(context, state, id);
   if (query === undefined || (answer === undefined && sendQuery(context, state, id, query))) return;
   if (query.upstream === undefined) dependencyAnswered(context, state, query, answer);
+  else if (query.purpose === 'check') checkAnswered(state, query, answer);
   else backendAnswered(context, state, query, answer);
 }

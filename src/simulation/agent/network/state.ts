@@ -105,8 +105,8 @@ export interface Query {
   readonly group?: { readonly id: number; readonly missing: number };
   /** Set for a proxy: for how many microseconds it waits, and its status afterwards. */
   readonly upstream?: { readonly timeout: number; readonly status: number };
-  /** Set for a proxy: it asks whether the request is allowed, or it may try another backend afterwards. */
-  readonly purpose?: 'authorize' | 'attempt';
+  /** Set for a proxy: it asks whether the request is allowed, may try another backend afterwards, or checks its health. */
+  readonly purpose?: 'authorize' | 'attempt' | 'check';
 }
 
 /** The state of the failure detector. */

@@ -11,6 +11,7 @@ import type { AgentContext } from '../context.ts';
 import { hostOf } from '../network/forward.ts';
 import { resolveName } from '../network/names.ts';
 import { type AgentState, nextCallId } from '../state.ts';
+import { startHealthChecks } from './health.ts';
 import type { ProxyState } from './state.ts';
 import { resolveUpstreams } from './upstreams.ts';
 
@@ -153,6 +154,7 @@ function endPoll(context: AgentContext, container: Container, tables: RecordTabl
     tables?.service?.map(({ spec }) => spec) ?? [],
     proxy.routes,
   );
+  startHealthChecks(context, container, proxy);
   wait(context, container, settings.interval);
 }
 

@@ -14,6 +14,7 @@ import { depthOf } from '../network/query-ids.ts';
 import { failRequest, relayAnswer } from '../network/serve.ts';
 import type { Query, Serving } from '../network/state.ts';
 import type { AgentState } from '../state.ts';
+import { healthyBackends, unavailable } from './health.ts';
 import { productOf, proxyStateOf } from './poll.ts';
 
 const badGateway = 502;
@@ -41,7 +42,6 @@ export function passToBackend(
   if (serving?.http?.site === undefined || container?.behaviour.proxy === undefined || isTooDeep(serving))
     return false;
   const { site, ...http } = serving.http;
-  const [product, { failures }, from] = [productOf(container), proxyStateOf(container), ownerOf(container)];
   const route = routeFor(state, container, serving.http);
   if (route === 'own') return false;
   const { probe } = serving;
@@ -53,14 +53,14 @@ export function passToBackend(
       ? chooseBackend(context, container, route, serving, previous)
       : byName(authService);
   if (backend === undefined) {
-    const status = route === undefined ? product?.noRoute : product?.noBackend;
-    noteHop(context, http, { service: from, problem: failures > 0 ? 'no manager' : 'no route' });
+    const { hop, status } = withoutBackend(state, container, route);
+    noteHop(context, http, hop);
     if (status === undefined) relayAnswer(context, state, key, { kind: 'closed' });
     else failRequest(context, state, key, status);
     return true;
   }
   const problem = problemOf(state, container, backend);
-  noteHop(context, http, { from, service: backend.service, problem });
+  noteHop(context, http, { from: ownerOf(container), service: backend.service, problem });
   const upstream = dialOf(context, container, backend);
   const query: Omit<Query, 'timer' | 'sentAt'> = {
     taskId: container.key,
@@ -77,6 +77,25 @@ export function passToBackend(
   if (!sendQuery(context, state, nextQueryId(context, state, serving), { ...query, sentAt: context.now() }))
     failRequest(context, state, key, badGateway);
   return true;
+}
+
+/** Where a request breaks that no backend can take, and its status. Without one, the connection is closed. */
+function withoutBackend(
+  state: AgentState,
+  proxy: Container,
+  route: ProxyRoute | undefined,
+): { readonly hop: Hop; readonly status: number | undefined } {
+  const from = ownerOf(proxy);
+  const unhealthy = route?.backends?.[0];
+  if (unhealthy !== undefined) {
+    const problem = problemOf(state, proxy, unhealthy);
+    return { hop: { from, service: unhealthy.service, problem }, status: unavailable };
+  }
+  const product = productOf(proxy);
+  return {
+    hop: { service: from, problem: proxyStateOf(proxy).failures > 0 ? 'no manager' : 'no route' },
+    status: route === undefined ? product?.noRoute : product?.noBackend,
+  };
 }
 
 /** @returns `own` if the container answers the request itself; undefined if it has no route for it */
@@ -102,8 +121,8 @@ function chooseBackend(
   { probe, id }: Serving,
   previous: Query | undefined,
 ): ProxyBackend | undefined {
-  if (probe === undefined) return nextBackend(context, proxy, route);
-  const { backends = [] } = route ?? {};
+  const backends = healthyBackends(proxyStateOf(proxy), route);
+  if (probe === undefined) return nextBackend(context, proxy, route?.name ?? '', backends);
   if (previous?.purpose !== 'attempt') return probedAmong(backends, probe, depthOf(id) + 1);
   return backends[(backends.findIndex(({ to }) => to === previous.to) + 1) % backends.length];
 }
@@ -111,9 +130,9 @@ function chooseBackend(
 function nextBackend(
   context: AgentContext,
   proxy: Container,
-  route: ProxyRoute | undefined,
+  name: string,
+  backends: readonly ProxyBackend[],
 ): ProxyBackend | undefined {
-  const { name = '', backends = [] } = route ?? {};
   const { turns } = proxyStateOf(proxy);
   const turn =
     productOf(proxy)?.balancing === 'random'
@@ -148,7 +167,8 @@ function problemOf(
 
 export function backendConnected({ network: { queries } }: AgentState, id: number): void {
   const query = queries?.pending.get(id);
-  if (query?.upstream !== undefined) queries?.pending.set(id, { ...query, upstream: { ...longWait } });
+  if (query?.upstream !== undefined && query.purpose !== 'check')
+    queries?.pending.set(id, { ...query, upstream: { ...longWait } });
 }
 
 /** @param answer undefined if the request has timed out */

@@ -13,6 +13,8 @@ export interface ProxyState {
   readonly turns: Map<string, number>;
   /** Until when its kernel knows the hardware address of each backend that has answered, by this host's clock. */
   readonly neighbours: Map<string, number>;
+  /** Whether each backend with a health check has passed its last one, by its address. */
+  health?: Map<string, boolean>;
   /** When the last poll ended, by this host's clock. */
   polledAt: number | undefined;
   /** How many polls in a row have failed. */

@@ -6,7 +6,7 @@ import type { Service, Task } from '../objects.ts';
 import { TaskState } from '../state.ts';
 import type { Product } from './products.ts';
 import { Definitions } from './references.ts';
-import type { Exposure, Match, ProxyProgram, ProxySettings, Router } from './types.ts';
+import type { BackendCheck, Exposure, Match, ProxyProgram, ProxySettings, Router } from './types.ts';
 
 export interface ProxyBackend {
   readonly service: string;
@@ -17,6 +17,7 @@ export interface ProxyBackend {
   readonly isTask: boolean;
   /** Whether the proxy is on the network of that address. The ingress network does not count. */
   readonly isReachable: boolean;
+  readonly check?: BackendCheck;
 }
 
 /** What selects a route. */
@@ -80,8 +81,8 @@ export function buildRoutes(poller: Poller, tables: RecordTables): readonly Prox
   const add = (service: Service, exposure: Exposure | undefined, tasks: readonly Task[]): void => {
     if (exposure === undefined || exposure.mistake !== undefined) return;
     const backends = backendsOf(service, exposure, tasks);
-    for (const { name, port } of exposure.pools)
-      for (const each of backends) append(pools, name, { ...each, port });
+    for (const { name, ...options } of exposure.pools)
+      for (const each of backends) append(pools, name, { ...each, ...options });
     if (backends.length === 0 && product.noBackend === undefined) return;
     definitions.add(service.spec.name, exposure);
     // Traefik drops such a router before it looks for others of its name.

@@ -1,15 +1,17 @@
 // The routers, pools and middlewares in the labels of a service (traefik: pkg/provider/docker/config.go).
 
+import { second } from '../duration.ts';
 import { lookupLabel } from '../labels.ts';
 import type { Labels } from '../spec.ts';
-import { hasSection, isTrue, listIn, type Options, sectionsOf } from './options.ts';
+import { hasSection, intervalIn, isTrue, listIn, type Options, sectionsOf } from './options.ts';
 import { rejectsLists, type TraefikVersion, withoutProvider } from './traefik.ts';
 import { middlewareOf } from './traefik-middlewares.ts';
 import { hostsInRule, isInvalidRule, parseRule, withoutLists } from './traefik-rule.ts';
 import { findUnknownLabel, findUnreadableLabel } from './traefik-schema.ts';
-import type { EntryPoint, Exposure, ProxySettings, Router } from './types.ts';
+import type { EntryPoint, Exposure, Pool, ProxySettings, Router } from './types.ts';
 
 const portKey = 'loadbalancer.server.port';
+const checkKey = 'loadbalancer.healthcheck';
 const urlKey = 'loadbalancer.server.url';
 
 /** What the routers of one service have in common. */
@@ -46,23 +48,26 @@ export function traefikExposure(
   const unknownLabel = findUnknownLabel(major, labels);
   return {
     routers: [...routers].flatMap(([name, own]) => routerOf(name, own, labelled) ?? []),
-    pools: [...pools].map(([name, own]) => ({
-      name,
-      port: Number.parseInt(own.get(portKey) ?? '', 10) || 80,
-    })),
+    pools: [...pools].map(([name, own]) => poolOf(name, own)),
     middlewares: [...definitionsIn(labels, options, 'traefik.http.middlewares.')].flatMap(
       ([name, own]) => middlewareOf(name, own, (each) => withoutProvider(major, each)) ?? [],
     ),
     networks: specific?.has('network') ? listIn(specific.get('network')) : settings.networks,
     usesVirtualIp: isTrue(specific?.get('lbswarm')),
-    ...([...pools.values()].some((own) => hasSection(own, 'loadbalancer.healthcheck')) && {
-      hasHealthCheck: true,
-    }),
     ...(lacksPort && { mistake: 'no port' }),
     ...(conflicting !== undefined && { mistake: 'both prefixes' }),
     ...(unknownLabel !== undefined && { mistake: 'unknown label', unknownLabel }),
     ...(settings.ignoresServices && { mistake: 'no provider' }),
   };
+}
+
+/** The defaults of a health check are those of pkg/config/dynamic. */
+function poolOf(name: string, own: Options): Pool {
+  const port = Number.parseInt(own.get(portKey) ?? '', 10) || 80;
+  if (!own.get(`${checkKey}.path`)) return { name, port };
+  const interval = intervalIn(own.get(`${checkKey}.interval`), 30 * second);
+  const timeout = intervalIn(own.get(`${checkKey}.timeout`), 5 * second);
+  return { name, port, check: { interval, timeout } };
 }
 
 /** By their names as they are written: case matters in a reference, but not in an option. */

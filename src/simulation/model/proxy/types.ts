@@ -119,13 +119,25 @@ export interface Router {
   readonly mistake?: RouterMistake;
 }
 
+/** How a proxy checks its backends, in microseconds. */
+export interface BackendCheck {
+  readonly interval: number;
+  readonly timeout: number;
+}
+
+export interface Pool {
+  readonly name: string;
+  readonly port: number;
+  readonly check?: BackendCheck;
+}
+
 /** What the labels of one service ask for. */
 export interface Exposure {
   readonly routers: readonly Router[];
   /** The pools that its tasks join. */
-  readonly pools: readonly { readonly name: string; readonly port: number }[];
+  readonly pools: readonly Pool[];
   readonly middlewares?: readonly Middleware[];
-  /** The proxy checks the health of its tasks, which is not simulated. */
+  /** The proxy checks the health of its tasks in a way that is not simulated. */
   readonly hasHealthCheck?: true;
   readonly networks: readonly string[];
   readonly usesVirtualIp: boolean;

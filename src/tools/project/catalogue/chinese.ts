@@ -36,6 +36,7 @@ export const chinese: Catalogue = {
   startupTime: (time, images) => zh`启动 ${time} 后响应：${images}`,
   unknownRoute: (addresses, proxy) =>
     zh`${addresses} 在 ${proxy} 之后的路由可用。这一段是未知的：部分设置无法得知或没有模拟`,
+  proxyCheckPasses: (name) => zh`${name} 的任务只要在监听，就能通过代理自己的健康检查`,
   proxyHealthCheck: (name) => zh`代理自己对 ${name} 的健康检查能通过，而且不会在下一次轮询之前发现丢失的任务`,
   needs: (name, needs) => zh`${name} 依赖 ${needs}`,
   anyOf: (names) => zh`${names} 中的任意一个`,

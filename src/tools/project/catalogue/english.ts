@@ -40,6 +40,8 @@ export const english = {
   startupTime: (time: string, images: string) => `responds after ${time}: ${images}`,
   unknownRoute: (addresses: string, proxy: string, reason: string) =>
     `the route of ${addresses} works behind ${proxy}, where it is unknown: ${reason}`,
+  proxyCheckPasses: (name: string) =>
+    `a task of ${name} passes the proxy's own health check while it listens`,
   proxyHealthCheck: (name: string) =>
     `the proxy's own health check of ${name} passes, and notices a lost task no sooner than its next poll`,
   needs: (name: string, needs: string) => `${name} needs ${needs}`,

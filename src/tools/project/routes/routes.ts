@@ -170,6 +170,9 @@ export function routingAssumptions(services: readonly StackService[]): readonly 
     unknown ? { address, ...unknown } : [],
   );
   const checked = services.filter(({ routing }) => routing?.link?.labels?.exposure.hasHealthCheck);
+  const asked = services.filter(({ routing }) =>
+    routing?.link?.labels?.exposure.pools.some(({ check }) => check),
+  );
   const needs = services.flatMap(({ name, routing }) => {
     const texts = (routing?.needs ?? []).flatMap((need) =>
       need.inferredFrom === undefined ? [] : msg('withDetail', needText(need), need.inferredFrom),
@@ -198,6 +201,7 @@ export function routingAssumptions(services: readonly StackService[]): readonly 
         isCondition: true,
       }),
     ),
+    ...asked.map(({ name }) => guess('proxy-health-check')(msg('proxyCheckPasses', name))),
     ...checked.map(({ name }) => guess('proxy-health-check')(msg('proxyHealthCheck', name))),
     ...groupsOf(needs, (text) => Math.floor(needs.indexOf(text) / needsInLine))
       .map((some) => msg('semicolonSeparated', some))

@@ -17,6 +17,7 @@ import type { StackService } from '../../project/services/services.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Cell } from '../result.ts';
 import type { TrialResult } from '../trials/strategy.ts';
+import { withSlowestDetection } from '../trials/time-bounds.ts';
 import { acceptedGuess } from './guesses.ts';
 import { hasMountSource } from './paths.ts';
 import type { Surroundings, Violation } from './violation.ts';
@@ -77,7 +78,15 @@ function episodeOf(
   const isStuck = stuck.includes(address.service) && trial.group === 'new image';
   if (!isPlainPort(address)) {
     const seen = observed.addresses.find((each) => each.address === address.address);
-    return seen && { machine, isStuck, isDown: seen.staysDown, seconds: seen.failsFor, hop: seen.hop };
+    return (
+      seen && {
+        machine,
+        isStuck,
+        isDown: seen.staysDown,
+        seconds: withSlowestDetection(seen.failsFor, observed.detection),
+        hop: seen.hop,
+      }
+    );
   }
   const seen = observed.services.get(address.service);
   return (
@@ -85,7 +94,7 @@ function episodeOf(
       machine,
       isStuck,
       isDown: seen.readyImages.length === 0,
-      seconds: seen.requests?.lostSeconds ?? 0,
+      seconds: withSlowestDetection(seen.requests?.lostSeconds ?? 0, observed.detection),
       hop: address.service,
     }
   );

@@ -14,10 +14,12 @@ import { second } from '../../../simulation/model/duration.ts';
 import type { Hop } from '../../../simulation/model/networking/traffic.ts';
 import { isWebAddress } from '../../../simulation/model/networking/web-address.ts';
 import type { ProjectAddress } from '../../project/routes/addresses.ts';
+import type { StackService } from '../../project/services/services.ts';
+import { PollObserver } from './time-bounds.ts';
 
 /** Times are in seconds. */
 export interface AddressObservation extends ProjectAddress {
-  /** From the first failed request to the last. */
+  /** From the first failed request to the last, with the proxy's poll at the worst moment. */
   readonly failsFor: number;
   /** The same, for those that a proxy sent to a task that had stopped. */
   readonly staleFor: number;
@@ -26,6 +28,11 @@ export interface AddressObservation extends ProjectAddress {
   readonly lastHop: Hop | undefined;
   /** Requests still failed at the end. */
   readonly staysDown: boolean;
+}
+
+interface Failure {
+  readonly at: number;
+  readonly hop: Hop | undefined;
 }
 
 const interval = second;
@@ -38,18 +45,21 @@ export class AddressObserver {
   readonly #path: RequestPath;
   readonly #entrance: Entrance | undefined;
   readonly #client: RequestClient;
-  readonly #failures: { readonly at: number; readonly hop: Hop | undefined }[] = [];
+  readonly #polls: PollObserver;
+  readonly #failures: Failure[] = [];
   /** When a service on the route was last unstable. */
   #disturbedAt = Number.NEGATIVE_INFINITY;
   #sentAt = Number.NEGATIVE_INFINITY;
   #sent = 0;
 
-  constructor(swarm: Swarm, address: ProjectAddress) {
+  constructor(swarm: Swarm, address: ProjectAddress, services: readonly StackService[]) {
     const { address: text, route, port } = address;
     this.#swarm = swarm;
     this.#address = address;
     this.#path = isWebAddress(text) ? { service: text } : { service: route[0]?.fullName ?? '', port };
     this.#entrance = entranceOf(this.#path, swarm);
+    const stops = services.filter(({ name }) => route.some((stop) => stop.name === name));
+    this.#polls = new PollObserver(swarm, stops, address.service);
     this.#client = new RequestClient(swarm, ({ sentAt, failure }: Batch) => {
       if (failure !== undefined) this.#failures.push({ at: sentAt, hop: failure.hop });
     });
@@ -59,7 +69,10 @@ export class AddressObserver {
   sample(isStable: (service: string) => boolean): void {
     const { now } = this.#swarm.world;
     if (!this.#address.route.every(({ name }) => isStable(name))) this.#disturbedAt = now;
-    if (now - this.#sentAt < interval || (this.#sent > 0 && this.isHealthy)) return;
+    // A proxy's health check can end the failures between two requests a second apart.
+    const isDue = this.#polls.check !== undefined || now - this.#sentAt >= interval;
+    if (!isDue || (this.#sent > 0 && this.isHealthy)) return;
+    this.#polls.sample();
     const { routes } = routesOf(this.#path, this.#entrance, this.#swarm);
     const turn = this.#sent++ % routes.length;
     this.#sentAt = now;
@@ -82,18 +95,20 @@ export class AddressObserver {
 
   get observed(): AddressObservation {
     const last = this.#failures.at(-1);
+    const staleFor = this.#spanOf(this.#failures.filter(({ hop }) => hop?.problem === 'stale address'));
     return {
       ...this.#address,
       lastHop: last?.hop,
-      failsFor: spanOf(this.#failures),
-      staleFor: spanOf(this.#failures.filter(({ hop }) => hop?.problem === 'stale address')),
+      failsFor: Math.max(staleFor, this.#spanOf(this.#failures)),
+      staleFor,
       hop: last && brokenService(last.hop, this.#entrance, this.#swarm),
       staysDown: this.#isFailing,
     };
   }
-}
 
-function spanOf(failures: readonly { readonly at: number }[]): number {
-  const [first, last] = [failures[0], failures.at(-1)];
-  return first && last ? (last.at - first.at + interval) / second : 0;
+  #spanOf(failures: readonly Failure[]): number {
+    const [first, last] = [failures[0], failures.at(-1)];
+    if (first === undefined || last === undefined) return 0;
+    return (this.#polls.latestEnd(first.at, last.at, last.hop?.problem) - first.at + interval) / second;
+  }
 }

@@ -17,6 +17,7 @@ import type { Workload } from '../../run/workload.ts';
 import { type AddressObservation, AddressObserver } from './address-observer.ts';
 import { Gauge } from './gauge.ts';
 import { hasUpdateEnded, type ServiceObservation, ServiceObserver } from './service-observer.ts';
+import { type Detection, DetectionObserver } from './time-bounds.ts';
 import type { Trial } from './trials.ts';
 
 /** The state that trials start from. */
@@ -33,6 +34,8 @@ export interface TrialRecord {
   readonly services: ReadonlyMap<string, ServiceObservation>;
   /** Empty in the trials that the table of addresses does not show. */
   readonly addresses: readonly AddressObservation[];
+  /** Set if a machine was lost, and the managers marked it down. */
+  readonly detection: Detection | undefined;
   /** Seconds without a leader that reaches a majority; Infinity if a step ended without one. */
   readonly leaderless: number;
   /** The duration of the trial, in seconds. */
@@ -104,7 +107,9 @@ async function playSteps(
   );
   const byName = new Map(observers.map((each) => [each.service.name, each]));
   const isInTable = isRelease || group === 'deploy' || group === 'machine lost';
-  const visitors = isInTable ? addresses.map((address) => new AddressObserver(swarm, address)) : [];
+  const visitors = isInTable ? addresses.map((address) => new AddressObserver(swarm, address, services)) : [];
+  const [lost] = group === 'machine lost' ? touched : [];
+  const detection = lost === undefined ? undefined : new DetectionObserver(swarm, lost);
   const leader = new Gauge(createProbe({ kind: 'has quorum' }, session, 'always'), swarm);
   const updateTimes = /image|update/.test(group) ? services.map(updateTime) : [];
   const timeout =
@@ -115,6 +120,7 @@ async function playSteps(
   const observe = async (): Promise<void> => {
     await terminals.advance(world.now + sampleInterval, () => true);
     leader.sample();
+    detection?.sample();
     for (const observer of observers) observer.sample(spared);
     for (const visitor of visitors) visitor.sample((name) => byName.get(name)?.isHealthy ?? true);
     if (!leader.isMet || [...observers, ...visitors].some(({ isHealthy }) => !isHealthy))
@@ -141,6 +147,7 @@ async function playSteps(
   return {
     services: new Map(observers.map((each) => [each.service.name, each.observed(swarm.state())])),
     addresses: visitors.map(({ observed }) => observed),
+    detection: detection?.observed,
     leaderless: hadLeader ? leader.outages.total : Number.POSITIVE_INFINITY,
     took: (world.now - began) / second,
     plan: session.plan,

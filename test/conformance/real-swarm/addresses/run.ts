@@ -9,10 +9,15 @@ import { stackFilesOf } from '../../../../src/tools/project/project.ts';
 import type { AddressAnswer, Availability } from '../../../../src/tools/project/routes/answers.ts';
 import { checkStack } from '../../../../src/tools/stack-check/check.ts';
 
-export const addressProjects = ['shop', 'notes', 'api', 'pool'];
+export const addressProjects = ['shop', 'notes', 'api', 'pool', 'portal', 'store', 'campus'];
 
-/** The table has the worst machine, which also runs a task whose address nginx keeps. The recorded one ran none. */
-const knownDifference = 'notes, before, machine of redis: worker1 lost';
+const knownDifferences = [
+  // The table has the worst machine, which also runs a task whose address nginx keeps. The recorded one ran none.
+  'notes, before, machine of redis: worker1 lost',
+  // With dnsrr, the real Caddy tries each address of a name and keeps its connections. Ours tries one.
+  'news, deploy',
+  'news, the leader: manager1 lost',
+];
 
 /** The requests to one site during a deploy, or after the loss of a machine. */
 interface RecordedCell {
@@ -72,7 +77,7 @@ export async function runAddresses(
     answers.set(folder, rows);
     const ours = rows.find(({ address }) => rows.length === 1 || address.includes(site))?.[cell.column];
     const agrees = hasSameHarm(cell, ours);
-    const otherwise = `${site}, ${title}` === knownDifference ? 'known' : 'failed';
+    const otherwise = knownDifferences.includes(`${site}, ${title}`) ? 'known' : 'failed';
     counts[agrees ? 'passed' : otherwise] += 1;
     if (!agrees) print(`${site}, ${title}: real ${seconds} s, ours ${JSON.stringify(ours)}`);
     if (ours?.state !== 'up' || seconds === 0) continue;

@@ -1,0 +1,114 @@
+// A trial is one sample: a timer may have fired early in it, or a proxy may have polled at a lucky moment. These
+// observers measure by how much, so that the table of addresses can give the time with the slowest timers.
+
+import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
+import { detectionLimit } from '../../../lab/properties/default-limits.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import type { Hop } from '../../../simulation/model/networking/traffic.ts';
+import { products } from '../../../simulation/model/proxy/products.ts';
+import type { BackendCheck } from '../../../simulation/model/proxy/types.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import type { StackService } from '../../project/services/services.ts';
+
+/** When the managers marked a lost machine down, and the latest time at which they could have, in seconds after its loss. */
+export interface Detection {
+  readonly after: number;
+  readonly limit: number;
+}
+
+/** Is created just before the machine is lost. */
+export class DetectionObserver {
+  readonly #swarm: Swarm;
+  readonly #machine: string;
+  readonly #lostAt: number;
+  readonly #limit: number;
+  observed: Detection | undefined;
+
+  constructor(swarm: Swarm, machine: string) {
+    this.#swarm = swarm;
+    this.#machine = machine;
+    this.#lostAt = swarm.world.now;
+    this.#limit = detectionLimit(swarm.leader() === machine);
+  }
+
+  sample(): void {
+    if (this.observed !== undefined) return;
+    const nodes = this.#swarm.state()?.list('node') ?? [];
+    const node = nodes.find(({ description }) => description?.hostname === this.#machine);
+    if (node?.status.state !== 'down') return;
+    this.observed = { after: (this.#swarm.world.now - this.#lostAt) / second, limit: this.#limit / second };
+  }
+}
+
+/** An outage that lasted until the machine was marked down would have been longer with a later detection. */
+export function withSlowestDetection(seconds: number, detection: Detection | undefined): number {
+  if (detection === undefined || seconds < detection.after - 1) return seconds;
+  return seconds + Math.max(0, detection.limit - detection.after);
+}
+
+/** Follows the changes on a route that its proxy learns of by polling, or by a health check of its own. */
+export class PollObserver {
+  /** The proxy's health check of the service at the address. */
+  readonly check: BackendCheck | undefined;
+  readonly #swarm: Swarm;
+  readonly #labelled: readonly StackService[];
+  readonly #backend: StackService | undefined;
+  readonly #changedAt: number[] = [];
+  #tasks: string;
+  #containers: readonly RunningContainer[];
+  /** When a container of the service at the address last ended. */
+  #stoppedAt: number | undefined;
+
+  constructor(swarm: Swarm, route: readonly StackService[], backend: string) {
+    this.#swarm = swarm;
+    this.#labelled = route.filter(({ routing }) => routing?.link?.labels !== undefined);
+    this.#backend = route.find(({ name }) => name === backend);
+    this.check = this.#backend?.routing?.link?.labels?.exposure.pools.find(({ check }) => check)?.check;
+    this.#tasks = this.#runningTasks();
+    this.#containers = this.#runningContainers();
+  }
+
+  sample(): void {
+    const { now } = this.#swarm.world;
+    const [tasks, containers] = [this.#runningTasks(), this.#runningContainers()];
+    const remaining = new Set(containers.map(({ task }) => task.id));
+    if (tasks !== this.#tasks) this.#changedAt.push(now);
+    if (this.#containers.some(({ task }) => !remaining.has(task.id))) this.#stoppedAt = now;
+    [this.#tasks, this.#containers] = [tasks, containers];
+  }
+
+  /**
+   * When the last of some failures would have been if the proxy had looked just before the last change.
+   * @param problem that of the last failure
+   */
+  latestEnd(first: number, last: number, problem: Hop['problem'] | undefined): number {
+    const labels = this.#backend?.routing?.link?.labels;
+    if (labels === undefined || products[labels.product].watchesEvents) return last;
+    const changedAt = this.#changedAt.findLast((time) => time <= last) ?? first;
+    const nextPoll = Math.max(last, changedAt + labels.interval);
+    if (problem === 'no route') return nextPoll;
+    if (this.check === undefined || this.#stoppedAt === undefined)
+      return problem === 'stale address' ? nextPoll : last;
+    return Math.max(
+      last,
+      this.#stoppedAt + Math.min(labels.interval, this.check.interval + this.check.timeout),
+    );
+  }
+
+  /** As the managers record them. */
+  #runningTasks(): string {
+    return this.#labelled
+      .flatMap(({ id }) => this.#swarm.state()?.tasksOfService(id) ?? [])
+      .filter(
+        ({ desiredState, status }) =>
+          desiredState === TaskState.Running && status.state === TaskState.Running,
+      )
+      .map(({ id }) => id)
+      .join();
+  }
+
+  #runningContainers(): readonly RunningContainer[] {
+    return ContainerTracker.of(this.#swarm).list(this.#backend?.fullName ?? '');
+  }
+}

@@ -1,0 +1,4 @@
+stacks:
+  campus: stack.yml
+managers: 3
+workers: 2

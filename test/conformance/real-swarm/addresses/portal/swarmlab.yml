@@ -1,0 +1,4 @@
+stacks:
+  portal: stack.yml
+managers: 3
+workers: 2

@@ -1,0 +1,4 @@
+stacks:
+  store: stack.yml
+managers: 3
+workers: 2
