@@ -1,20 +1,13 @@
 // The limits of default properties, from Docker's timers. All are in microseconds.
 
 import { maxReconnectDelay } from '../../simulation/manager/connection.ts';
-import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
-import { millisecond, minute, second } from '../../simulation/model/duration.ts';
+import { defaultClusterSpec, defaultRestartDelay } from '../../simulation/model/defaults.ts';
+import { minute, second } from '../../simulation/model/duration.ts';
 
 /** A follower asks for votes after 10 to 19 ticks of 1 s (R-R3). */
 const electionRound = 20 * second;
-/** A node is down after three heartbeat periods of up to 5.5 s. */
-const heartbeatGrace = 16_500 * millisecond;
-/** A new leader waits twice as long for a node to register. */
-const registrationGrace = 2 * heartbeatGrace;
-
-/** The longest time until a lost machine is marked down, without a split vote. */
-export function detectionLimit(isLeader: boolean): number {
-  return isLeader ? electionRound + registrationGrace : heartbeatGrace;
-}
+/** A new leader waits twice as long for a node to register as for a heartbeat. */
+const registrationGrace = 2 * detectionLimit(defaultClusterSpec.dispatcherHeartbeat);
 
 /** After the loss of a leader. A split vote costs a round. */
 export const electionLimit = wholeMinutes(3 * electionRound);
@@ -31,6 +24,11 @@ export const replacementLimit = wholeMinutes(electionLimit + registrationGrace +
 /** Until the leader marks a silent node down: three heartbeats, each with up to 0.5 s of jitter. */
 export function detectionLimit(heartbeat: number): number {
   return 3 * (heartbeat + second / 2);
+}
+
+/** The same for the leader itself, without a split vote. */
+export function leaderDetectionLimit(heartbeat: number): number {
+  return electionRound + 2 * detectionLimit(heartbeat);
 }
 
 function wholeMinutes(time: number): number {

@@ -2,7 +2,7 @@
 // observers measure by how much, so that the table of addresses can give the time with the slowest timers.
 
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
-import { detectionLimit } from '../../../lab/properties/default-limits.ts';
+import { detectionLimit, leaderDetectionLimit } from '../../../lab/properties/default-limits.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { Hop } from '../../../simulation/model/networking/traffic.ts';
@@ -29,7 +29,8 @@ export class DetectionObserver {
     this.#swarm = swarm;
     this.#machine = machine;
     this.#lostAt = swarm.world.now;
-    this.#limit = detectionLimit(swarm.leader() === machine);
+    const heartbeat = swarm.state()?.list('cluster')[0]?.spec.dispatcherHeartbeat ?? 0;
+    this.#limit = swarm.leader() === machine ? leaderDetectionLimit(heartbeat) : detectionLimit(heartbeat);
   }
 
   sample(): void {
