@@ -32,7 +32,7 @@ services:
       TOKEN: undefined,
       EVERY: '10s',
       COUNT: '1',
-      MEMORY: '128M',
+      MEMORY: '8192M',
     });
   });
 
