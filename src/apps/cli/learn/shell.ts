@@ -134,7 +134,7 @@ export class LessonShell {
     const isShown =
       this.#isOpen && !(isTyped && this.#isEchoed) && !(this.#isInterrupted && text === `${interruptLine}\n`);
     if (isTyped) this.#isEchoed = false;
-    this.#hiddenOutput?.push(text);
+    if (!isTyped) this.#hiddenOutput?.push(text);
     if (!isShown || this.#hiddenOutput !== undefined) return;
     const { paint = noColour } = this.#console.screen ?? {};
     const highlighted = (line: string): string =>

@@ -134,7 +134,7 @@ test('a task lists its goal, the evidence is one command away, and the ending wa
   expect(result).toMatch(/Step done\.\s+The reason\..*`evidence`/s);
   expect(result).not.toMatch(/orchestrator|Takeaway/);
   expect(evidence).toMatch(/^ {2}\d\d:\d\d {2}The orchestrator creates web\.2.*`lab explain web\.2`/ms);
-  expect(evidence).not.toMatch(/\.\d{3}|R-S/);
+  expect(evidence).not.toMatch(/\.\d{3}|R-S|:~\$/);
   expect(ending).toContain('Takeaway');
 });
 
