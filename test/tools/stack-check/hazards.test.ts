@@ -142,6 +142,20 @@ test('notifiers, converters, mail, metrics and tracing are optional needs', asyn
   ]);
 });
 
+test('an application with an env_file needs the database of its stack, unless another one names that', async () => {
+  const text = stack(
+    "app: { image: app, ports: ['80:80'], env_file: app.env }",
+    "other: { image: other, ports: ['81:80'], environment: [DB_HOST=named] }",
+    'backup: { image: example/dump, environment: [DB_HOST=db] }',
+    `db: { ${postgres} }`,
+    `named: { ${postgres} }`,
+  );
+  expect(addressesOf(await described(text)).map(({ route }) => route.map(({ name }) => name))).toEqual([
+    ['app', 'db'],
+    ['other', 'named'],
+  ]);
+});
+
 const socket = '/var/run/docker.sock:/var/run/docker.sock';
 
 test("a proxy's certificates are not the data of its sites", async () => {

@@ -1,10 +1,11 @@
 // Infers what each service needs in order to answer a request, or takes it from `needs:` in `swarmlab.yml`.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
+import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import type { NeedSetting } from '../load/route-settings.ts';
-import type { Dependency } from '../services/dependencies.ts';
+import { type Dependency, stackOf } from '../services/dependencies.ts';
 import { isStore, profileOf, rowOf, untagged } from '../services/images.ts';
 import { clusterOf, isLongRunning, type StackService } from '../services/services.ts';
 import { serviceInSettings } from './setting-names.ts';
@@ -66,7 +67,8 @@ function inferredNeeds(
   byName: ReadonlyMap<string, StackService>,
 ): readonly ServiceNeed[] {
   if (!isLongRunning(service) || service.usesHostNetwork || rowOf(service.profile).routes) return [];
-  const named = service.dependencies.flatMap(({ service: name, cause, sharesNetwork }) => {
+  const dependencies = [...service.dependencies, ...unnamedDatabases(service, all)];
+  const named = dependencies.flatMap(({ service: name, cause, sharesNetwork }) => {
     const other = byName.get(name);
     if (other === undefined || !sharesNetwork || !isLongRunning(other) || rowOf(other.profile).routes)
       return [];
@@ -94,6 +96,31 @@ function inferredNeeds(
   });
 }
 
+/** The databases of its stack that no application names. Its `env_file`, which is not read, is likely to. */
+function unnamedDatabases(
+  service: StackService,
+  all: readonly StackService[],
+): readonly Omit<Dependency, 'host'>[] {
+  const isApplication = (each: StackService): boolean =>
+    isLongRunning(each) &&
+    each.role !== 'proxy' &&
+    !isStore(each.profile) &&
+    each.profile.data?.length !== 0 &&
+    !hasToolName(each);
+  if (!service.hasEnvFile || !isApplication(service)) return [];
+  const named = all
+    .filter(isApplication)
+    .flatMap(({ dependencies }) => dependencies.map((each) => each.service));
+  return all
+    .filter(({ name, profile }) => profile.isDatabase && !named.includes(name))
+    .filter(({ spec }) => stackOf(spec) === stackOf(service.spec) && shareNetwork(spec, service.spec))
+    .map(({ name }) => ({ service: name, cause: ['env_file'], sharesNetwork: true }));
+}
+
+function hasToolName({ key, image }: StackService): boolean {
+  return toolName.test(`${key} ${untagged(image).replace(/.*\//, '')}`);
+}
+
 /** Words in the names of images and services that only monitor, trace, back up, administer, notify, scan or send mail. */
 const toolName =
   /backup|admin|monitor|metrics|exporter|jaeger|zipkin|otel|tempo\b|sentry|statsd|logstash|smtp|mail|postfix|tracing|opentelemetry|pushgateway|apprise|ntfy|notif|clamav/;
@@ -106,8 +133,7 @@ function isOptional(
   other: StackService,
   [key, variable = '']: Dependency['cause'],
 ): boolean {
-  const words = `${other.key} ${untagged(other.image).replace(/.*\//, '')}`;
-  const isTool = toolName.test(words) || (key === 'environment' && toolVariable.test(variable));
+  const isTool = hasToolName(other) || (key === 'environment' && toolVariable.test(variable));
   if (rowOf(other.profile).isOptional) return true;
   if (isStore(other.profile)) return false;
   if (isTool) return true;

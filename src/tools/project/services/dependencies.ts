@@ -112,6 +112,8 @@ function ambiguityOf(
 
 /** Variables whose value is a host name even without a scheme or a port. */
 const hostVariable = /(?:HOST|HOSTNAME|ADDR|ADDRESS|SERVER|URL|URI|ENDPOINT|BROKER|NODE|SEED|PEER)S?$/i;
+/** In a connection string, a flag or a script: `Host=db;Port=5432`, `--db-host=db`. */
+const hostInPair = /(?:host|server|data source)=(?:tcp:)?([\w.-]+)/gi;
 /** Variables that list the names by which others reach the service itself. */
 const ownNameVariable = /ALLOWED|TRUSTED|VIRTUAL_HOST|NO_PROXY|CORS|ORIGIN/i;
 
@@ -121,11 +123,13 @@ const ownNameVariable = /ALLOWED|TRUSTED|VIRTUAL_HOST|NO_PROXY|CORS|ORIGIN/i;
  */
 export function hostsIn(value: string, key = ''): readonly string[] {
   if (ownNameVariable.test(key)) return [];
-  return value.split(/[,;\s"'[\]()=]/).flatMap((part) => {
+  const inPairs = [...value.matchAll(hostInPair)].flatMap(([, host]) => host ?? []);
+  const inParts = value.split(/[,;\s"'[\]()=]/).flatMap((part) => {
     const [, prefix, host, port] = /^(.*@|.*?\/\/)?([\w.-]+)(:\d+)?(?:[:/?].*)?$/.exec(part) ?? [];
     const isHost = prefix !== undefined || port !== undefined || hostVariable.test(key);
     return host !== undefined && isHost ? [host] : [];
   });
+  return [...inParts, ...inPairs];
 }
 
 export function stackOf({ labels }: ServiceSpec): string | undefined {

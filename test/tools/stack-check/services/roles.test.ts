@@ -61,6 +61,8 @@ test.each([
   ['DATABASE_URL', 'postgres://app:secret@db:5432/app?sslmode=off', 'db'],
   ['BOOTSTRAP', 'kafka1:9092,kafka2:9092', 'kafka2'],
   ['DB_HOST', 'db', 'db'],
+  ['CONNECTION', 'Server=db;Database=app', 'db'],
+  ['DSN', 'user=app host=db sslmode=off', 'db'],
   ['JDBC', 'jdbc:mysql://db/app', 'db'],
 ])('%s=%s names a host', (key, value, host) => {
   expect(hostsIn(value, key)).toContain(host);
