@@ -208,3 +208,15 @@ test('a site of Caddy needs the service of its forward_auth, also through a snip
     ['edge e', 'its forward_auth is not simulated', 'not tested'],
   ]);
 });
+
+test.each([
+  ['', ['error needs-manager edge']],
+  [', placement: { constraints: [node.role == manager] }', []],
+])('a socket proxy on workers is the one cause of failing sites%s', async (placement, findings) => {
+  const text = stack(
+    "edge: { image: lucaslorentz/caddy-docker-proxy, ports: ['443:443'], environment: ['DOCKER_HOST=tcp://api:2375'] }",
+    `api: { image: tecnativa/docker-socket-proxy, volumes: [${socket}], deploy: { mode: global${placement} } }`,
+    "web: { image: nginx, deploy: { labels: [caddy=a.test, 'caddy.reverse_proxy={{upstreams}}'] } }",
+  );
+  expect(graded(await check(text, [], { workers: 2 }))).toEqual(findings);
+});

@@ -42,6 +42,8 @@ export interface ProjectProxy {
   };
   /** As in `ProxyProgram`. */
   readonly api?: string | undefined;
+  /** The service through which it asks the swarm, in place of the local socket. */
+  readonly socketProxy?: string | undefined;
   /** Why it routes everything by name, as a clause. */
   readonly unread?: string;
 }
@@ -100,7 +102,12 @@ export function proxiesOf(all: readonly StackService[]): readonly ProjectProxy[]
       );
       const reads = { product, settings, definitions };
       return unread === undefined
-        ? { service, reads, api: apiOf(service, settings) }
+        ? {
+            service,
+            reads,
+            api: apiOf(service, settings),
+            socketProxy: socketProxyOf(service, settings, all),
+          }
         : { service, reads, unread };
     });
 }
@@ -117,6 +124,16 @@ function apiOf(service: StackService, settings: ProxySettings): string | undefin
   const [tags, api] = rowOf(service.profile).fixedApi ?? [];
   const isOwnTag = service.profile.isRebuilt && versionOf(service) === tagOf(service.image);
   return !isOwnTag && tags?.test(versionOf(service)) ? api : undefined;
+}
+
+function socketProxyOf(
+  { spec }: StackService,
+  { apiHost }: ProxySettings,
+  all: readonly StackService[],
+): string | undefined {
+  const neighbours = all.map((each) => each.spec).filter((each) => shareNetwork(each, spec));
+  const found = apiHost === undefined ? undefined : serviceAtHost(apiHost, neighbours);
+  return all.find((each) => each.spec === found)?.name;
 }
 
 /** Whether nothing in its definition can lead to an engine. */
@@ -158,11 +175,10 @@ function whyUnread(
   if (hasFile && proxyFiles === undefined) return 'its settings are in a file';
   if (ignoresServices && unread === undefined && (profile.isRebuilt || hasEnvFile))
     return 'its settings may be in a file';
-  const neighbours = all.map((each) => each.spec).filter((each) => shareNetwork(each, spec));
   const isApiKnown =
     apiHost === undefined
       ? lacksSocket(service, settings) || mounts.some(({ source }) => /docker\.sock|\/run\/?$/.test(source))
-      : serviceAtHost(apiHost, neighbours) !== undefined;
+      : socketProxyOf(service, settings, all) !== undefined;
   return unread ?? (isApiKnown ? undefined : 'the project does not show how it reaches a manager');
 }
 

@@ -29,6 +29,8 @@ export interface Routing {
   /** As in `ProxyProgram`. */
   readonly api: string | undefined;
   readonly resolvesOnce: readonly string[];
+  /** As in `ProjectProxy`. */
+  readonly socketProxy: string | undefined;
   /** Why it is not known where it passes the requests that name none of its sites, as a clause. */
   readonly unknown: string | undefined;
 }
@@ -76,6 +78,7 @@ export function routedServices(swarm: Swarm, { settings, stacks }: OpenProject):
       product: proxy?.unread === undefined ? proxy?.reads?.product : undefined,
       sites: own,
       api: proxy?.api,
+      socketProxy: proxy?.socketProxy,
       resolvesOnce: (own.length > 0 && files.get(service)?.resolvesOnce) || [],
       unknown: described.includes(service) ? undefined : unknown,
     };

@@ -62,7 +62,9 @@ export function adviceFor(
     case 'never-back':
       return cause.includes('condition') ? msg('restartAlways', service.name) : undefined;
     case 'needs-manager':
-      return msg('pinToManager');
+      return service.routing?.socketProxy === undefined
+        ? msg('pinToManager')
+        : msg('constrainToManagers', service.routing.socketProxy);
     case 'network-full':
       return cause[0] === 'ports' ? msg('largerIngress') : msg('largerNetwork');
     case 'proxy-ignores-labels':

@@ -68,7 +68,7 @@ function optionsFor(
     case 'stale-addresses':
       return proxyFixes(name, context);
     case 'needs-manager':
-      return [onManagers(service)];
+      return [service.routing?.socketProxy === undefined && onManagers(service)];
     case 'data-left-behind':
       return [pin(context)];
     case 'data-not-in-volume':

@@ -100,21 +100,32 @@ export function unreachableDependency({ service, trial, all }: Subject): Violati
   };
 }
 
-export function needsManager({ service, trial, swarm }: Subject): Violation | undefined {
-  const { name, profile, spec, storage } = service;
+/** A label or a hostname may well select managers. */
+function isPlaced({ spec }: StackService): boolean {
+  return spec.task.placement.constraints.some((each) => !each.includes('node.platform.'));
+}
+
+export function needsManager({ service, trial, swarm, all }: Subject): Violation | undefined {
+  if (trial.group !== 'deploy' || swarm.workers === 0) return undefined;
+  const { name, profile, spec, storage, routing } = service;
+  const violation = { name: 'needs-manager', promise: 'answers', guesses: workersGuess(swarm) } as const;
+  const socketProxy = all.find((each) => each.name === routing?.socketProxy);
+  if (socketProxy !== undefined && !isPlaced(socketProxy))
+    return {
+      ...violation,
+      breaks: msg('blindOnWorker', socketProxy.name),
+      why: msg('asksSocketProxy', name, socketProxy.name),
+      cause: [],
+    };
   const socket = storage.find(({ source }) => source.endsWith('/docker.sock'));
-  // A label or a hostname may well select managers.
-  const isPlaced = spec.task.placement.constraints.some((each) => !each.includes('node.platform.'));
-  if (trial.group !== 'deploy' || swarm.workers === 0 || socket === undefined || isPlaced) return undefined;
+  if (socket === undefined || isPlaced(service)) return undefined;
   const settings = settingsOf(spec.task.container);
   const [options, unless] = rowOf(profile).needsManager ?? [];
   if (!options?.test(settings) || unless?.test(settings)) return undefined;
   return {
-    name: 'needs-manager',
-    promise: 'answers',
+    ...violation,
     breaks: msg('blindOnWorker', name),
     why: msg('asksSocket'),
-    guesses: workersGuess(swarm),
     cause: ['volumes', socket.target],
   };
 }

@@ -37,6 +37,7 @@ export const advice = {
   restartAlways: (name: string) =>
     `set condition: any. If ${name} is meant to run only once, give it the role job in swarmlab.yml`,
   pinToManager: () => 'pin it to one manager, and move its local files to that machine first',
+  constrainToManagers: (name: string) => `give ${name} the constraint node.role == manager`,
   largerIngress: () =>
     'publish fewer services, or recreate the ingress network with a larger subnet and set ingress in swarmlab.yml',
   largerNetwork: () => 'give the network a larger subnet, or divide the services among several networks',

@@ -29,6 +29,8 @@ export const outages = {
   doesNotResolve: (place: string, other: string) =>
     `${place} names ${other}, but the two share no network, so the name does not resolve`,
   blindOnWorker: (name: string) => `${name} cannot see the services of the swarm when it runs on a worker`,
+  asksSocketProxy: (name: string, other: string) =>
+    `${name} gets its routes through ${other}, and only the socket of a manager lists services`,
   asksSocket: () =>
     'it asks the Docker socket of its machine, only a manager can answer, and no constraint keeps it on one',
   membersApart: (name: string) => `the replicas of ${name} do not find each other`,

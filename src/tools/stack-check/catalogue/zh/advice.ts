@@ -32,6 +32,7 @@ export const advice: typeof english = {
   restartAlways: (name) =>
     zh`设置 condition: any。如果 ${name} 本来只该运行一次，请在 swarmlab.yml 中把它的角色设为 job`,
   pinToManager: () => '先把它的本地文件移到一个管理节点上，再把它固定在那里',
+  constrainToManagers: (name) => zh`给 ${name} 加上约束 node.role == manager`,
   largerIngress: () =>
     '减少发布端口的服务，或者用更大的子网重建 ingress 网络，并在 swarmlab.yml 中设置 ingress',
   largerNetwork: () => '给网络更大的子网，或者把服务分到多个网络上',

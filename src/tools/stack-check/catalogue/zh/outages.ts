@@ -25,6 +25,7 @@ export const outages: typeof english = {
   cannotReach: (name, other) => zh`${name} 无法访问 ${other}`,
   doesNotResolve: (place, other) => zh`${place} 中写了 ${other}，但两者没有共同的网络，所以这个名称无法解析`,
   blindOnWorker: (name) => zh`${name} 在工作节点上运行时看不到集群的服务`,
+  asksSocketProxy: (name, other) => zh`${name} 通过 ${other} 获取路由，而只有管理节点的套接字能列出服务`,
   asksSocket: () => '它查询本机的 Docker 套接字，只有管理节点能回答，但没有约束把它限制在管理节点上',
   membersApart: (name) => zh`${name} 的副本找不到彼此`,
   noAddressUntilHealthy: (name) => zh`它们查询 ${name}，而在有副本通过健康检查之前，这个名称没有地址`,
