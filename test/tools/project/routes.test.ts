@@ -13,6 +13,7 @@ import { addressesOf } from '../../../src/tools/project/routes/addresses.ts';
 import { addressRows } from '../../../src/tools/project/routes/answers.ts';
 import { routingAssumptions } from '../../../src/tools/project/routes/routes.ts';
 import { stackHtml } from '../../../src/tools/report/stack.ts';
+import type { TrialGroup } from '../../../src/tools/stack-check/result.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { isFullRun } from '../../full-run.ts';
 import { check, checkAndFix, fileOf, graded, postgres } from '../stack-check/checks.ts';
@@ -305,4 +306,38 @@ test('the table does not pass a count of tasks off as requests', async () => {
   };
   expect(await rowWith(['web.running >= 1 within 2m'])).toMatch(/a task runs within \d+ s; no requests sent/);
   expect(await rowWith(['web:80 responds within 2m'])).toMatch(/ back within \d+ s/);
+});
+
+test('a global proxy that is also on workers fails without a fault, although those on managers answer', async () => {
+  const everywhere = traefik
+    .replace('placement: { constraints: [node.role == manager] }', 'mode: global')
+    .replace("'80:80', '443:443'", '{ published: 80, target: 80, mode: host }');
+  const { addresses } = await check(stack(everywhere, web()), [], { workers: 1 });
+  expect(addressRows(addresses, '')[1]?.[1]).toBe('fails without a fault (edge)');
+});
+
+test('the check and a search blame the proxy for the loss of the only manager', async () => {
+  const text = stack(traefik, web(labels, '', 'placement: { constraints: [node.role == worker] }'));
+  const { addresses } = await check(text, ['machine lost'], { workers: 2 });
+  const blame = 'down with manager1 (edge)';
+  expect(addressRows(addresses, '')[1]?.[1]).toBe(blame);
+  const file = folderWith({
+    'shop.yml': text,
+    'swarmlab.yml': 'stacks: { shop: shop.yml }\nmanagers: 1\nworkers: 2',
+  });
+  const report = toleranceText(await tolerance(file, { upTo: 1, seeds: [1], spare: ['workers'] }));
+  expect(report).toContain(blame);
+  // The default properties are those of the project, so the command that repeats a failure does not list them.
+  expect(report).toMatch(/repeat +swarmlab run /);
+  expect(report).not.toContain('--property');
+});
+
+test('an address is down with the only machine, and a port in host mode answers only on others', async () => {
+  const text = stack(
+    'web: { image: nginx, ports: [{ published: 80, target: 80, mode: host }], deploy: { mode: global } }',
+  );
+  const cellOf = async (...rest: [groups: TrialGroup[], settings?: { workers: number }]) =>
+    addressRows((await check(text, ...rest)).addresses, '')[1]?.[1];
+  expect(await cellOf(['power cut'])).toBe('down with manager1 (web)');
+  expect(await cellOf(['machine lost'], { workers: 1 })).toBe('no outage on other machines');
 });

@@ -7,6 +7,7 @@ import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import type { FindingWithFix } from '../../../src/tools/stack-check/fixes/fixed-result.ts';
 import { reportText } from '../../../src/tools/stack-check/report/text.ts';
 import { unwrapped } from '../brief/unwrapped.ts';
+import { check } from './checks.ts';
 import { englishLines } from './chinese.ts';
 
 const text = `services:
@@ -77,4 +78,30 @@ test('a pass counts its guesses, and shows every condition', () => {
   expect(report).toMatch(/^PASSED .* 10 caveats\./s);
   expect(report.match(/condition \w$/gm)).toHaveLength(5);
   expect(report).not.toContain('guess');
+});
+
+test('services whose updates lose requests for one reason are one entry', async () => {
+  const services = ['a', 'b', 'c'].map(
+    (name, i) => `  ${name}: { image: example/${name}, ports: ["8${i}:80"], deploy: { replicas: 2 } }`,
+  );
+  const found = await check(['services:', ...services].join('\n'), ['new image']);
+  const report = reportText({ ...found, mended: '' }, options);
+  expect(found.weaknesses).toHaveLength(3);
+  expect(report.match(/\(update-loses\)/g)).toHaveLength(1);
+  expect(report).toMatch(/same for +b and c/);
+});
+
+test('the table of long addresses fits the terminal', () => {
+  const addresses = result.addresses.map((each) => ({ ...each, address: `https://${'a'.repeat(20)}.test` }));
+  const lines = reportText({ ...result, addresses }, { ...options, columns: 72 }).split('\n');
+  const table = lines.slice(2, lines.indexOf('', 2));
+  expect(table.length).toBeGreaterThan(addresses.length + 1);
+  expect(table.filter((line) => line.length > 72)).toEqual([]);
+});
+
+test('a long cell is not repeated in the next row', () => {
+  const at = ['a', 'b', 'c'].map((hop) => ({ hop, with: ['worker1'] }));
+  const addresses = result.addresses.map((each) => ({ ...each, faults: { state: 'down', at } as const }));
+  const report = reportText({ ...result, addresses }, options);
+  expect(report.match(/down with|as above/g)).toEqual(['down with', 'as above']);
 });

@@ -1,19 +1,55 @@
 // The progress of a stack check.
 
 import process from 'node:process';
+import { count } from '../../../lab/base/wording.ts';
+import { briefText } from '../../../tools/brief/text.ts';
 import { Progress, printError } from '../../../tools/io/output.ts';
 import type { CheckSettings } from '../../../tools/stack-check/check.ts';
+import type { Estimate } from '../../../tools/stack-check/estimate.ts';
+import { findingsBrief } from '../../../tools/stack-check/report/brief.ts';
+import type { StackResult } from '../../../tools/stack-check/result.ts';
+import { layoutOf } from '../layout.ts';
+
+type OnTrial = NonNullable<CheckSettings['onTrial']>;
 
 /** The least time between two lines of progress in a log, in milliseconds. */
 const progressInterval = 60_000;
+/** From this many seconds on, by its estimate or by the clock, a check is long. */
+const long = { estimated: 10, measured: 30 };
+/** The search for fixes takes about this many times as long as the check. */
+const searchFactor = 2;
 
-/** Progress on stderr: a bar on a terminal, and otherwise a line every minute. */
+/**
+ * Progress on stderr: a bar on a terminal, and otherwise a line every minute. A long check also says how long it
+ * takes, and what it has found before it searches for fixes.
+ */
 export class TrialProgress {
   readonly #bar = new Progress();
-  #printedAt = performance.now();
+  readonly #began = performance.now();
+  #printedAt = this.#began;
+  #isLong = false;
+
+  announce({ services, machines, seconds }: Estimate): void {
+    this.#isLong = seconds >= long.estimated;
+    if (this.#isLong)
+      printError(
+        `Checking ${count(services, 'service')} on ${count(machines, 'machine')}. This takes about ${roughly(seconds)}.`,
+      );
+  }
+
+  /** @param file the path of the stack file, for a finding that has none */
+  startSearch(result: StackResult, file: string): OnTrial {
+    const seconds = (performance.now() - this.#began) / 1000;
+    const task = `Searching for fixes for ${count(result.weaknesses.length, 'finding')}`;
+    if (result.weaknesses.length > 0 && (this.#isLong || seconds >= long.measured)) {
+      const footer = [`${task}. The full report follows in about ${roughly(searchFactor * seconds)}.`];
+      printError(`${briefText({ ...findingsBrief(result, file), footer }, layoutOf(process.stderr))}\n`);
+    }
+    return this.start(task);
+  }
 
   /** @returns the callback for the trials of this task */
-  start(task: string): NonNullable<CheckSettings['onTrial']> {
+  start(task: string): OnTrial {
     let round = 0;
     return (_name, number, of) => {
       if (number === 1) round += 1;
@@ -28,4 +64,10 @@ export class TrialProgress {
   end(): void {
     this.#bar.end();
   }
+}
+
+function roughly(seconds: number): string {
+  return seconds < 55
+    ? `${Math.max(1, Math.round(seconds / 10)) * 10} s`
+    : count(Math.round(seconds / 60), 'minute');
 }

@@ -5,7 +5,6 @@ import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { asUsageError, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
 import { encodeLike, fileText } from '../../../lab/base/file-text.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
-import { count } from '../../../lab/base/wording.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { withEngine } from '../../../lab/setup/cluster.ts';
 import { bytesOfText, textOfBytes } from '../../../simulation/model/encoding/bytes.ts';
@@ -25,11 +24,12 @@ import { readProject } from '../../../tools/project/load/read-project.ts';
 import { StackRejection } from '../../../tools/project/load/rejection.ts';
 import { readSettings, type Settings, UnfitSetting } from '../../../tools/project/load/settings.ts';
 import { sourcesOf } from '../../../tools/project/load/stack-file.ts';
-import { stackFilesOf } from '../../../tools/project/project.ts';
+import { openProject, stackFilesOf } from '../../../tools/project/project.ts';
 import { untagged } from '../../../tools/project/services/images.ts';
 import { serviceCalled } from '../../../tools/project/services/names.ts';
 import { linkLine } from '../../../tools/report/playground-link.ts';
 import { type CheckSettings, checkStack, checkSwarm } from '../../../tools/stack-check/check.ts';
+import { estimateOf } from '../../../tools/stack-check/estimate.ts';
 import { fixStack, fixSwarm } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
 import type { ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
 import { unusedAcceptanceText } from '../../../tools/stack-check/report/content.ts';
@@ -111,10 +111,11 @@ export async function swarmCommand(from: string, flags: StackFlags): Promise<num
     '--name': flags.name,
     '--env-file': flags.envFile,
   });
-  return await runCheck(from, [], flags, () => {
+  return await runCheck(from, [], flags, (progress) => {
     if (flags.fixed !== undefined)
       throw new ScenarioFailure('--fixed needs a stack file: name one, or remove the flag');
     const cluster = withEngine(clusterFromFile(from, '--swarm'), flags.engine);
+    progress.announce(estimateOf([], cluster));
     return {
       originals: [],
       check: (settings) => checkSwarm(cluster, settings),
@@ -132,7 +133,7 @@ export async function stackCommand(
   flags: StackFlags,
 ): Promise<number> {
   const [first] = files;
-  return await runCheck(first === '-' ? standardInput : first, files, flags, async () => {
+  return await runCheck(first === '-' ? standardInput : first, files, flags, async (progress) => {
     if (files.filter((file) => file === '-').length > 1)
       throw new ScenarioFailure('standard input can be read only once: give - once');
     const read = new Map<string, Original>();
@@ -141,7 +142,10 @@ export async function stackCommand(
       read.set(original.path, original);
       return { path: original.path, text: fileText(original.bytes) };
     };
-    const project = await withoutRejected(readProject(files, flags, { read: sourceOf }));
+    const whole = readProject(files, flags, { read: sourceOf });
+    const open = openProject(stackFilesOf(whole), readSettings(...whole.settings), whole.cluster);
+    progress.announce(estimateOf(open.stacks, open.setup.cluster));
+    const project = await withoutRejected(whole);
     const stacks = stackFilesOf(project);
     const own = { skipped: project.skipped, ...(project.cluster && { cluster: project.cluster }) };
     const originals = stacks.flatMap(sourcesOf).flatMap(({ path = '' }) => read.get(path) ?? []);
@@ -173,7 +177,7 @@ async function runCheck(
   path: string,
   files: readonly string[],
   flags: StackFlags,
-  read: () => Subject | Promise<Subject>,
+  read: (progress: TrialProgress) => Subject | Promise<Subject>,
 ): Promise<number> {
   const { show, play, playground, json, markdown, fixed, diff, writeBaseline } = flags;
   const hasReport = (show ?? play) === undefined && writeBaseline !== true;
@@ -187,7 +191,7 @@ async function runCheck(
     const fixedFile = fixed === undefined ? undefined : new OutputFile('--fixed', fixed, outputKinds.stack);
     const baseline =
       writeBaseline && new OutputFile('--write-baseline', settingsPath(path), outputKinds.settings);
-    const subject = await read();
+    const subject = await read(progress);
     if (fixedFile !== undefined)
       for (const { bytes } of subject.originals) refuseOtherStack(fixedFile, bytes);
     const settings = settingsFor(path, flags);
@@ -199,8 +203,7 @@ async function runCheck(
     else if (baseline)
       await saveBaseline(baseline, result, (accept) => subject.check({ ...settings, accept }));
     if (!hasReport) return exitCodes.passed;
-    const task = `Searching for fixes for ${count(result.weaknesses.length, 'finding')}`;
-    const withFixes = await subject.fix(result, { ...settings, onTrial: progress.start(task) });
+    const withFixes = await subject.fix(result, { ...settings, onTrial: progress.startSearch(result, path) });
     progress.end();
     const texts = [withFixes.mended, ...(withFixes.fixedOverrides ?? [])];
     const edits = subject.originals.map((original, i) => ({

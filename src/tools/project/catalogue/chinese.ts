@@ -82,6 +82,7 @@ export const chinese: Catalogue = {
   dataLost: (names) => zh`丢失（${names}）`,
   notTested: () => '未测试',
   outage: (time, isDeploy) => (time === 0 ? '不中断' : isDeploy ? `失败 ${time} 秒` : `${time} 秒内恢复`),
+  onOtherMachines: (outage) => zh`在其他机器上${outage}`,
   taskOutage: (time) => `${time === 0 ? '始终有任务在运行' : `${time} 秒内有任务运行`}；未发送请求`,
   unknownBehind: (proxy) => zh`${proxy} 之后未知`,
   failsAtLeast: (time) => `至少失败 ${time} 秒`,

@@ -90,6 +90,7 @@ export const english = {
   notTested: () => 'not tested',
   outage: (time: number, isDeploy: boolean) =>
     time === 0 ? 'no outage' : `${isDeploy ? 'fails for' : 'back within'} ${time} s`,
+  onOtherMachines: (outage: string) => `${outage} on other machines`,
   taskOutage: (time: number) =>
     `${time === 0 ? 'a task always runs' : `a task runs within ${time} s`}; no requests sent`,
   unknownBehind: (proxy: string) => `unknown behind ${proxy}`,

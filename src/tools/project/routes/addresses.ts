@@ -14,6 +14,8 @@ export interface ProjectAddress {
   readonly port: number;
   readonly entry: string;
   readonly service: string;
+  /** The port is in host mode, so only the machines with a task of `entry` answer. */
+  readonly isHostMode?: true;
   /** All services that a request needs, in that order. */
   readonly route: readonly RouteStop[];
   /** Those of them that the proxy needs for it: to allow a request, or for the labels of a middleware. */
@@ -51,6 +53,7 @@ export function addressesOf(all: readonly StackService[]): readonly ProjectAddre
       port,
       entry,
       service,
+      ...(isInHostMode(all, entry, port) && { isHostMode: true }),
       route,
       ...(helpers.length > 0 && { helpers }),
       ...(unknown && { unknown }),
@@ -86,6 +89,11 @@ function stopOf({ name, key, fullName, replicas, routing, role, storage }: Stack
 /** The services whose data is that of the address. */
 export function dataStops({ route, service }: ProjectAddress): readonly RouteStop[] {
   return route.filter(({ name, keepsCertificates }) => name === service || !keepsCertificates);
+}
+
+function isInHostMode(all: readonly StackService[], entry: string, port: number): boolean {
+  const ports = all.find(({ name }) => name === entry)?.spec.endpoint?.ports ?? [];
+  return ports.some(({ publishedPort, publishMode }) => publishedPort === port && publishMode === 'host');
 }
 
 /** Whether it is only a published port of a service that needs no other. What is measured of that service covers it. */

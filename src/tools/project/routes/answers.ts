@@ -47,7 +47,7 @@ export interface AddressAnswer extends ProjectAddress {
 }
 
 export function availabilityOf(
-  { route, service, unknown }: ProjectAddress,
+  { route, entry, unknown }: ProjectAddress,
   episodes: readonly Episode[],
 ): Availability {
   if (episodes.length === 0) return { state: 'not tested' };
@@ -57,7 +57,8 @@ export function availabilityOf(
     if (unknown !== undefined) return { state: 'unknown', behind: unknown.behind, failsFor };
     return { state: 'up', failsFor, ...(episodes.some(({ isStuck }) => isStuck) && { neverEnds: true }) };
   }
-  const hopOf = ({ hop = service }: Episode): string => serviceCalled(hop, route)?.name ?? hop;
+  // A request without a hop has not got beyond the published port.
+  const hopOf = ({ hop = entry }: Episode): string => serviceCalled(hop, route)?.name ?? hop;
   return {
     state: down.some(({ isFaultless }) => isFaultless) ? 'broken' : 'down',
     at: groupsOf(down, hopOf).map((alike) => ({
@@ -87,17 +88,30 @@ export function addressRows(
       ...(hasDeploy ? [catalogue.addressColumn('deploy')] : []),
       catalogue.addressColumn('data'),
     ],
-    ...answers.map(({ address, faults: underFaults, deploy, dataLost, unknown }) => [
-      address,
-      availabilityText(underFaults, false, catalogue),
-      ...(deploy ? [deploy.state === 'broken' ? '-' : availabilityText(deploy, true, catalogue)] : []),
-      dataLost === undefined || (unknown !== undefined && dataLost.length === 0)
-        ? '-'
-        : dataLost.length === 0
-          ? catalogue.dataKept()
-          : catalogue.dataLost(catalogue.list(dataLost, 4)),
-    ]),
+    ...answers.map((answer) => addressRow(answer, catalogue)),
   ];
+}
+
+function addressRow(answer: AddressAnswer, catalogue: Catalogue): readonly string[] {
+  const { address, deploy, dataLost, unknown } = answer;
+  return [
+    address,
+    faultsText(answer, catalogue),
+    ...(deploy ? [deploy.state === 'broken' ? '-' : availabilityText(deploy, true, catalogue)] : []),
+    dataLost === undefined || (unknown !== undefined && dataLost.length === 0)
+      ? '-'
+      : dataLost.length === 0
+        ? catalogue.dataKept()
+        : catalogue.dataLost(catalogue.list(dataLost, 4)),
+  ];
+}
+
+/** A client that uses a port in host mode of the lost machine gets no answer, and has to find another machine. */
+function faultsText({ faults, isHostMode, entry, service }: AddressAnswer, catalogue: Catalogue): string {
+  const text = availabilityText(faults, false, catalogue);
+  if (!isHostMode || faults.state !== 'up' || faults.sentNoRequests) return text;
+  // Behind a proxy, a time is that of the service which moves.
+  return entry === service || faults.failsFor === 0 ? catalogue.onOtherMachines(text) : text;
 }
 
 /**

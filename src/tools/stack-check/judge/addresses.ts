@@ -42,11 +42,9 @@ export function addressAnswers(
         });
     const neverUp = address.route.find(({ name }) => !results[0]?.observed.services.has(name));
     const [start = { isDown: true, seconds: 0, hop: neverUp?.name }] = episodes('deploy');
-    const under = (group: Cell['group']): Availability =>
-      availabilityOf(
-        address,
-        start.isDown || start.seconds > 0 ? [{ ...start, isDown: true, isFaultless: true }] : episodes(group),
-      );
+    const failure = start.isDown || start.seconds > 0 ? start : blindEntry(address, services, cells, swarm);
+    const under = (own: readonly Episode[]): Availability =>
+      availabilityOf(address, failure ? [{ ...failure, isDown: true, isFaultless: true }] : own);
     const own = withData.filter(({ service }) => dataStops(address).some(({ name }) => name === service));
     // A service that a host path keeps on its machine waits there with its data.
     const tied = results
@@ -59,11 +57,31 @@ export function addressAnswers(
     ];
     return {
       ...address,
-      faults: under('machine lost'),
-      deploy: under('new image'),
+      faults: under([...episodes('machine lost'), ...lossOfOnlyMachine(results)]),
+      deploy: under(episodes('new image')),
       ...(own.length > 0 && { dataLost: lost }),
     };
   });
+}
+
+/** A proxy on a worker has no routes, so the requests that reach it fail. A single request may miss it. */
+function blindEntry(
+  { entry, service }: ProjectAddress,
+  services: readonly StackService[],
+  cells: readonly Cell[],
+  { workers }: Surroundings,
+): Episode | undefined {
+  const isBlind = cells.some((cell) => cell.service === entry && cell.findings.includes('needs-manager'));
+  const isOnWorker =
+    workers > 0 && services.some(({ name, spec }) => name === entry && spec.mode.kind === 'global');
+  return isBlind && isOnWorker && entry !== service ? { isDown: true, seconds: 0, hop: entry } : undefined;
+}
+
+/** On one machine, the power cut is the trial of its loss. */
+function lossOfOnlyMachine(results: readonly TrialResult[]): readonly Episode[] {
+  return results.flatMap(({ trial: { group, touched } }) =>
+    group === 'power cut' && touched.length === 1 ? { machine: touched[0], isDown: true, seconds: 0 } : [],
+  );
 }
 
 /** @param stuck the services whose update never ends */

@@ -23,7 +23,7 @@ export function answersEntry(questions: readonly Question[], t: Catalogue): read
   return [
     {
       tag: { text: t.label('answers'), tone: 'partial' },
-      title: t.answerInSettings(),
+      title: t.correctGuesses(),
       rows: [{ label: '', text: '', code: { language: 'yaml', lines } }],
       isAnswers: true,
     },

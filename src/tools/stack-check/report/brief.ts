@@ -42,6 +42,8 @@ const maxErrors = 6;
 /** Those about the swarm are asked in any case, and count only if they have warnings. */
 const maxQuestions = 3;
 const maxListed = 3;
+/** A cell with more characters takes several lines, and is not repeated in the next row. */
+const longCell = 60;
 /** A fix with more lines is left to `--verbose`, because a part of it could do harm. */
 const maxFixLines = 16;
 
@@ -77,7 +79,7 @@ export function stackBrief(
   return {
     verdict: { ...verdictTags[verdict], text: t.verdictWord(verdict) },
     headline: t.about(result.stack, headlines[verdict]),
-    table: tableOf(asked, context),
+    table: withoutRepeats(tableOf(asked, context), t),
     entries: [
       ...errors.slice(0, maxErrors).map((alike) => errorEntry(alike, context)),
       ...asked.map((question, i) => questionEntry(question, i, context)),
@@ -86,6 +88,27 @@ export function stackBrief(
     notes: [...row(t.label('also'), namesText(omitted.flat(), context)), ...noteRows(asked, context)],
     footer: footerOf(context, lackingFlags),
   };
+}
+
+/** One line for each cause, while the search for fixes is still running. */
+export function findingsBrief(result: Result, file: string): Brief {
+  const context = { result, file, t: english };
+  const { verdict, headline } = stackBrief(result, file);
+  const causes = groupsOf(result.weaknesses, (finding) => [finding.severity, causeOf(finding)]);
+  const entries = causes.slice(0, maxErrors).map((alike): Entry => {
+    const [first] = alike;
+    const others = new Set(alike.flatMap(servicesIn)).size - 1;
+    return {
+      tag: { text: nameOf(first, context), tone: first.severity === 'error' ? 'bad' : 'partial' },
+      title: english.commaSeparated([
+        titleOf(first, context),
+        ...(others > 0 ? [english.andMore(others)] : []),
+      ]),
+      rows: [],
+    };
+  });
+  const notes = row(english.label('also'), namesText(causes.slice(maxErrors).flat(), context));
+  return { verdict, headline, entries, notes };
 }
 
 function askedCount(questions: readonly Question[]): number {
@@ -106,6 +129,14 @@ function tableOf(asked: readonly Question<FindingWithFix>[], { result, t }: Cont
       return isData ? `${text}? ${t.seeQuestion(number)}` : t.seeQuestion(number);
     });
   });
+}
+
+function withoutRepeats(table: Table, t: Catalogue): Table {
+  return table.map((cells, i) =>
+    cells.map((text, column) =>
+      text.length > longCell && text === table[i - 1]?.[column] ? t.asAbove() : text,
+    ),
+  );
 }
 
 /** The findings whose name does not tell their cause. */
@@ -135,18 +166,19 @@ function errorEntry(alike: Group<FindingWithFix>, context: Context): Entry {
 
 function questionEntry(question: Question<FindingWithFix>, index: number, context: Context): Entry {
   const { t } = context;
-  const numbers = question.affected.map((finding) => nameOf(finding, context));
-  const affected = row(t.label('affects'), numbers.length > 0 && t.list(numbers, maxListed));
   const heading = {
     tag: { text: t.questionNumber(index + 1), tone: 'partial' },
     title: question.text,
     question: index,
   } as const;
   const [alike, ...others] = groupsOf(question.findings, causeOf);
-  if (alike === undefined) return { ...heading, rows: affected };
+  if (alike === undefined) {
+    const affected = [...new Set(question.affected.flatMap(servicesIn))];
+    return { ...heading, rows: row(t.label('affects'), affected.length > 0 && t.list(affected, maxListed)) };
+  }
   const [first] = alike;
   const warning = row(t.label('if so'), t.about(nameOf(first, context), titleOf(first, context)));
-  const end = [...row(t.label('also'), namesText(others.flat(), context)), ...affected];
+  const end = row(t.label('also'), namesText(others.flat(), context));
   const cause = [...warning, ...causeRows(alike, context)];
   return {
     ...heading,
@@ -247,7 +279,11 @@ function noteRows(asked: readonly Question[], { result, t }: Context): readonly 
     listRows(label, atMost(maxListed, texts, t.andMore));
   const untested = unjudged(missingCells(result), t).map(({ what, why }) => t.about(what, why));
   const limits = [
-    ...listRows(t.label('only if'), caveatTexts(caveats, 'condition')),
+    // A pass shows all of its conditions.
+    ...(verdictOf(result) === 'violated' ? some : listRows)(
+      t.label('only if'),
+      caveatTexts(caveats, 'condition'),
+    ),
     ...some(t.label('not tested'), untested),
     ...listRows(t.label('note'), timeNotes(result.addresses, t)),
   ];

@@ -2,6 +2,9 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { TrialProgress } from '../../../../src/apps/cli/check/progress.ts';
+import { openStack } from '../../../../src/tools/project/load/stack-file.ts';
+import { estimateOf } from '../../../../src/tools/stack-check/estimate.ts';
+import { check, fileOf, postgres } from '../../../tools/stack-check/checks.ts';
 import { captured } from '../captured.ts';
 
 test('a log gets one line a minute', async () => {
@@ -16,4 +19,29 @@ test('a log gets one line a minute', async () => {
     return 0;
   });
   expect(err).toBe('Checking: failure 12 of 20\n');
+});
+
+const stack = fileOf(`services: { a: { ${postgres} }, b: { ${postgres} } }`);
+const result = await check(stack.text, ['new image']);
+
+const stderrOf = async (stacks: number) => {
+  const { err, out } = await captured(async () => {
+    const progress = new TrialProgress();
+    progress.announce(estimateOf(Array(stacks).fill(openStack(stack)), { managers: 3, workers: 3 }));
+    progress.startSearch(result, 'shop.yml');
+    return 0;
+  });
+  expect(out).toBe('');
+  return err;
+};
+
+test('a long check says how long it takes, and names each cause before the search for fixes', async () => {
+  const err = await stderrOf(100);
+  expect(err).toMatch(/^Checking 200 services on 6 machines\. This takes about \d+ s\.\nFAILED /);
+  expect(err).toMatch(/\nerror 1 .* a loses .*, and 1 more\n\nSearching for fixes for 2 findings\./);
+  expect(err).not.toContain('why');
+});
+
+test('a short check prints only its report', async () => {
+  expect(await stderrOf(1)).toBe('');
 });

@@ -151,6 +151,7 @@ export const report = {
       .join(', '),
   findingNumber: (severity: Severity, n: number) => `${severity} ${n}`,
   questionNumber: (n: number) => `question ${n}`,
+  asAbove: () => 'as above',
   seeQuestion: (n: number) => `see question ${n}`,
   question: (assumption: string) => `Assumed: ${assumption}. Is that right?`,
   machines: (managers: number, workers: number) =>
@@ -170,7 +171,6 @@ export const report = {
   storageScope: (isShared: boolean): string => (isShared ? 'shared' : 'local'),
   yesOrNo: (isYes: boolean): string => (isYes ? 'yes' : 'no'),
   ownValues: () => 'your own values',
-  answerInSettings: () => 'Merge these lines into swarmlab.yml, with your own values:',
   answersQuestions: (numbers: readonly string[]) =>
     `question${numbers.length === 1 ? '' : 's'} ${numbers.join(', ')}`,
   sharedOrLocal: () => 'shared or local',

@@ -167,6 +167,7 @@ export const report: typeof english = {
       .join('，'),
   findingNumber: (severity, n) => `${severity === 'error' ? '错误' : '警告'} ${n}`,
   questionNumber: (n) => `待确认 ${n}`,
+  asAbove: () => '同上',
   seeQuestion: (n) => `见待确认 ${n}`,
   question: (assumption) => zh`假设：${assumption}。是否属实？`,
   machines: (managers, workers) =>
@@ -181,7 +182,6 @@ export const report: typeof english = {
   storageScope: (isShared) => (isShared ? '共享' : '本地'),
   yesOrNo: (isYes) => (isYes ? '是' : '否'),
   ownValues: () => '你自己的值',
-  answerInSettings: () => '把这些行合并到 swarmlab.yml，并填上你自己的值：',
   answersQuestions: (numbers) => `待确认 ${numbers.join('、')}`,
   sharedOrLocal: () => 'shared 或 local',
   withFix: (result) => zh`修复后，${result}`,
