@@ -166,10 +166,14 @@ export function inlinesIn(prose: readonly Prose[]): Inline[] {
   });
 }
 
+export function isExplanation(command: string): boolean {
+  return /^lab (?:explain|why-not) /.test(command);
+}
+
 /** The `lab explain` or `lab why-not` command that a hint names. */
 export function explainCommandIn(hint: readonly Prose[]): string | undefined {
   const code = inlinesIn(hint).flatMap((inline) => (inline.kind === 'code' ? [inline.text] : []));
-  return code.find((text) => /^lab (?:explain|why-not) /.test(text));
+  return code.find(isExplanation);
 }
 
 /** Whether a setup command defines a function, which only serves the lesson's conditions. */

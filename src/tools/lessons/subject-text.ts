@@ -226,7 +226,7 @@ const faults: Readonly<Record<Exclude<MachineViewModel['truth'], 'on'>, Caption>
 };
 
 const availabilities = {
-  drain: { en: 'is drained, and may have no tasks', zh: '已排空，不能有任务' },
+  drain: { en: 'is drained, and gets no tasks', zh: '已排空，不接收任务' },
   pause: { en: 'is paused, and gets no new tasks', zh: '已暂停，不接收新任务' },
 };
 

@@ -1,10 +1,13 @@
-// The world of a lesson's host, as subjects read it. The playground has its own, which also knows the past.
+// The world of a lesson's host, as subjects read it. The playground has its own, which also knows past elections.
 
 import { scriptFolder } from '../../lab/base/script-folder.ts';
+import { summarizeDiscarded } from '../../lab/observe/raft/entry-summary.ts';
 import { ViewModelBuilder } from '../../lab/observe/view-model/build-view-model.ts';
 import { RequestTraces } from '../../lab/observe/view-model/network/request-traces.ts';
 import { requestsSince } from '../../lab/observe/view-model/network/summary.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { firstMachine, type LessonHost } from './host.ts';
+import type { RaftEvent } from './subject-raft.ts';
 import type { SubjectWorld } from './subject-state.ts';
 
 /**
@@ -15,7 +18,7 @@ export function subjectWorldOf({ session, terminals }: LessonHost, startedAt: nu
   const { swarm } = session;
   return {
     picture: new ViewModelBuilder().take(swarm),
-    raftEvents: [],
+    raftEvents: discardsOf(swarm),
     requests: requestsSince(RequestTraces.of(swarm).between(0, swarm.world.now), startedAt),
     readFile: (name) => {
       const folder = terminals.filesOf(firstMachine(session)).find(scriptFolder);
@@ -23,4 +26,23 @@ export function subjectWorldOf({ session, terminals }: LessonHost, startedAt: nu
       return file?.kind === 'file' ? file.text : undefined;
     },
   };
+}
+
+const discards = new WeakMap<Swarm, RaftEvent[]>();
+
+/** A discarded entry leaves no trace in the world, so they are recorded from the first call on. */
+function discardsOf(swarm: Swarm): readonly RaftEvent[] {
+  const known = discards.get(swarm);
+  if (known !== undefined) return known;
+  const events: RaftEvent[] = [];
+  discards.set(swarm, events);
+  swarm.watch({
+    noteKinds: ['raft.discarded'],
+    note: (machine, note) => {
+      if (note.kind !== 'raft.discarded') return;
+      const entries = summarizeDiscarded(note.entries, (id) => id);
+      events.push({ at: swarm.world.now, what: 'discarded', machine, leader: note.leader, ...entries });
+    },
+  });
+  return events;
 }

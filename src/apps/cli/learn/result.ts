@@ -1,7 +1,7 @@
 // The end of a step in `swarmlab learn`: the output of its commands, the verdict and the reason. The events that
 // `lab explain` lists are kept until the learner asks for them.
 
-import { type CommandBlock, questionOf, solutionOf } from '../../../tools/lessons/lesson.ts';
+import { type CommandBlock, isExplanation, questionOf, solutionOf } from '../../../tools/lessons/lesson.ts';
 import type { Messages } from '../../../tools/lessons/messages.ts';
 import { clockTime, type Moment, momentsIn } from '../../../tools/lessons/moments.ts';
 import type { LessonPlayer } from '../../../tools/lessons/player.ts';
@@ -63,7 +63,7 @@ export class StepResult {
   }
 
   async #run({ commands }: CommandBlock, shell: LessonShell): Promise<void> {
-    if (commands.every(({ text }) => /^lab (?:explain|why-not) /.test(text))) {
+    if (commands.every(({ text }) => isExplanation(text))) {
       const moments = momentsIn(await shell.runNextHidden());
       this.#evidence.push({ command: commands.map(({ text }) => text).join('; '), moments });
       return;

@@ -8,6 +8,7 @@ import { firstMachine, lessonWorld } from '../../../tools/lessons/host.ts';
 import {
   type CommandBlock,
   commandBlocks,
+  isExplanation,
   type Lesson,
   type Position,
   sectionAt,
@@ -119,8 +120,7 @@ export class LessonRun {
       terminals: run.terminals,
       type: (command, isHidden) => {
         // The panel has an explanation as the evidence of its step.
-        const isEvidence =
-          this.#player.state.phase === 'showing' && /^lab (?:explain|why-not) /.test(command);
+        const isEvidence = this.#player.state.phase === 'showing' && isExplanation(command);
         run.type(firstMachine(run.session), command, true, isHidden || isEvidence ? 'command' : undefined);
       },
       concealPast: () => run.type(firstMachine(run.session), '', false, 'end'),

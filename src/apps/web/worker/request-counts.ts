@@ -47,7 +47,8 @@ export class RequestCounter implements Watcher<SwarmTypes> {
 
   /** The requests between two times, in at most `maxSamples` periods. */
   samples(from: number, to: number): readonly RequestSample[] {
-    const length = 2 ** Math.ceil(Math.log2(Math.max(minSampleLength, (to - from) / maxSamples)));
+    // It grows in steps, so that the samples of a running update stand still.
+    const length = minSampleLength * Math.max(1, Math.ceil((to - from) / maxSamples / minSampleLength));
     const samples = new Map<number, boolean>();
     const first = this.#counts.findLastIndex(({ at }) => at < from) + 1;
     let lostBefore = this.#counts[first - 1]?.lost ?? 0;

@@ -9,6 +9,7 @@ import { course } from '../../../../src/apps/cli/learn/lesson-files.ts';
 import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
 import { en, zh } from '../../../../src/apps/web/page/texts/lessons.ts';
 import {
+  type CommandBlock,
   commandBlocks,
   type Language,
   type Lesson,
@@ -54,7 +55,8 @@ async function play(page: Page, visitor: Visitor, section: Section): Promise<voi
   if (questionOf(section) !== undefined) await visitor.press(page.locator('.choices button').first());
   for (const { commands, hidden } of blocks) {
     if (hidden) {
-      await button(page, w.checkResult).waitFor();
+      await button(page, w.skipTask).waitFor();
+      expect(await page.locator('.goal li').count()).toBe(section.until.length);
       await visitor.press(button(page, w.more));
       await visitor.press(page.getByRole('menuitem', { name: w.showSolution }));
     }
@@ -64,7 +66,10 @@ async function play(page: Page, visitor: Visitor, section: Section): Promise<voi
   }
   if (blocks.length === 0 && section.until.length > 0) await visitor.press(button(page, w.wait));
   await inPhase(page, 'done');
-  const expected = commandBlocks([...section.before, ...section.after]).filter(
+  // Events are listed as the evidence, without their command.
+  const isListed = ({ commands }: CommandBlock) =>
+    /^lab (?:explain|why-not|story)/.test(commands[0]?.text ?? '');
+  const expected = [...blocks, ...commandBlocks(section.after).filter((each) => !isListed(each))].filter(
     (each) => each.expected.length > 0,
   );
   expect(await page.locator('.commands:has(.expected)').count()).toBe(expected.length);
@@ -147,9 +152,6 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
         await page.locator('.evidence').waitFor();
         await audit(page, `${number} ${how}`);
       }
-      const isWhole = ['raft', 'log'].includes(lesson.steps.at(-1)?.view ?? '');
-      const raftButton = isWhole ? visitor.texts.backToMachines : visitor.texts.raft;
-      expect(await button(page, raftButton).count()).toBe(lesson.showsRaft ? 1 : 0);
       await page.getByText(w.takeaway, { exact: true }).waitFor();
       await visitor.press(button(page, w.allLessons).first());
       expect(await entry.textContent()).toContain(w.finished);
@@ -179,7 +181,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     await page.locator('.unmet').getByText('管理节点记录了').waitFor();
     await type('docker service scale -d web=2');
     await inPhase(page, 'done');
-    await page.locator('.task.is-named').first().waitFor();
+    await page.locator('.scene .task').first().waitFor();
     await button(page, 'EN').click();
 
     await chooseMore(page, en.restart);
@@ -214,8 +216,9 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
       await page.locator('.box.hint').waitFor();
       expect(await page.locator('body').textContent()).not.toMatch(/sdd|disk=|no suitable node/);
       await audit(page, `exercise ${visitor.texts.language}`);
-      await typeLine(page, visitor, 'docker node update --label-add disk=ssd worker2');
+      await typeLine(page, visitor, 'docker service update -d --constraint-rm node.labels.disk==ssd shop');
       await inPhase(page, 'done');
+      await page.locator('.price').getByText('node.labels.disk==ssd').waitFor();
       await page.locator('.solution').getByText('disk=ssd worker1').waitFor();
       await page.locator('.node').first().waitFor();
       await audit(page, `exercise repaired ${visitor.texts.language}`);

@@ -68,6 +68,7 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     await page.locator('.choices button').first().click();
     await page.locator('button.typed').click();
     await page.locator('.lesson[data-phase="done"]').waitFor();
+    await press(page, 'Show all');
     const colourOf = (term: RegExp) =>
       page
         .locator('.log .copy', { hasText: term })
@@ -85,6 +86,7 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     const page = await open('/#lesson=15&step=5', { ...laptop, reducedMotion: 'reduce' });
     await page.locator('button.typed').click();
     await page.locator('.lesson[data-phase="done"]').waitFor();
+    await press(page, 'Show all');
     expect(await page.locator('.settings b').allTextContents()).toEqual([
       expect.stringMatching(/^Failures of the update: 1 of 5/),
       expect.stringMatching(/^Failures of the rollback: 0 of/),
@@ -116,6 +118,7 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
       .getByRole('button', { name: /^Run the commands/ })
       .first()
       .click();
+    await press(page, 'Show all');
     const view = page.getByRole('region', { name: 'Update of app' });
     await view.getByText(/^app\.\d ended after 40 s, outside its monitor period/).waitFor();
     expect(await view.locator('.states .present').textContent()).toBe('completed');

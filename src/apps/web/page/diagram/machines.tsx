@@ -19,7 +19,7 @@ import { changedTasks } from './changed-tasks.ts';
 import { Name } from './name.tsx';
 import { Resources } from './resources.tsx';
 import { servicesById } from './swarms.ts';
-import { reportedOf, TaskCard } from './task-card.tsx';
+import { hasEnded, reportedOf, TaskCard } from './task-card.tsx';
 
 interface CardsProps {
   readonly title: string;
@@ -139,8 +139,6 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
           : role === 'none'
             ? 'outside'
             : '';
-  const hasEnded = ({ state }: TaskViewModel) =>
-    state !== 'unhealthy' && (reportedOf(state) === 'failed' || reportedOf(state) === 'ended');
   const ended = tasks.filter(hasEnded).reverse();
   const failed = ended.filter(({ state }) => reportedOf(state) === 'failed').length;
   const isFolded = ended.length > 1 || ended.length > failed;

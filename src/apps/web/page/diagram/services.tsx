@@ -5,7 +5,7 @@ import type { ServiceViewModel } from '../../../../lab/observe/view-model/view-m
 import { serviceActions } from '../panels/actions.ts';
 import { openMenu } from '../panels/menu.tsx';
 import { Term } from '../panels/term.tsx';
-import { namedClass } from '../state/lesson.ts';
+import { lessonView, namedClass } from '../state/lesson.ts';
 import { phone } from '../state/preferences.ts';
 import { marks, now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
@@ -127,6 +127,8 @@ function LastDowntime({ service }: { readonly service: ServiceViewModel }): JSX.
     (each) => each.service === service.name && each.to <= now.value,
   );
   if (last === undefined || service.running === 0 || now.value - last.to > downtimeShown) return null;
+  // In a lesson, that of an earlier step would contradict the text.
+  if (last.to < (lessonView.value?.state.startedAt ?? 0)) return null;
   return <span class="downtime">{texts.value.wasDown(last.to - last.from)}</span>;
 }
 

@@ -43,6 +43,10 @@ export function reportedOf(state: TaskStateWord): Reported {
   return reports[state][0];
 }
 
+export function hasEnded({ state }: TaskViewModel): boolean {
+  return state !== 'unhealthy' && (reportedOf(state) === 'failed' || reportedOf(state) === 'ended');
+}
+
 interface CardProps {
   readonly task: TaskViewModel;
   readonly service: ServiceViewModel | undefined;

@@ -37,6 +37,7 @@ export function Step(step: StepProps): JSX.Element {
   const isTask = solutionOf(section).length > 0;
   const text = useRef<HTMLElement>(null);
   const seenHints = useRef(0);
+  useEffect(() => text.current?.scrollTo({ top: 0 }), [position.step, position.whatIf, view.name, view.seed]);
   // Scroll to the newest part: the result, what is missing, a hint, the next commands, or else the top.
   useEffect(() => {
     const box = text.current;
@@ -50,7 +51,6 @@ export function Step(step: StepProps): JSX.Element {
       )?.scrollIntoView({ block: 'nearest' });
     seenHints.current = hintsShown;
   }, [phase, hintsShown, state.showsSolution, view.unmet === undefined, view.isDriving]);
-  useEffect(() => text.current?.scrollTo({ top: 0 }), [position.step, position.whatIf, view.name, view.seed]);
   return (
     <div class="lesson" data-phase={isPreparing.value ? 'preparing' : phase}>
       <Heading {...step} />

@@ -4,9 +4,11 @@ import type {
   MachineViewModel,
   ServiceViewModel,
   SwarmView,
+  TaskViewModel,
 } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { Subject, SubjectKind } from '../../../../../tools/lessons/subject.ts';
 import { isTaskOf } from '../../../../../tools/lessons/subject-state.ts';
+import { hasEnded } from '../task-card.tsx';
 
 /** Up to this many machines, a service is also about those on which it does not run. */
 const fewMachines = 5;
@@ -49,7 +51,8 @@ export function machinesAbout(
   const concerned = reduced.filter(
     ({ name, role, truth, tasks, volumes }) =>
       namesOf(subjects, 'node').includes(name) ||
-      (hasQuorum && role === 'manager') ||
+      // A manager that has left still counts for the quorum.
+      (hasQuorum && role !== 'worker') ||
       truth !== 'on' ||
       tasks.length > 0 ||
       volumes !== undefined,
@@ -70,11 +73,21 @@ function reducedMachine(
   const ownVolumes = volumes.filter(({ name }) => namesOf(subjects, 'volume').includes(name));
   return {
     ...rest,
-    tasks: machine.tasks.filter((task) => hasAllTasks || owners.some((owner) => isTaskOf(owner, task))),
+    tasks: withoutHistory(
+      machine.tasks.filter((task) => hasAllTasks || owners.some((owner) => isTaskOf(owner, task))),
+    ),
     ...(ownVolumes.length > 0 && { volumes: ownVolumes }),
     ...(images && namesOf(subjects, 'image').length > 0 && { images }),
     ...(containers && isNamed && { containers }),
   };
+}
+
+/** A task that has ended matters only where none runs, and only the last one of its slot. */
+function withoutHistory(tasks: readonly TaskViewModel[]): TaskViewModel[] {
+  const isIdle = tasks.every(({ state }) => state !== 'running');
+  const isLast = (task: TaskViewModel): boolean =>
+    task === tasks.findLast((each) => each.name === task.name && hasEnded(each));
+  return tasks.filter((task) => !hasEnded(task) || (isIdle && isLast(task)));
 }
 
 /** Keeps `count` columns of the logs: from the one before an index on, or else the last. */

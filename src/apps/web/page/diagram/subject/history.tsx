@@ -3,6 +3,7 @@
 import type { JSX } from 'preact';
 import type { TaskRecord } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { SubjectState } from '../../../../../tools/lessons/subject-state.ts';
+import type { Downtime } from '../../../protocol.ts';
 import { machines, marks, now } from '../../state/world.ts';
 import { texts } from '../../texts/texts.ts';
 import { changedTasks } from '../changed-tasks.ts';
@@ -57,14 +58,7 @@ export function TaskHistory({
             <td>
               <code>{task.container?.id.slice(0, 6)}</code>
             </td>
-            {kind === 'logs' ? (
-              <td>{task.container?.output && <samp>{task.container.output}</samp>}</td>
-            ) : (
-              <td class="lifetime">
-                {outage && <i class="outage" style={place(outage.from, outage.to)} />}
-                <Lifetime task={task} place={place} />
-              </td>
-            )}
+            <LastCell task={task} showsOutput={kind === 'logs'} place={place} outage={outage} />
           </tr>
         ))}
       </tbody>
@@ -72,8 +66,22 @@ export function TaskHistory({
   );
 }
 
-function Lifetime({ task, place }: { readonly task: TaskRecord; readonly place: Place }): JSX.Element | null {
-  if (task.container === undefined) return null;
-  const { startedAt, finishedAt } = task.container;
-  return <i class={finishedAt === undefined ? 'runs' : 'ran'} style={place(startedAt, finishedAt)} />;
+interface CellProps {
+  readonly task: TaskRecord;
+  readonly showsOutput: boolean;
+  readonly place: Place;
+  readonly outage: Downtime | undefined;
+}
+
+/** A task that never had a container has its error here. */
+function LastCell({ task: { container, error }, showsOutput, place, outage }: CellProps): JSX.Element {
+  if (container === undefined) return error === undefined ? <td /> : <td class="error">{error}</td>;
+  const { startedAt, finishedAt, output } = container;
+  if (showsOutput) return <td>{output && <samp>{output}</samp>}</td>;
+  return (
+    <td class="lifetime">
+      {outage && <i class="outage" style={place(outage.from, outage.to)} />}
+      <i class={finishedAt === undefined ? 'runs' : 'ran'} style={place(startedAt, finishedAt)} />
+    </td>
+  );
 }

@@ -163,6 +163,20 @@ function Machines({ states }: StatesProps): JSX.Element {
   const services = servicesAbout(subjects.value, swarm?.services ?? []);
   const shown = machinesAbout(subjects.value, services, machines.value);
   if (swarm === undefined) return <Cards title={t.machines} machines={shown} />;
+  if (swarms.value.length > 1) {
+    return (
+      <div class="sides">
+        {swarms.value.map((_, i) => (
+          <Cards
+            key={i}
+            title={t.swarmNumber(i + 1)}
+            machines={shown.filter((each) => (each.swarm ?? 0) === i)}
+            showsTitle
+          />
+        ))}
+      </div>
+    );
+  }
   const oldNodes = states.flatMap((state) => (state.kind === 'node' ? state.oldEntries : []));
   const isPartitioned = shown.every(({ name }) => swarm.sides?.some((side) => side.machines.includes(name)));
   return (

@@ -1,0 +1,152 @@
+// At the end of each lesson step, its subject is drawn, in sight, and in the state that its goal and its answer name.
+// `SHOTS=folder` keeps screenshots.
+
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
+import { course, readLesson } from '../../../../src/apps/cli/learn/lesson-files.ts';
+import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
+import { en, zh } from '../../../../src/apps/web/page/texts/lessons.ts';
+import {
+  type Language,
+  type Lesson,
+  plainText,
+  questionOf,
+  type Section,
+  whatIfsOf,
+} from '../../../../src/tools/lessons/lesson.ts';
+import { subjectLine } from '../../../../src/tools/lessons/subject.ts';
+import { variantOf } from '../../../../src/tools/lessons/variant.ts';
+import { isFullRun } from '../../../full-run.ts';
+import { barriers, describePage } from './in-browser.ts';
+import { outOfSight, resize, sizes } from './in-sight.ts';
+import { answers, type Claim, drawingOf, goalClaims } from './subject-claims.ts';
+
+const { SHOTS: shots } = process.env;
+const laptop = { viewport: sizes.laptop, reducedMotion: 'reduce' } as const;
+
+/** `name` is such as `3:2` for a step, and `3:2:1` for its first what-if branch. */
+interface Stop {
+  readonly name: string;
+  readonly link: string;
+  readonly section: Section;
+}
+
+function lessonOf(id: string, language: Language): Lesson {
+  const folder = course().find((each) => each.id === id)?.folder ?? '';
+  return variantOf(readLesson(join(folder, `${language}.md`)), '1');
+}
+
+function stopsOf(id: string, lesson: Lesson): Stop[] {
+  return [
+    ...lesson.steps.map((section, step) => ({ section, position: [step + 1] })),
+    ...whatIfsOf(lesson).map(({ section, position: { step, whatIf = 0 } }) => ({
+      section,
+      position: [step + 1, whatIf + 1],
+    })),
+  ].map(({ section, position: [step, whatIf] }) => ({
+    section,
+    name: [id, step, whatIf].filter(Boolean).join(':'),
+    link: `#lesson=${id}&step=${step}${whatIf ? `&what-if=${whatIf}` : ''}`,
+  }));
+}
+
+async function play(page: Page, { link, section }: Stop, language: Language): Promise<void> {
+  await page.evaluate((hash) => location.assign(hash), link);
+  await page.getByRole('heading', { level: 2, name: plainText(section.title), exact: true }).waitFor();
+  await page.locator('.lesson[data-phase="working"] .buttons [aria-haspopup]').click();
+  await page.getByRole('menuitem', { name: { en, zh }[language].solve }).click();
+  await page.locator('.lesson[data-phase="done"]').waitFor();
+}
+
+async function falseClaims(page: Page, claims: readonly Claim[]): Promise<string[]> {
+  const problems: string[] = [];
+  for (const [selector, count] of claims) {
+    const found = await page.locator('.scene').locator(selector).count();
+    if (found !== count) problems.push(`${selector}: ${found}, not ${count}`);
+  }
+  return problems;
+}
+
+async function problemsAt(page: Page, { name, section }: Stop, language: Language): Promise<string[]> {
+  const [subject] = section.subjects;
+  if (subject === undefined) return ['no subject'];
+  const required = [
+    `#stage[data-subject="${subjectLine(subject)}"] h1[data-caption]:not(:empty)`,
+    drawingOf(subject),
+    ...(questionOf(section) ? ['.lesson .grade', '.lesson .reason > :first-child'] : []),
+  ];
+  const problems: string[] = [];
+  for (const device of ['laptop', 'phone'] as const) {
+    await resize(page, device);
+    const hidden = await outOfSight(page, required, [
+      '.scene',
+      '.scene :is(.node, .task, .file, .ring .who)',
+    ]);
+    problems.push(...hidden.map((problem) => `${device}: ${problem}`));
+    if (shots !== undefined)
+      await page.screenshot({ path: join(shots, `${name.replaceAll(':', '-')}-${language}-${device}.png`) });
+  }
+  await resize(page, 'laptop');
+  if (language === 'zh') return problems;
+  return [...problems, ...(await falseClaims(page, [...goalClaims(section), ...(answers[name] ?? [])]))];
+}
+
+type Tour = readonly [lesson: string, language: Language, steps: readonly number[] | 'all'];
+
+const someTours: readonly Tour[] = [
+  ['10', 'en', [3]],
+  ['14', 'en', [1]],
+  ['22', 'zh', [3]],
+  ['23', 'en', [2]],
+];
+
+const allTours = [
+  ...course().map(({ id }): Tour => [id, 'en', 'all']),
+  ...['1', '9', '23', '24'].map((id): Tour => [id, 'zh', 'all']),
+];
+
+test('every step of the course has a subject, and every question the claims of its answer', () => {
+  const stops = course().flatMap(({ id }) => stopsOf(id, lessonOf(id, 'en')));
+  expect(stops.filter(({ section }) => section.subjects.length === 0).map(({ name }) => name)).toEqual([]);
+  expect(stops.filter(({ section }) => questionOf(section)).map(({ name }) => name)).toEqual(
+    Object.keys(answers),
+  );
+});
+
+describePage('subjects', 'vite.web.config.ts', (open) => {
+  test.each(isFullRun ? allTours : someTours)(
+    'lesson %s (%s) shows the subject of each step',
+    async (id, language, steps) => {
+      const stops = stopsOf(id, lessonOf(id, language)).filter(
+        (_, i) => steps === 'all' || steps.includes(i + 1),
+      );
+      const page = await open(stops[0]?.link ?? '', { ...laptop, locale: language });
+      const problems: string[] = [];
+      for (const stop of stops) {
+        await play(page, stop, language);
+        const found = await problemsAt(page, stop, language);
+        problems.push(...found.map((problem) => `${stop.name} ${problem}`));
+      }
+      expect(problems).toEqual([]);
+    },
+    600_000,
+  );
+
+  test('a scene fills the stage, and leaves out other services until they are asked for', async () => {
+    const page = await open('#lesson=4&step=4', laptop);
+    await page.locator('.scene .node').first().waitFor();
+    expect(await outOfSight(page, ['.scene .node'])).toEqual([]);
+    const [first, last] = [
+      await page.locator('.node').first().boundingBox(),
+      await page.locator('.node').last().boundingBox(),
+    ];
+    expect((last?.x ?? 0) + (last?.width ?? 0) - (first?.x ?? 0)).toBeGreaterThan(800);
+    expect(await page.locator('.task').count()).toBe(0);
+    expect(await barriers(page)).toEqual([]);
+    await page.getByRole('button', { name: t.showAll }).click();
+    await page.locator('.task[data-slot="web.1"]').waitFor();
+    await page.getByRole('button', { name: t.showLess }).click();
+    await page.locator('.task').first().waitFor({ state: 'detached' });
+  });
+});
