@@ -1,11 +1,14 @@
 // The messages between the page and the worker that runs one stack check.
 
 import type { Language } from '../../lab/base/language.ts';
-import type { Brief, Row } from '../../tools/brief/brief.ts';
+import type { Row, Table } from '../../tools/brief/brief.ts';
 import type { Severity } from '../../tools/project/load/finding-names.ts';
+import type { UnsetVariable } from '../../tools/project/load/variables.ts';
+import type { Change } from '../../tools/stack-check/fixes/change.ts';
 import type { Grid } from '../../tools/stack-check/grid/grid.ts';
 import type { Replay } from '../../tools/stack-check/grid/replay.ts';
 import type { Section } from '../../tools/stack-check/report/content.ts';
+import type { Question } from '../../tools/stack-check/report/questions.ts';
 import type { Verdict } from '../../tools/sweep/judge.ts';
 import type { UserFile } from './protocol.ts';
 
@@ -20,14 +23,22 @@ export interface CheckRequest {
   readonly files: readonly UserFile[];
   /** A stack file, `swarmlab.yml`, or `.`. */
   readonly path: string;
+  /** That of the stack, if `path` is a stack file. Default: from the name of the file. */
+  readonly name?: string;
+  /** The environment, by name. */
+  readonly variables?: Readonly<Record<string, string>>;
 }
 
 export interface CheckOrder extends CheckRequest {
   /** That of the findings. */
   readonly language: Language;
+  /** They are written to `swarmlab.yml` first. */
+  readonly answers?: readonly Change[];
 }
 
 export type CheckProgress =
+  /** `swarmlab.yml` with the answers. */
+  | { readonly kind: 'settings'; readonly file: UserFile }
   /** The stacks that were found in the folder, as lines of YAML. */
   | { readonly kind: 'choice'; readonly lines: readonly string[] }
   /** `part` is the share of the trials that have ended. */
@@ -35,18 +46,30 @@ export type CheckProgress =
   /** The search for fixes has begun. */
   | { readonly kind: 'findings'; readonly grid: Grid; readonly report: CheckReport }
   | { readonly kind: 'done'; readonly report: CheckReport }
-  | { readonly kind: 'failed'; readonly reason: string };
+  | { readonly kind: 'failed'; readonly reason: string; readonly unset?: readonly UnsetVariable[] };
 
 export interface CheckReport {
   readonly verdict: Verdict;
   readonly headline: readonly [verdict: string, summary: string];
-  /** What the command prints first. */
-  readonly brief: Brief;
+  /** The table that the command prints first. */
+  readonly addresses: Table;
+  readonly form: CheckForm;
   readonly findings: readonly ReportedFinding[];
   /** The caveats and notes. */
   readonly sections: readonly Section[];
   /** The fixes of all findings. */
   readonly fix?: FileFix;
+}
+
+/** What the user can tell the check. */
+export interface CheckForm {
+  readonly managers: number;
+  readonly workers: number;
+  /** That of the stack. Absent for a whole project, whose settings name its stacks. */
+  readonly name?: string;
+  /** In the order of their numbers. */
+  readonly questions: readonly Pick<Question, 'topic' | 'text' | 'answers'>[];
+  readonly unset: readonly UnsetVariable[];
 }
 
 export interface ReportedFinding {

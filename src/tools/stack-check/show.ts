@@ -9,7 +9,7 @@ import type { Plan } from '../../lab/session/plan/plan.ts';
 import { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { parseDuration } from '../../simulation/model/duration.ts';
+import { formatDuration, millisecond, parseDuration } from '../../simulation/model/duration.ts';
 import type { StoreEvent } from '../../simulation/store/event.ts';
 import { planToVerdict, play } from '../run/plan.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
@@ -18,6 +18,7 @@ import { findingProperties } from './finding-properties.ts';
 import { localizeFinding } from './localize.ts';
 import { printable } from './report/format.ts';
 import type { StackResult } from './result.ts';
+import { type DataPlace, dataPlacesOf, withWrites } from './sample-data.ts';
 
 /**
  * @param number starts at 1
@@ -81,7 +82,10 @@ function serviceOf(event: StoreEvent): string | undefined {
 
 /** Its plan, with the first property that its trial violates. Some findings have none, such as two writers of one volume. */
 export async function findingPlan(finding: Finding, result: Pick<StackResult, 'services'>): Promise<Plan> {
-  const { plan, trialStart } = finding;
+  const { trialStart } = finding;
+  const { fullName = '' } = result.services.find(({ name }) => name === finding.service) ?? {};
+  const { plan } =
+    finding.promise === 'data' ? await withSampleData(finding.plan, fullName, trialStart) : finding;
   const first = plan.lines.filter(({ at }) => parseDuration(at) < trialStart).length;
   const at = plan.lines[first]?.at ?? plan.until ?? '0s';
   for (const text of findingProperties(finding, result)) {
@@ -90,4 +94,20 @@ export async function findingPlan(finding: Finding, result: Pick<StackResult, 's
     if (judged.failure?.verdict === 'violated') return judged.plan;
   }
   return plan;
+}
+
+/** Long enough to reach the disk before the trial's first fault. */
+const writtenBefore = 200 * millisecond;
+
+/** Gives a service data before a trial. @param from when that starts, in microseconds */
+export async function withSampleData(
+  plan: Plan,
+  service: string,
+  from: number,
+): Promise<{ readonly plan: Plan; readonly places: readonly DataPlace[] }> {
+  const at = Math.max(0, from - writtenBefore);
+  const session = new Session({ seed: plan.seed, cluster: plan.cluster, fresh: false }, { hasStory: false });
+  await play({ ...plan, until: formatDuration(at) }, session, new Terminals({ session, print: () => {} }));
+  const places = dataPlacesOf(session.swarm, service);
+  return { plan: withWrites(plan, at, places), places };
 }

@@ -18,6 +18,7 @@ import { lessonView } from './state/lesson.ts';
 import { followNetwork, network } from './state/network.ts';
 import { notify } from './state/notices.ts';
 import { followChoices, language, terminal } from './state/preferences.ts';
+import { followReplays } from './state/replay.ts';
 import { followSeeks } from './state/seek.ts';
 import { takeOutput, takePrompt } from './state/terminals.ts';
 import { answered, connect, tell, type WorkerPort } from './state/worker-link.ts';
@@ -31,6 +32,7 @@ export function start(root: HTMLElement, worker: WorkerPort): void {
   followSeeks();
   followComparison();
   followNetwork();
+  followReplays();
   listenToKeys();
   openDropped();
   openPasted();

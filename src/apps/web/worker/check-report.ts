@@ -1,7 +1,8 @@
 // The report of a stack check for the page, in the words of the command, with each fix as changed files.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
-import { sourcesOf } from '../../../tools/project/load/stack-file.ts';
+import { groupsOf } from '../../../lab/base/groups.ts';
+import { openStack, sourcesOf } from '../../../tools/project/load/stack-file.ts';
 import { type Project, stackFilesOf } from '../../../tools/project/project.ts';
 import { withEntries } from '../../../tools/stack-check/acceptance.ts';
 import type { Catalogue } from '../../../tools/stack-check/catalogue/english.ts';
@@ -13,15 +14,28 @@ import { stackBrief } from '../../../tools/stack-check/report/brief.ts';
 import { headline, sections } from '../../../tools/stack-check/report/content.ts';
 import { unifiedDiff } from '../../../tools/stack-check/report/diff.ts';
 import { causeRows, findingRows } from '../../../tools/stack-check/report/finding-rows.ts';
+import { questionsOf } from '../../../tools/stack-check/report/questions.ts';
 import { type StackResult, verdictOf } from '../../../tools/stack-check/result.ts';
-import type { CheckReport, FileFix, ReportedFinding } from '../check-protocol.ts';
+import type { CheckForm, CheckReport, FileFix, ReportedFinding } from '../check-protocol.ts';
+
+/** What a report is made from, besides the result. */
+export interface ReportContext {
+  readonly project: Project;
+  /** Whether one stack file is checked, and not a folder. */
+  readonly isOneFile: boolean;
+  readonly builder: GridBuilder;
+  readonly t: Catalogue;
+}
 
 /** Before the search for fixes. */
-export function reportOf(result: StackResult, builder: GridBuilder, t: Catalogue): CheckReport {
+export function reportOf(result: StackResult, context: ReportContext): CheckReport {
+  const { builder, t } = context;
+  const { tried, managers, workers } = result;
   return {
     verdict: verdictOf(result),
-    headline: headline(result, t),
-    brief: stackBrief(result, '', t),
+    headline: [headline(result, t)[0], t.simulated(tried, managers, workers)],
+    addresses: stackBrief(result, '', t).table ?? [],
+    form: formOf(result, context),
     findings: result.weaknesses.map((finding) => ({
       ...reported(finding, builder),
       rows: causeRows(finding, t),
@@ -30,18 +44,31 @@ export function reportOf(result: StackResult, builder: GridBuilder, t: Catalogue
   };
 }
 
-export function reportWithFixes(
-  result: ResultWithFixes,
-  builder: GridBuilder,
-  project: Project,
-  t: Catalogue,
-): CheckReport {
+function formOf(result: StackResult, { project, isOneFile, t }: ReportContext): CheckForm {
+  const { managers, workers, stack } = result;
+  const unset = [
+    ...stackFilesOf(project).flatMap((file) => openStack(file).unset),
+    ...(project.skipped ?? []).flatMap((each) => (each.unset ?? []).map((name) => ({ name }))),
+  ];
+  return {
+    managers,
+    workers,
+    ...(isOneFile && { name: stack }),
+    questions: questionsOf(result, t).map(({ topic, text, answers }) => ({ topic, text, answers })),
+    unset: groupsOf(unset, ({ name }) => name).map(([first]) => first),
+  };
+}
+
+export function reportWithFixes(fixed: ResultWithFixes, context: ReportContext): CheckReport {
+  const { project, builder, t } = context;
+  // The form shows the name, so the steps of a fix need not say that it is a guess.
+  const { isNameGuessed: _, ...result } = fixed;
   const offered = (fixes: readonly Fix[]): { readonly fix?: FileFix } => {
     const fix = fileFix(fixes, result, project);
     return fix === undefined ? {} : { fix };
   };
   return {
-    ...reportOf(result, builder, t),
+    ...reportOf(result, context),
     findings: result.weaknesses.map((finding) => ({
       ...reported(finding, builder),
       rows: findingRows(finding, result, project.stacks[0]?.path ?? '', t),

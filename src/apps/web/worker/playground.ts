@@ -29,6 +29,7 @@ import { printIn, Run } from './run.ts';
 import { SentState } from './sent-state.ts';
 import { follow } from './server-run.ts';
 import { TerminalFeed } from './terminal-feed.ts';
+import { focusOf, startOf } from './trial.ts';
 import { type Why, whyHere } from './why.ts';
 import { openWorld, type PageBranch, runOf } from './worlds.ts';
 
@@ -38,9 +39,6 @@ export { Explainer, whyThere } from './why.ts';
 const minFrameGap = 12;
 /** Below this speed, a read-only command is answered without waiting for virtual time. */
 const querySpeed = 0.1;
-
-/** For how long the swarm is shown before a trial starts, in microseconds. */
-const trialLeadIn = 5_000_000;
 
 /** For how long after an update its requests are shown, in microseconds. */
 const requestsAfterUpdate = 30_000_000;
@@ -216,19 +214,25 @@ export class Playground {
     if (this.#clock() >= this.#nextFrame) this.#frame();
   }
 
+  /** The moments at which the violations of the branch are to be seen, in order. */
+  get #violationTimes(): readonly number[] {
+    const { run, trial } = this.#branches.branch;
+    if (trial?.loss !== undefined) return [trial.loss.at];
+    return violationsIn(run.timeline.marks.properties).map(({ at }) => at);
+  }
+
   /** Pauses at a violation on the way. */
   #playPast(to: number): void {
-    const { now, run } = this.#branches;
-    const violation = violationsIn(run.timeline.marks.properties).find(({ at }) => at > now && at <= to);
+    const violation = this.#violationTimes.find((at) => at > this.#branches.now && at <= to);
     if (violation !== undefined) this.#pace.speed = 0;
-    this.#branches.playPast(violation?.at ?? to);
+    this.#branches.playPast(violation ?? to);
   }
 
   #pauseAtFirstViolation(): void {
-    const [first] = violationsIn(this.#branches.run.timeline.marks.properties);
+    const [first] = this.#violationTimes;
     if (first === undefined) return;
     this.#pace.speed = 0;
-    this.#seek(first.at);
+    this.#seek(first);
   }
 
   /** Shows the run that `swarmlab run` has made, on a new branch. */
@@ -334,20 +338,24 @@ export class Playground {
   }
 
   async #showTrial({ name, replay, skipsWaits }: ShowTrial): Promise<void> {
-    const { notice, branches: [opened] = [] } = await openWorld({ kind: 'plan', plan: replayPlan(replay) });
+    const { withSampleData } = await import('../../../tools/stack-check/show.ts');
+    const sample =
+      replay.about === 'data' ? await withSampleData(replay.plan, replay.service, replay.from) : undefined;
+    const plan = replayPlan({ ...replay, plan: sample?.plan ?? replay.plan });
+    const { notice, branches: [opened] = [] } = await openWorld({ kind: 'plan', plan });
     if (notice !== undefined) this.#post({ kind: 'notice', notice });
     if (opened === undefined) return;
     const found = this.#branches.all.findIndex(({ trial }) => trial !== undefined);
     const index = found < 0 ? this.#branches.all.length : found;
     this.#questions.cancelWhatIf();
     const { run } = opened;
-    this.#branches.all[index] = { name, run, trial: { service: replay.service, until: run.now } };
+    this.#branches.all[index] = { name, run, trial: focusOf(replay, run, sample?.places) };
     this.#beside = undefined;
     this.#show(index);
     if (skipsWaits) {
       this.#pace.speed = 0;
       this.#pauseAtFirstViolation();
-    } else this.#seek(replay.from - trialLeadIn);
+    } else this.#seek(startOf(replay));
     // Opening the plan has taken wall-clock time, which must not count as watched.
     this.#last = this.#clock();
   }

@@ -1,11 +1,13 @@
 // The view model of a machine: its node record, combined with what really runs on it.
 
 import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
+import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
 import type { NodeMemory, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Node, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { anonymousLabel } from '../../../simulation/model/volume-options.ts';
 import { plainContainersOn } from '../plain-containers.ts';
+import { servicePrograms } from '../programs.ts';
 import type { RunningContainer } from '../running.ts';
 import { shortLine } from './object-view.ts';
 import { isRecent, isShown, taskView } from './task-view.ts';
@@ -118,16 +120,16 @@ function reservedOn(node: Node | undefined, tasks: readonly Task[]): MachineView
 
 function volumesOn(
   world: SwarmWorld,
-  { name: host, memory, running }: MachineFacts,
+  { name: host, memory, running, stored }: MachineFacts,
 ): readonly VolumeViewModel[] {
   if (memory === undefined || memory.volumes.size === 0) return [];
   const plain = plainContainersOn(world, host).filter(({ phase }) => phase === 'running');
   const users = [...running.map(({ container }) => container), ...plain];
   const mounted = new Set(users.flatMap(({ mounts }) => mounts.map(({ source }) => source)));
   // Names that start with a slash are directories of the host.
-  return [...memory.volumes.keys()]
-    .filter((name) => !name.startsWith('/'))
-    .map((name) => {
+  const names = [...memory.volumes.keys()].filter((name) => !name.startsWith('/'));
+  return [...names, ...dataDirectoriesOf(stored, world).filter((path) => hasPath(memory, path))].map(
+    (name) => {
       const backing = backingAt(memory, name);
       const entries = entriesAt(world, memory, name);
       return {
@@ -140,7 +142,19 @@ function volumesOn(
         ...(entries.size > 0 && { files: filesOf(entries) }),
         ...(backing.kind === 'share' && { share: backing.url }),
       };
-    });
+    },
+  );
+}
+
+/** The bind mounts in which the programs of these tasks keep their data. */
+function dataDirectoriesOf(tasks: readonly Task[], world: SwarmWorld): readonly string[] {
+  const programs = servicePrograms(world);
+  const mounts = tasks.flatMap(({ serviceAnnotations, spec }) =>
+    spec.container.mounts.filter(
+      ({ type, target }) => type === 'bind' && programs.get(serviceAnnotations.name)?.data.includes(target),
+    ),
+  );
+  return [...new Set(mounts.map(({ source }) => source))];
 }
 
 const maxFiles = 2;

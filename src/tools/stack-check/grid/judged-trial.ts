@@ -8,11 +8,13 @@ import type { Catalogue } from '../catalogue/english.ts';
 import { addressAnswers } from '../judge/addresses.ts';
 import { evaluate } from '../judge/judge.ts';
 import { localizeCell } from '../localize.ts';
+import type { TrialGroup } from '../result.ts';
 import type { TrialSetting } from '../trials/run-trials.ts';
 import type { TrialResult } from '../trials/strategy.ts';
 import type { Trial } from '../trials/trials.ts';
 import { aboutRequests, type GridCell, gridCellOf, isLasting } from './grid-cell.ts';
 import { addressProperty, serviceProperties, swarmProperties } from './properties.ts';
+import type { Replay } from './replay.ts';
 
 export interface JudgedTrial {
   readonly trial: Trial;
@@ -37,7 +39,11 @@ export function judgeTrial(
   const workers = settled.session.swarm.machines.flatMap(({ name, role }) =>
     role === 'manager' ? [] : name,
   );
-  const withReplay = (cell: GridCell, properties: readonly string[]): GridCell => {
+  const withReplay = (
+    cell: GridCell,
+    properties: readonly string[],
+    stops: readonly string[] = [],
+  ): GridCell => {
     if (properties.length === 0) return cell;
     const { findings, state } = cell;
     const service = all.find(({ name }) => name === cell.service)?.fullName ?? '';
@@ -45,7 +51,13 @@ export function judgeTrial(
     // The last line makes the machine active again, which would end the outage before a property's limit.
     const staysDrained = trial.group === 'machine drained' && isLasting(state);
     const lines = staysDrained ? plan.lines.slice(0, -1) : plan.lines;
-    return { ...cell, replay: { plan: { ...plan, lines }, from, properties, service } };
+    const route = all
+      .filter(({ name }) => stops.includes(name) && name !== cell.service)
+      .map(({ fullName }) => fullName);
+    return {
+      ...cell,
+      replay: { plan: { ...plan, lines }, from, properties, service, route, about: aboutOf(cell, trial) },
+    };
   };
   const services = new Map(
     (trial.arrangement ? [] : cells).map((cell) => {
@@ -64,9 +76,25 @@ export function judgeTrial(
         ? (services.get(cell.service)?.replay?.properties ?? [])
         : [addressProperty(answer, cell.state === 'down for a time' && cell.severity !== undefined)];
     const timed: GridCell = isPlainPort(answer) ? cell : { ...cell, isSpan: true };
-    return [[answer.address, withReplay(timed, properties)] as const];
+    return [
+      [
+        answer.address,
+        withReplay(
+          timed,
+          properties,
+          answer.route.map(({ name }) => name),
+        ),
+      ] as const,
+    ];
   });
   return { trial, services, addresses: new Map(addresses) };
+}
+
+const updates: readonly TrialGroup[] = ['new image', 'bad image', 'leader lost during an update'];
+
+function aboutOf({ state }: GridCell, { group }: Trial): Replay['about'] {
+  if (state === 'data is lost') return 'data';
+  return updates.includes(group) ? 'update' : 'tasks';
 }
 
 function addressCell(

@@ -1,8 +1,8 @@
 // A trial as a plan that states what the trial breaks.
 
-import { quoted } from '../../../lab/base/shell-words.ts';
+import { propertyLine } from '../../../lab/properties/lines.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
-import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
+import { withLinesAt } from '../sample-data.ts';
 
 export interface Replay {
   /** That of the trial, which all of its cells share. */
@@ -12,13 +12,16 @@ export interface Replay {
   readonly properties: readonly string[];
   /** The full name of the service that the cell is about. Empty for the swarm itself. */
   readonly service: string;
+  /** The full names of the other services that the cell's address needs. */
+  readonly route: readonly string[];
+  /** What to watch of that service. */
+  readonly about: 'data' | 'update' | 'tasks';
 }
 
 export function replayPlan({ plan, from, properties }: Replay): Plan {
-  const before = plan.lines.filter(({ at }) => parseDuration(at) < from).length;
-  const stated = properties.map((text) => ({
-    at: formatDuration(from),
-    type: `lab property ${quoted(text)}`,
-  }));
-  return { ...plan, lines: plan.lines.toSpliced(before, 0, ...stated) };
+  return withLinesAt(
+    plan,
+    from,
+    properties.map((text) => propertyLine(text)),
+  );
 }

@@ -138,6 +138,8 @@ export interface Section {
   /** The verdict can be understood without it. */
   readonly isBackground?: true;
   readonly isCaveat?: true;
+  /** Its title says how the command takes corrections. */
+  readonly isGuess?: true;
 }
 
 /** The sections after the table. Empty ones are left out. */
@@ -166,7 +168,7 @@ export function sections(result: StackResult, t: Catalogue = english): readonly 
       ),
     },
     { title: t.section('not simulated'), lines: caveatTexts(caveats, 'not simulated'), isCaveat: true },
-    { title: t.section('guess'), lines: caveatTexts(caveats, 'guess'), isCaveat: true },
+    { title: t.section('guess'), lines: caveatTexts(caveats, 'guess'), isCaveat: true, isGuess: true },
   ];
   return all.filter(({ lines }) => lines.length > 0);
 }

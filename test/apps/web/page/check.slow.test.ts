@@ -20,6 +20,22 @@ volumes:
   rows:
 `;
 
+const letters = [...'abcdefgh'];
+const externals = letters.map((name) => `${name}: { external: true }`).join(', ');
+
+/** Ten services, whose networks, configs and secrets would fill the stage. The routes of its proxy are not there. */
+const crowded = `services:
+  front:
+    image: nginx
+    ports: ['80:80']
+    configs: [{ source: site, target: /etc/nginx/conf.d/default.conf }]
+${letters.map((name) => `  service-with-a-long-name-${name}: { image: acme/app, networks: [${name}], configs: [${name}], secrets: [${name}] }`).join('\n')}
+${shop.replace('services:\n', '')}
+networks: { ${externals} }
+secrets: { ${externals} }
+configs: { ${externals}, site: { file: ./site.conf } }
+`;
+
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 async function audit(page: Page, name: string): Promise<void> {
@@ -46,12 +62,36 @@ function isInSight(locator: Locator): Promise<boolean> {
   });
 }
 
+/** The caption, the volume that has the data and the empty one are in sight, and nothing else is drawn. */
+async function expectLossInSight(page: Page): Promise<void> {
+  const stage = page.locator('#stage');
+  const caption = stage.getByRole('heading', { level: 1, name: /^stack_db has started empty on/ });
+  for (const part of [
+    caption,
+    stage.locator('.off .volume.has-data'),
+    stage.locator('.volume:not(.has-data)'),
+  ])
+    await expect.poll(() => isInSight(part), { timeout: 60_000 }).toBe(true);
+  expect(new Set(await stage.locator('.task .name').allTextContents())).toEqual(new Set(['db.1']));
+  expect(await stage.locator('.objects').count()).toBe(0);
+}
+
+async function expectReadableServices(page: Page): Promise<void> {
+  const rows = await page.locator('.counts tr').evaluateAll((all) =>
+    all.map((row) => ({
+      isWhole: row.getBoundingClientRect().right <= innerWidth - 12,
+      patterns: [...row.querySelectorAll('.tile')].map((tile) => getComputedStyle(tile).backgroundImage),
+    })),
+  );
+  expect(rows).toEqual(Array(10).fill({ isWhole: true, patterns: ['none'] }));
+}
+
 describePage('the failure grid', 'vite.web.config.ts', (open) => {
-  test('a red cell plays its failure, and the fix turns it into a wait', async () => {
+  test('a red cell plays its loss of data, the form sets the machines, and the fix turns the loss into a wait', async () => {
     const t = en.check;
     const page = await open('', { viewport: { width: 1366, height: 768 } });
     const grid = page.getByRole('region', { name: t.byMachine });
-    await paste(page, shop);
+    await paste(page, crowded);
     await button(page, t.title).click();
     await grid
       .getByTitle(/ lost$/)
@@ -60,11 +100,27 @@ describePage('the failure grid', 'vite.web.config.ts', (open) => {
       .click();
     await page.getByRole('button', { name: new RegExp(`^${en.branch} \\w+ lost`) }).waitFor();
     await page.getByRole('tab', { name: /powered off/ }).waitFor();
+    await expectLossInSight(page);
+    await expectReadableServices(page);
+    await audit(page, 'lost data');
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.locator('.phone').waitFor();
+    await expectLossInSight(page);
+
     await button(page, t.back).click();
+    await page.getByText(t.sideways).waitFor();
+    const form = page.getByRole('form', { name: t.questions });
+    await form.getByLabel(t.amounts.workers, { exact: true }).fill('1');
+    const address = grid.getByRole('row', { name: 'front:80' });
+    expect(await address.getByText(t.behind('front')).count()).toBe(7);
+    expect(await grid.locator('.is-held', { hasText: /\d/ }).count()).toBe(0);
+    expect(await page.getByRole('dialog').textContent()).not.toMatch(/--env-file|--name/);
+    await page.getByRole('textbox', { name: en.fileContent }).fill(shop);
+    await button(page, t.submit).click();
+    await page.getByRole('status').getByText('3 managers and 1 worker').waitFor();
     await button(page, t.apply).waitFor();
     await audit(page, 'grid');
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.getByText(t.sideways).waitFor();
+    await grid.scrollIntoViewIfNeeded();
     expect(await isInSight(grid.getByText(t.redCells(2)).first())).toBe(true);
     await button(page, t.apply).click();
     await page.getByRole('status').getByText('stack: passed').waitFor();
@@ -75,25 +131,23 @@ describePage('the failure grid', 'vite.web.config.ts', (open) => {
     );
   });
 
-  test.runIf(isFullRun)(
-    'with reduced motion, a cell opens at its violation, with its own update',
-    async () => {
-      const page = await open('', { viewport: { width: 1366, height: 640 }, reducedMotion: 'reduce' });
-      await paste(
-        page,
-        shop.replace('\nvolumes:', '\n  web: { image: nginx, deploy: { replicas: 12 } }\nvolumes:'),
-      );
-      await button(page, en.check.title).click();
-      await page
-        .getByTitle(en.check.playCell('db', en.check.groups['bad image']))
-        .filter({ hasText: '✕' })
-        .click();
-      await page.getByRole('region', { name: en.updateOf('stack_db') }).waitFor();
-      await page.locator('#stage[style*="--fit"]').waitFor();
-      expect(await isInSight(page.getByRole('heading', { level: 1, name: /violated/ }))).toBe(true);
-      await audit(page, 'violated trial');
-    },
-  );
+  test.runIf(isFullRun)('with reduced motion, a cell opens at its end, with its own update', async () => {
+    const page = await open('', { viewport: { width: 1366, height: 640 }, reducedMotion: 'reduce' });
+    await paste(
+      page,
+      shop.replace('\nvolumes:', '\n  web: { image: nginx, deploy: { replicas: 4 } }\nvolumes:'),
+    );
+    await button(page, en.check.title).click();
+    await page
+      .getByTitle(en.check.playCell('web', en.check.groups['bad image']))
+      .filter({ hasText: en.check.states['update is paused'] })
+      .click();
+    const update = page.getByRole('region', { name: en.updateOf('stack_web') });
+    await update.waitFor();
+    await expect.poll(() => isInSight(update)).toBe(true);
+    expect(await page.locator('#stage').getByText('db.1').count()).toBe(0);
+    await audit(page, 'trial of an update');
+  });
 
   test('a cancelled check of a folder has no verdict, and its missing cells are not tested', async () => {
     const t = zh.check;

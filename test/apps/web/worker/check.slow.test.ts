@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { assert, expect, test } from 'vitest';
 import { stackCommand } from '../../../../src/apps/cli/check/stack.ts';
-import type { CheckProgress } from '../../../../src/apps/web/check-protocol.ts';
+import type { CheckOrder, CheckProgress, CheckReport } from '../../../../src/apps/web/check-protocol.ts';
 import { check } from '../../../../src/apps/web/worker/check.ts';
 import { checkSubject } from '../../../../src/tools/run/check-test.ts';
 import { planWorkload } from '../../../../src/tools/run/plan-workload.ts';
@@ -18,19 +18,30 @@ import { captured } from '../../cli/captured.ts';
 
 type Files = Readonly<Record<string, string>>;
 
-async function inPage(files: Files, language: 'en' | 'zh' = 'en') {
+async function progressOf(files: Files, order: Partial<CheckOrder>): Promise<readonly CheckProgress[]> {
   const received: CheckProgress[] = [];
-  const request = {
-    folder: 'site',
-    path: '.',
-    language,
-    files: Object.entries(files).map(([name, text]) => ({ name, text })),
-  };
-  await check(request, (progress) => received.push(structuredClone(progress)));
+  const listed = Object.entries(files).map(([name, text]) => ({ name, text }));
+  await check({ folder: 'site', path: '.', language: 'en', files: listed, ...order }, (progress) =>
+    received.push(structuredClone(progress)),
+  );
+  return received;
+}
+
+/** The page has none of these. */
+const commandFlag = /--(?:env-file|name|swarm|verbose|diff|fixed|show|html|survive|managers|workers)\b/;
+
+function textsOf({ headline, addresses, form, findings, sections }: CheckReport): string {
+  const own = sections.map(({ title, lines, isGuess }) => (isGuess ? lines : [title, lines]));
+  return JSON.stringify([headline, addresses, form, findings.map(({ rows }) => rows), own]);
+}
+
+async function inPage(files: Files, order: Partial<CheckOrder> = {}) {
+  const received = await progressOf(files, order);
   const [findings, done] = received.slice(-2);
   assert(findings?.kind === 'findings' && done?.kind === 'done', JSON.stringify(done));
   const partial = received.flatMap((each) => (each.kind === 'trials' ? each.grid : []));
-  return { partial, grid: findings.grid, report: done.report };
+  expect(textsOf(done.report)).not.toMatch(commandFlag);
+  return { received, partial, grid: findings.grid, report: done.report };
 }
 
 function cellsOf({ rows, columns }: GridTable, name: string, group: string): readonly GridCell[] {
@@ -140,6 +151,33 @@ test('the fix for a lost quorum changes swarmlab.yml, and a violated property is
   ]);
 });
 
+test('answers are written to swarmlab.yml, and the name and the variables reach the stack', async () => {
+  const files = {
+    'swarmlab.yml': 'managers: 1 # small\n',
+    'stack.yml': `services: { web: { image: 'nginx:$TAG', ports: ['$PORT:80'] } }\n`,
+  };
+  const answers = [{ at: ['workers'], value: 1 }];
+  const { received, report } = await inPage(files, {
+    path: 'stack.yml',
+    name: 'shop',
+    variables: { PORT: '81' },
+    answers,
+  });
+  expect(received[0]).toEqual({
+    kind: 'settings',
+    file: { name: 'swarmlab.yml', text: 'managers: 1 # small\nworkers: 1\n' },
+  });
+  expect(report.form).toMatchObject({ managers: 1, workers: 1, name: 'shop', unset: [{ name: 'TAG' }] });
+  expect(report.addresses[1]?.[0]).toBe('web:81');
+});
+
+test('a file that is rejected for want of a variable names it, and advises no flag', async () => {
+  const files = { 'stack.yml': 'services: { web: { image: nginx, networks: [net-$NET] } }\n' };
+  expect(await progressOf(files, { path: 'stack.yml' })).toEqual([
+    { kind: 'failed', reason: expect.not.stringMatching(commandFlag), unset: [{ name: 'NET' }] },
+  ]);
+});
+
 const weak = new URL('../../../tools/stack-check/weak/', import.meta.url);
 /** No property expresses these. */
 const withoutProperty = ['members-apart'];
@@ -168,7 +206,7 @@ test('the Chinese page has Chinese findings, caveats and reasons', async () => {
       'swarmlab.yml': 'managers: 2\nworkers: 1\n',
       'stack.yml': `services: { web: { image: nginx, ${onWorkers} } }\n`,
     },
-    'zh',
+    { language: 'zh' },
   );
   // The repair for the trials promotes the only worker, which is no fault of web.
   expect(report.findings.map(({ name }) => name)).not.toContain('never-comes-up');

@@ -1,6 +1,7 @@
 // The cells of the failure grid in the worker: what a click on one shows.
 
 import { assert, describe, expect, test } from 'vitest';
+import { dataStateOf, replaySubjects } from '../../../../src/apps/web/replay-subjects.ts';
 import { isUpdateInFocus } from '../../../../src/apps/web/trial-focus.ts';
 import { second } from '../../../../src/simulation/model/duration.ts';
 import { loadProject } from '../../../../src/tools/project/load/load-project.ts';
@@ -15,10 +16,15 @@ import type { TrialGroup } from '../../../../src/tools/stack-check/result.ts';
 import { postgres } from '../../../tools/stack-check/checks.ts';
 import { Visit } from './visit.ts';
 
-async function gridOf(stack: string, groups: readonly TrialGroup[]) {
+async function gridOf(
+  stack: string,
+  groups: readonly TrialGroup[],
+  others: Readonly<Record<string, string>> = {},
+) {
   const files = new Map([
     ['stack.yml', stack],
     ['swarmlab.yml', 'managers: 1\nworkers: 3\n'],
+    ...Object.entries(others),
   ]);
   const project = loadProject(memoryTree(files, 'site'), ['.'], {}, { onChoice: () => {} });
   const builder = new GridBuilder(english);
@@ -44,6 +50,16 @@ async function click(cell: GridCell | undefined): Promise<Visit> {
   });
   await page.tell({ kind: 'show-trial', name: 'trial', replay: cell.replay, skipsWaits: true });
   return page;
+}
+
+/** What the stage shows at this moment. */
+function stageOf({ trial, frame: { now = 0, picture }, machines }: Visit) {
+  assert(trial !== undefined);
+  const moment = { now, machines, services: picture?.services ?? [] };
+  return {
+    subjects: replaySubjects(trial, moment).map(({ kind, name }) => `${kind} ${name}`),
+    data: trial.loss && dataStateOf(trial.loss, moment),
+  };
 }
 
 const onWorkers = 'placement: { constraints: [node.role == worker] }';
@@ -118,7 +134,7 @@ test('an address loses its data in the update of its database, and the replay sh
   expect(inFocus()).toEqual(['site_web', 'site_db']);
 });
 
-test('the time of an address spans the outages of its replay, which pauses at its end', async () => {
+test('the time of an address bounds the outages of its replay, which pauses at its end', async () => {
   const { byMachine } = await gridOf(
     `services:
       api: { image: acme/api, deploy: { replicas: 2, ${onWorkers} } }
@@ -126,9 +142,56 @@ test('the time of an address spans the outages of its replay, which pauses at it
     ['machine lost'],
   );
   const cell = cellsOf(byMachine, 'web:80', 'machine lost').find(({ seconds }) => seconds > 0);
-  const { now, end, speed, marks } = (await click(cell)).frame;
+  const page = await click(cell);
+  const { now, end, speed, marks } = page.frame;
+  expect(stageOf(page).subjects).toEqual(['service site_web', 'service site_api']);
   expect([now, speed, cell?.isSpan]).toEqual([end, 0, true]);
   const times = marks?.properties?.[0]?.outages.flatMap(({ from, to = from }) => [from, to]) ?? [];
   const span = (Math.max(...times) - Math.min(...times)) / second;
-  expect(Math.abs(span - (cell?.seconds ?? 0))).toBeLessThan(3);
+  // The cell adds what the slowest heartbeat would cost.
+  expect(cell?.seconds).toBeGreaterThan(span);
+  expect(cell?.seconds).toBeLessThan(span + 10);
 });
+
+test('a replay of lost data pauses when the loss can be seen, wherever the data was', async () => {
+  const { byGroup } = await gridOf(
+    `services:
+      named: { ${postgres}, volumes: [rows:/var/lib/postgresql/data], deploy: { ${onWorkers} } }
+      bound: { ${postgres}, volumes: [/srv/rows:/var/lib/postgresql/data], deploy: { ${onWorkers} } }
+      reader: { image: acme/reader, volumes: [/srv/rows:/rows:ro], deploy: { mode: global } }
+      anonymous: { ${postgres}, deploy: { ${onWorkers} } }
+volumes: { rows: {} }`,
+    ['machine lost'],
+  );
+  const volumes = { named: ['site_rows'], bound: ['/srv/rows'], anonymous: Array(2).fill('[0-9a-f]{64}') };
+  for (const [name, sources] of Object.entries(volumes)) {
+    const page = await click(cellsOf(byGroup, name, 'machine lost')[0]);
+    const lost = page.machines.find(({ truth }) => truth === 'off')?.name;
+    expect(stageOf(page), name).toEqual({
+      subjects: [
+        ...sources.map((source) => expect.stringMatching(`^volume ${source}$`)),
+        `service site_${name}`,
+      ],
+      data: { is: 'left behind', holders: [lost], empty: [expect.stringMatching(/^worker/)] },
+    });
+  }
+});
+
+test.each([
+  ['nginx', '/etc/nginx/conf.d/default.conf', 'server { location / { proxy_pass http://app; } }'],
+  ['caddy', '/etc/caddy/Caddyfile', ':80 {\n  reverse_proxy app:80\n}\n'],
+])(
+  'an address behind %s is unknown without its routes, and down with its backend',
+  async (image, target, routes) => {
+    const stack = `services:
+  front: { image: ${image}, ports: ['80:80'], configs: [{ source: site, target: ${target} }], deploy: { mode: global } }
+  app: { image: acme/app, deploy: { placement: { constraints: [node.hostname == worker2] } } }
+configs: { site: { file: ./site.conf } }`;
+    const states = async (files: Readonly<Record<string, string>>) => {
+      const { byMachine } = await gridOf(stack, ['machine lost'], files);
+      return cellsOf(byMachine, byMachine.rows[0]?.name ?? '', 'machine lost').map(({ state }) => state);
+    };
+    expect(new Set(await states({}))).toEqual(new Set(['unknown']));
+    expect((await states({ 'site.conf': routes }))[2]).toBe('waits for its machine');
+  },
+);

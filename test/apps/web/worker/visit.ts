@@ -4,6 +4,7 @@ import { stateAt } from '../../../../src/apps/web/property-view.ts';
 import type { Frame, ToPage, ToWorker, WorldSource } from '../../../../src/apps/web/protocol.ts';
 import type { TrialFocus } from '../../../../src/apps/web/trial-focus.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
+import type { MachineViewModel } from '../../../../src/lab/observe/view-model/view-model.ts';
 
 export class Visit {
   #clock = 0;
@@ -12,6 +13,7 @@ export class Visit {
     () => this.#clock,
   );
   frame: Partial<Frame> = {};
+  readonly machines: MachineViewModel[] = [];
   output = '';
   branches: readonly string[] = [];
   /** That of the branch that is shown. */
@@ -28,8 +30,10 @@ export class Visit {
   }
 
   #receive(message: ToPage): void {
-    if (message.kind === 'frame') this.frame = { ...this.frame, ...message.frame };
-    else if (message.kind === 'output') this.output += message.text;
+    if (message.kind === 'frame') {
+      this.frame = { ...this.frame, ...message.frame };
+      for (const [place, machine] of message.frame.machines ?? []) this.machines[place] = machine;
+    } else if (message.kind === 'output') this.output += message.text;
     else if (message.kind === 'branches') {
       this.branches = message.branches.map(({ name }) => name);
       this.trial = message.branches[message.shown]?.trial;

@@ -1,4 +1,4 @@
-// The stack check: its verdict, the grid with its caveats, and the findings.
+// The stack check: its verdict, the grid with its questions and caveats, and the findings.
 
 import '../styles/check.css';
 import type { JSX } from 'preact';
@@ -10,10 +10,11 @@ import { language, pace, phone } from '../state/preferences.ts';
 import { tell } from '../state/worker-link.ts';
 import { speed } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { CheckBrief } from './brief.tsx';
+import { Addresses } from './addresses.tsx';
+import { Answers } from './answers.tsx';
 import { Files } from './files.tsx';
 import { AppliedFixes, Findings } from './findings.tsx';
-import { Table } from './grid.tsx';
+import { Legend, Table } from './grid.tsx';
 import { type Check, cancelCheck, checkAgain, check as current, isRunning } from './run.ts';
 
 export function CheckDialog(): JSX.Element | null {
@@ -38,15 +39,21 @@ export function CheckDialog(): JSX.Element | null {
       <div class="check-parts">
         <div class="check-grid stack">
           {reason !== undefined && <pre lang="en">{reason}</pre>}
-          {report && <CheckBrief brief={report.brief} />}
+          {report && <Addresses table={report.addresses} />}
           {grid && (
             <>
               {phone.value && <p class="soft">{t.sideways}</p>}
-              <Table title={t.byMachine} table={grid.byMachine} isRunning={isRunning(check)} />
-              <p class="soft">{t.legend}</p>
-              <Table title={t.byGroup} table={grid.byGroup} isRunning={isRunning(check)} />
+              <Table
+                title={t.byMachine}
+                hint={t.clickToWatch}
+                table={grid.byMachine}
+                isRunning={isRunning(check)}
+              />
+              <Legend grid={grid} />
             </>
           )}
+          {check.phase !== 'trials' && <Answers check={check} />}
+          {grid && <Table title={t.byGroup} table={grid.byGroup} isRunning={isRunning(check)} />}
           {report?.sections.map((section) => (
             <Caveats key={section.title} section={section} />
           ))}
@@ -97,10 +104,14 @@ function Status({ check }: { readonly check: Check }): JSX.Element {
   );
 }
 
-function Caveats({ section: { title, lines, isBackground } }: { readonly section: Section }): JSX.Element {
+function Caveats({
+  section: { title, lines, isBackground, isGuess },
+}: {
+  readonly section: Section;
+}): JSX.Element {
   return (
     <details open={!isBackground}>
-      <summary>{title}</summary>
+      <summary>{isGuess ? texts.value.check.assumed : title}</summary>
       <ul>
         {lines.map((line) => (
           <li key={line}>{line}</li>

@@ -76,7 +76,7 @@ function FixButton({ check, fix, label }: FixProps): JSX.Element | null {
   );
 }
 
-export function Rows({ rows }: { readonly rows: readonly Row[] }): JSX.Element {
+function Rows({ rows }: { readonly rows: readonly Row[] }): JSX.Element {
   return (
     <dl>
       {rows.flatMap(({ label, text, code }, i) => [

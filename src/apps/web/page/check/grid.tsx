@@ -1,18 +1,19 @@
 // A table of the stack check. Each cell that has a trial is a button that plays it.
 
 import type { JSX } from 'preact';
-import type { Column, GridRow, GridTable } from '../../../../tools/stack-check/grid/grid.ts';
+import type { Column, Grid, GridRow, GridTable } from '../../../../tools/stack-check/grid/grid.ts';
 import type { GridCell } from '../../../../tools/stack-check/grid/grid-cell.ts';
 import { texts } from '../texts/texts.ts';
 import { play } from './run.ts';
 
-type Tone = 'error' | 'warning' | 'down' | 'held' | 'untested' | 'none';
+type Tone = 'error' | 'warning' | 'down' | 'expected' | 'held' | 'untested' | 'none';
 
-/** Colour is never the only sign. */
+/** Colour is never the only sign. A tick means that nothing failed, so an expected outage has none. */
 const signs: Readonly<Record<Tone, string>> = {
   error: '✕',
   warning: '✕',
   down: '!',
+  expected: '',
   held: '✓',
   untested: '?',
   none: '',
@@ -22,23 +23,48 @@ function toneOf({ state, severity }: GridCell): Tone {
   if (severity !== undefined) return severity === 'accepted' ? 'down' : severity;
   if (state === 'not tested' || state === 'unknown') return 'untested';
   if (state === 'not applicable') return 'none';
-  return state === 'up' || state === 'down for a time' ? 'held' : 'down';
+  if (state === 'down for a time') return 'expected';
+  return state === 'up' ? 'held' : 'down';
+}
+
+/** Explains the kinds of cell that the grid has, other than those that have held. */
+export function Legend({ grid }: { readonly grid: Grid }): JSX.Element {
+  const t = texts.value.check;
+  const cells = [grid.byMachine, grid.byGroup].flatMap(({ rows }) => rows.flatMap((row) => row.cells));
+  const tones = new Set(cells.map((cell) => cell && toneOf(cell)));
+  const explained = (['error', 'warning', 'down', 'expected', 'untested'] as const).filter((tone) =>
+    tones.has(tone),
+  );
+  return (
+    <dl class="check-legend">
+      {explained.flatMap((tone) => [
+        <dt key={tone} class={`outcome is-${tone}`}>
+          {signs[tone]} {t.legend[tone].name}
+        </dt>,
+        <dd key={`${tone} means`}>{t.legend[tone].meaning}</dd>,
+      ])}
+    </dl>
+  );
 }
 
 interface TableProps {
   readonly title: string;
+  /** Follows the title. */
+  readonly hint?: string;
   readonly table: GridTable;
   /** Whether the missing cells will still come. */
   readonly isRunning: boolean;
 }
 
-export function Table({ title, table: { columns, rows }, isRunning }: TableProps): JSX.Element {
+export function Table({ title, hint, table: { columns, rows }, isRunning }: TableProps): JSX.Element {
   const t = texts.value.check;
   const machines = columns.filter(({ machine }) => machine !== undefined).length;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
     <section class="failures" aria-label={title} tabIndex={0}>
-      <h3>{title}</h3>
+      <header>
+        <h3>{title}</h3> <p class="soft">{hint}</p>
+      </header>
       <table>
         <thead>
           <tr>
@@ -99,18 +125,15 @@ function Cell({ row, column: { group, machine }, cell: known, isRunning }: CellP
       </span>
     );
   const cell: GridCell = known ?? { state: 'not tested', seconds: 0, service: row.name, findings: [] };
-  const { state, seconds, isSpan, severity, number, service, replay, reason } = cell;
+  const { state, severity, replay, reason } = cell;
   const tone = toneOf(cell);
-  const details = [
-    row.kind === 'address' && tone !== 'held' && state !== 'not tested' && service,
-    severity !== undefined && [t.severities[severity], number].join(' ').trim(),
-  ].filter((detail) => detail !== false);
+  const details = detailsOf(cell, row);
   const look = `outcome is-${tone}${state === 'data is lost' && tone !== 'down' ? ' is-lost' : ''}`;
   const content = (
     <>
       <span>
         <span aria-hidden="true">{signs[tone]} </span>
-        {state === 'down for a time' ? (isSpan ? t.backIn : t.downFor)(seconds) : t.states[state]}
+        {outcomeOf(cell)}
       </span>{' '}
       {details.length > 0 && <small>{details.join(' · ')}</small>}
     </>
@@ -132,4 +155,28 @@ function Cell({ row, column: { group, machine }, cell: known, isRunning }: CellP
       {content}
     </button>
   );
+}
+
+/** The length of an outage does not make it a finding, so a finding does not start with it. */
+function outcomeOf({ state, seconds, isSpan, severity }: GridCell): string {
+  const t = texts.value.check;
+  if (state !== 'down for a time') return t.states[state];
+  if (severity !== undefined) return t.avoidable;
+  return isSpan ? t.backIn(seconds) : t.downFor(seconds);
+}
+
+function detailsOf(
+  { state, seconds, severity, number, service }: GridCell,
+  { kind }: GridRow,
+): readonly string[] {
+  const t = texts.value.check;
+  if (state === 'unknown') return [t.behind(service)];
+  if (state === 'up' || state === 'not tested' || state === 'not applicable') return [];
+  const isBrief = state === 'down for a time';
+  if (isBrief && severity === undefined) return [t.legend.expected.name];
+  return [
+    ...(isBrief ? [t.seconds(seconds)] : []),
+    ...(kind === 'address' ? [service] : []),
+    ...(severity === undefined ? [] : [[t.severities[severity], number].join(' ').trim()]),
+  ];
 }

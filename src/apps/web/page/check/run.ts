@@ -2,6 +2,8 @@
 
 import { signal } from '@preact/signals';
 import type { Language } from '../../../../lab/base/language.ts';
+import type { UnsetVariable } from '../../../../tools/project/load/variables.ts';
+import type { Change } from '../../../../tools/stack-check/fixes/change.ts';
 import type { Grid } from '../../../../tools/stack-check/grid/grid.ts';
 import type { Replay } from '../../../../tools/stack-check/grid/replay.ts';
 import {
@@ -35,6 +37,8 @@ export interface Check {
   readonly grid?: Grid;
   readonly report?: CheckReport;
   readonly reason?: string;
+  /** The variables whose stand-ins may have made it fail. */
+  readonly unset?: readonly UnsetVariable[];
 }
 
 /** The speed of a replay. Most failures take between 20 s and 2 minutes. */
@@ -43,7 +47,11 @@ const replayPace = 10;
 export const check = signal<Check | undefined>(undefined);
 let worker: Worker | undefined;
 
-export function startCheck(request: CheckRequest, applied: Check['applied'] = []): void {
+export function startCheck(
+  request: CheckRequest,
+  applied: Check['applied'] = [],
+  answers: readonly Change[] = [],
+): void {
   worker?.terminate();
   check.value = { request, language: language.value, applied, edited: [], phase: 'trials' };
   checkDialog.value = 'open';
@@ -52,14 +60,19 @@ export function startCheck(request: CheckRequest, applied: Check['applied'] = []
     name: checkerName,
   });
   worker = own;
-  const take = ({ kind, ...news }: CheckProgress): void => {
+  const take = (progress: CheckProgress): void => {
     if (worker !== own) return;
+    if (progress.kind === 'settings') {
+      update({ request: { ...request, files: withFiles(request.files, [progress.file]) } });
+      return;
+    }
+    const { kind, ...news } = progress;
     update({ ...news, ...(kind !== 'choice' && { phase: kind }) });
     if (kind === 'done' || kind === 'failed') stop();
   };
   own.addEventListener('message', ({ data }: MessageEvent<CheckProgress>) => take(data));
   own.addEventListener('error', () => take({ kind: 'failed', reason: texts.value.check.notLoaded }));
-  own.postMessage({ ...request, language: language.value } satisfies CheckOrder);
+  own.postMessage({ ...request, language: language.value, answers } satisfies CheckOrder);
 }
 
 function update(news: Partial<Check>): void {
@@ -88,9 +101,10 @@ export function editFile({ edited }: Check, file: UserFile): void {
   update({ edited: withFiles(edited, [file]) });
 }
 
-/** An edit cannot be undone together with a fix, so it ends the list of those. */
-export function checkAgain({ request, applied, edited }: Check): void {
-  startCheck({ ...request, files: withFiles(request.files, edited) }, edited.length === 0 ? applied : []);
+/** An edit or an answer cannot be undone together with a fix, so it ends the list of those. */
+export function checkAgain({ request, applied, edited }: Check, answers?: readonly Change[]): void {
+  const isChanged = edited.length > 0 || answers !== undefined;
+  startCheck({ ...request, files: withFiles(request.files, edited) }, isChanged ? [] : applied, answers);
 }
 
 export function applyFix({ request, applied }: Check, fix: FileFix): void {

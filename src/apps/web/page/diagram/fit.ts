@@ -6,9 +6,8 @@ import { useEffect } from 'preact/hooks';
 import type { ViewName } from '../../../../tools/lessons/views.ts';
 import { namedInLesson } from '../state/lesson.ts';
 import { phone } from '../state/preferences.ts';
-import { recentViolation } from '../state/properties.ts';
 import { subjects } from '../state/subject.ts';
-import { isFitted, shownTrial, shownView } from '../state/views.ts';
+import { isFitted, shownView } from '../state/views.ts';
 import { speed } from '../state/world.ts';
 
 /** What must be in sight in each view. The wide layout, `.page`, has room for more. */
@@ -27,8 +26,6 @@ const sceneScales = [2.4, 2.1, 1.85, 1.65, 1.5, 1.35, 1.2, 1.1, 1, 0.9, 0.8, 0.7
 const margin = 4;
 
 const isPaused = computed(() => speed.value === 0);
-/** The headline then says what the user has clicked a cell for. */
-const isTrialViolated = computed(() => shownTrial.value !== undefined && recentViolation.value !== undefined);
 
 /** Keeps the element `#stage` fitted. */
 export function useFit(): void {
@@ -43,9 +40,7 @@ export function useFit(): void {
           setScale(stage, 1);
           return follow(stage, (largest) => grow(stage, isPaused.peek() ? unlimited : largest));
         }
-        const headline = isTrialViolated.value ? '.headline, ' : '';
-        if (isFitted.value) return follow(stage, viewFitter(stage, headline + essentials[shownView.value]));
-        if (isTrialViolated.value) stage.scrollTop = 0;
+        if (isFitted.value) return follow(stage, viewFitter(stage, essentials[shownView.value]));
         setScale(stage, 1);
         return undefined;
       }),

@@ -4,7 +4,6 @@ import { computed } from '@preact/signals';
 import { showsRaft } from '../state/lesson.ts';
 import { recentViolation } from '../state/properties.ts';
 import { caption } from '../state/subject.ts';
-import { shownTrial } from '../state/views.ts';
 import { machines, marks, now, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { type Headline, headlineOf } from './headline.ts';
@@ -19,10 +18,7 @@ export const headline = computed<readonly [head: string, more: string]>(() => {
   // Only how long nobody leads changes with each moment.
   const moment = picture.leader === undefined ? now.value : picture.now;
   const known = showsRaft.value ? marks.value : { ...marks.value, timelineEvents: [] };
-  // Of several updates, the headline names the first.
-  const own = picture.services.filter(({ name }) => name === shownTrial.value?.service);
-  const services = [...new Set([...own, ...picture.services])];
-  const fact = headlineOf({ ...picture, services }, machines.value, known, moment);
+  const fact = headlineOf(picture, machines.value, known, moment);
   const usual = texts.value.headline(fact);
   const violation = recentViolation.value;
   if (violation === undefined) return usual;

@@ -2,6 +2,8 @@
 
 import type { CellState } from '../../../../../tools/stack-check/grid/grid-cell.ts';
 import type { TrialGroup } from '../../../../../tools/stack-check/result.ts';
+import type { DataState } from '../../../replay-subjects.ts';
+import { list } from './format.ts';
 
 const groups: Readonly<Record<TrialGroup, string>> = {
   deploy: 'deploy',
@@ -23,10 +25,22 @@ const states: Readonly<Record<Exclude<CellState, 'down for a time'>, string>> = 
   violated: 'finding',
   'update is paused': 'update is paused',
   up: 'ok',
-  unknown: 'route unknown',
+  unknown: 'unknown',
   'not tested': 'not tested',
   'not applicable': 'n/a',
 };
+
+function dataCaption(service: string, { is, holders, empty }: DataState): string {
+  const [old, fresh] = [list(holders), list(empty)];
+  return {
+    'in container': `${service} keeps its data in its container, without a volume.`,
+    kept: `${service} has its data on ${old}.`,
+    'out of reach': `${service} does not run, and its data is on ${old}.`,
+    'left behind': `${service} has started empty on ${fresh}, and its data stays behind on ${old}.`,
+    'in old volume': `${service} has started with a new, empty volume, and its data stays in the old one.`,
+    gone: `The data of ${service} is gone with its container, and the next one starts empty.`,
+  }[is];
+}
 
 export const checkTexts = {
   title: 'Check against failures',
@@ -43,20 +57,48 @@ export const checkTexts = {
   again: 'Check again',
   byMachine: 'Addresses and services',
   byGroup: 'The worst of each kind of failure',
-  legend:
-    'Click a cell to watch it. ✕ is a finding: a warning rests on a guess, an error does not. ! is no finding, but not well either. A time is the total of the outages. “Back in” runs from the first failed request to the last, and some in between may succeed.',
+  clickToWatch: 'Click a cell to watch it.',
+  legend: {
+    error: {
+      name: 'error',
+      meaning: 'An outage or a loss that you can avoid, however short it is. See its finding.',
+    },
+    warning: { name: 'warning', meaning: 'The same, if what was assumed is right.' },
+    down: {
+      name: 'no finding',
+      meaning: 'It lasts until a machine is back or you act, or you have accepted it.',
+    },
+    expected: {
+      name: 'expected',
+      meaning: 'Swarm needs this time to recover, or the file asks for it, as with one replica.',
+    },
+    untested: { name: 'not known', meaning: 'The check cannot say. The notes below have the reason.' },
+  },
   sideways: 'The tables scroll sideways.',
   groups,
   states,
   severities: { error: 'error', warning: 'warning', accepted: 'accepted' },
   lost: (machine: string) => `${machine} lost`,
-  downFor: (seconds: number) => `${seconds} s`,
-  backIn: (seconds: number) => `back in ${seconds} s`,
+  avoidable: 'avoidable outage',
+  behind: (proxy: string) => `behind ${proxy}`,
+  seconds: (seconds: number) => `${seconds}\u00a0s`,
+  downFor: (seconds: number) => `down ${seconds}\u00a0s`,
+  backIn: (seconds: number) => `back in ${seconds}\u00a0s`,
   redCells: (count: number) => (count === 1 ? '1 cell' : `${count} cells`),
   noReplay: 'This finding follows from the file. No run shows it.',
   pending: 'not run yet',
   swarm: '(swarm)',
   playCell: (row: string, failure: string) => `Watch ${row}: ${failure}`,
+  questions: 'Tell the check about your swarm',
+  question: (number: number) => `question ${number}`,
+  howManyMachines: 'How many machines are there?',
+  amounts: { managers: 'Managers', workers: 'Workers', cpus: 'CPUs', memory: 'Memory' },
+  stackName: 'Name of the stack',
+  nameFormat: 'Letters, digits, - and _',
+  variables: (count: number) => `Values of the variables (${count})`,
+  submit: 'Check with these answers',
+  assumed: 'Assumed (correct these with your answers, or in swarmlab.yml)',
+  dataCaption,
   findings: 'Findings',
   details: 'Cause and fix',
   play: 'Watch it',

@@ -1,6 +1,7 @@
 // Chinese labels of the stack check.
 
 import type { checkTexts as english } from '../en/check.ts';
+import { list } from './format.ts';
 
 export const checkTexts: typeof english = {
   title: '故障检查',
@@ -17,8 +18,17 @@ export const checkTexts: typeof english = {
   again: '重新检查',
   byMachine: '地址与服务',
   byGroup: '每类故障的最坏结果',
-  legend:
-    '点击单元格即可观看过程。✕ 表示发现了问题：警告基于推测，错误则不是。! 表示不算问题，但也不正常。时间是中断的总时长。“……秒后恢复”从第一个失败的请求算到最后一个，其间的请求可能成功。',
+  clickToWatch: '点击单元格即可观看过程。',
+  legend: {
+    error: { name: '错误', meaning: '可以避免的中断或丢失，无论多短。详见对应的问题。' },
+    warning: { name: '警告', meaning: '同样可以避免，前提是所作的假设成立。' },
+    down: { name: '不算问题', meaning: '会持续到机器恢复或你动手处理为止，或者你已经接受了它。' },
+    expected: {
+      name: '意料之中',
+      meaning: 'Swarm 需要这段时间来恢复，或者文件本身就是这样要求的，比如只有一个副本。',
+    },
+    untested: { name: '无法判断', meaning: '检查无法得出结论，原因见下方的说明。' },
+  },
   sideways: '表格可以左右滑动。',
   groups: {
     deploy: '部署',
@@ -39,19 +49,42 @@ export const checkTexts: typeof english = {
     violated: '有问题',
     'update is paused': '更新暂停',
     up: '正常',
-    unknown: '路由未知',
+    unknown: '未知',
     'not tested': '未测试',
     'not applicable': '不适用',
   },
   severities: { error: '错误', warning: '警告', accepted: '已接受' },
   lost: (machine) => `${machine} 宕机`,
-  downFor: (seconds) => `${seconds} 秒`,
+  avoidable: '可避免的中断',
+  behind: (proxy) => `${proxy} 之后`,
+  seconds: (seconds) => `${seconds}\u00a0秒`,
+  downFor: (seconds) => `中断 ${seconds}\u00a0秒`,
   backIn: (seconds) => `${seconds} 秒后恢复`,
   redCells: (count) => `${count} 格`,
   noReplay: '这个问题是从文件推断出来的，没有可以观看的过程。',
   pending: '尚未运行',
   swarm: '（集群）',
   playCell: (row, failure) => `观看 ${row}：${failure}`,
+  questions: '说明你的集群',
+  question: (number) => `待确认 ${number}`,
+  howManyMachines: '一共有多少台机器？',
+  amounts: { managers: '管理节点', workers: '工作节点', cpus: 'CPU', memory: '内存' },
+  stackName: '堆栈名称',
+  nameFormat: '字母、数字、- 和 _',
+  variables: (count) => `变量的值（${count} 个）`,
+  submit: '按这些回答重新检查',
+  assumed: '假设（可以通过你的回答或在 swarmlab.yml 中更正）',
+  dataCaption: (service, { is, holders, empty }) => {
+    const [old, fresh] = [list(holders), list(empty)];
+    return {
+      'in container': `${service} 没有卷，数据保存在容器里。`,
+      kept: `${service} 的数据在 ${old} 上。`,
+      'out of reach': `${service} 没有运行，它的数据在 ${old} 上。`,
+      'left behind': `${service} 在 ${fresh} 上从空数据启动，原来的数据留在了 ${old} 上。`,
+      'in old volume': `${service} 用一个新的空卷启动，原来的数据留在了旧卷里。`,
+      gone: `${service} 的数据随容器一起消失，下一个容器从空数据启动。`,
+    }[is];
+  },
   findings: '发现的问题',
   details: '原因与修复',
   play: '观看过程',

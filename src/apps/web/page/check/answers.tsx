@@ -1,0 +1,185 @@
+// The controls that answer the questions of a check, and give the stack its name and its variables.
+
+import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
+import type { UnsetVariable } from '../../../../tools/project/load/variables.ts';
+import type { Change } from '../../../../tools/stack-check/fixes/change.ts';
+import type { CheckForm } from '../../check-protocol.ts';
+import { texts } from '../texts/texts.ts';
+import { type Check, checkAgain } from './run.ts';
+
+/** More variables than this are folded. */
+const maxOpenVariables = 6;
+
+/** A check that has failed may still lack variables. */
+export function Answers({ check }: { readonly check: Check }): JSX.Element | null {
+  const t = texts.value.check;
+  const { request, report } = check;
+  const [changes, setChanges] = useState<Readonly<Record<number, readonly Change[]>>>({});
+  const [name, setName] = useState(request.name);
+  const [variables, setVariables] = useState(request.variables ?? {});
+  const given = Object.keys(request.variables ?? {}).map((each) => ({ name: each }));
+  const open = [...given, ...(report?.form.unset ?? check.unset ?? [])];
+  if (report === undefined && open.length === 0) return null;
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    const values = Object.fromEntries(Object.entries(variables).filter(([, value]) => value !== ''));
+    checkAgain(
+      { ...check, request: { ...request, ...(name && { name }), variables: values } },
+      Object.values(changes).flat(),
+    );
+  };
+  return (
+    <form class="check-answers stack tight" aria-label={t.questions} onSubmit={submit}>
+      <h3>{t.questions}</h3>
+      {(report ? controlsOf(report.form) : []).map((control, i) => (
+        <Question
+          key={control.text}
+          {...control}
+          chosen={changes[i]}
+          onChoose={(own) => setChanges({ ...changes, [i]: own })}
+        />
+      ))}
+      {open.length > 0 && <Variables open={open} values={variables} onChange={setVariables} />}
+      <div class="row">
+        {report?.form.name !== undefined && (
+          <label>
+            {t.stackName}
+            <input
+              type="text"
+              required
+              pattern="[A-Za-z0-9][\w\-]*"
+              title={t.nameFormat}
+              autocapitalize="off"
+              value={name ?? report.form.name}
+              onInput={({ currentTarget }) => setName(currentTarget.value)}
+            />
+          </label>
+        )}
+        <button type="submit" class="button second">
+          {t.submit}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+interface Control {
+  /** Absent if the report does not ask it. */
+  readonly number?: number;
+  readonly text: string;
+  readonly answers: readonly CheckForm['questions'][number]['answers'][number][];
+  /** What its fields show until the user has answered. */
+  readonly initial: readonly Change[];
+}
+
+/** The number of machines can be changed even if no verdict depends on it. */
+function controlsOf({ managers, workers, questions }: CheckForm): readonly Control[] {
+  const size = Object.entries({ managers, workers }).map(([key, value]) => ({ at: [key], value }));
+  const asked = questions.map(({ topic, text, answers }, i) => ({
+    number: i + 1,
+    text,
+    answers,
+    initial: topic === 'machines' ? size : answers[0].changes,
+  }));
+  if (questions.some(({ topic }) => topic === 'machines')) return asked;
+  return [{ text: texts.value.check.howManyMachines, answers: [], initial: size }, ...asked];
+}
+
+interface QuestionProps extends Control {
+  readonly chosen: readonly Change[] | undefined;
+  readonly onChoose: (changes: readonly Change[]) => void;
+}
+
+function Question({ number, text, answers, initial, chosen, onChoose }: QuestionProps): JSX.Element {
+  const t = texts.value.check;
+  const shown = chosen ?? initial;
+  const isChosen = (changes: readonly Change[]): boolean =>
+    chosen !== undefined && (answers.length === 1 || JSON.stringify(changes) === JSON.stringify(chosen));
+  return (
+    <fieldset>
+      <legend>
+        {number !== undefined && <b>{t.question(number)}</b>} {text}
+      </legend>
+      <div class="row">
+        {answers.map(({ label, changes }) => (
+          <label key={label}>
+            <input
+              type="radio"
+              name={`question ${number}`}
+              checked={isChosen(changes)}
+              onChange={() => onChoose(changes)}
+            />
+            {label}
+          </label>
+        ))}
+        {shown.map((change, i) => (
+          <Amount
+            key={change.at.join()}
+            change={change}
+            initial={initial[i]}
+            onChange={(value) => onChoose(shown.with(i, { ...change, value }))}
+          />
+        ))}
+      </div>
+    </fieldset>
+  );
+}
+
+interface AmountProps {
+  readonly change: Change;
+  /** Decides the kind of field. */
+  readonly initial: Change | undefined;
+  readonly onChange: (value: string | number) => void;
+}
+
+/** The field for a number, a size or a duration. Other values have none. */
+function Amount({ change: { at, value }, initial, onChange }: AmountProps): JSX.Element | null {
+  const names = new Map(Object.entries(texts.value.check.amounts));
+  const isNumber = typeof initial?.value === 'number';
+  if (!/^\d/.test(String(initial?.value))) return null;
+  return (
+    <label>
+      {names.get(at.join()) ?? <code>{at.slice(1).join(' ')}</code>}
+      <input
+        {...(isNumber ? { type: 'number', min: at.join() === 'managers' ? 1 : 0 } : { type: 'text' })}
+        required
+        value={String(value)}
+        onInput={({ currentTarget: { value: typed } }) =>
+          onChange(isNumber && typed !== '' ? Number(typed) : typed)
+        }
+      />
+    </label>
+  );
+}
+
+interface VariablesProps {
+  readonly open: readonly UnsetVariable[];
+  readonly values: Readonly<Record<string, string>>;
+  readonly onChange: (values: Readonly<Record<string, string>>) => void;
+}
+
+/** An empty field leaves its variable unset, and shows the stand-in. */
+function Variables({ open, values, onChange }: VariablesProps): JSX.Element {
+  return (
+    <details open={open.length <= maxOpenVariables}>
+      <summary>{texts.value.check.variables(open.length)}</summary>
+      <div class="row">
+        {open.map(({ name, standIn }) => (
+          <label key={name}>
+            <code>{name}</code>
+            <input
+              type="text"
+              autocomplete="off"
+              autocapitalize="off"
+              spellcheck={false}
+              placeholder={standIn}
+              value={values[name] ?? ''}
+              onInput={({ currentTarget }) => onChange({ ...values, [name]: currentTarget.value })}
+            />
+          </label>
+        ))}
+      </div>
+    </details>
+  );
+}

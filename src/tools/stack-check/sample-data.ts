@@ -1,0 +1,42 @@
+// Gives a service data in the replay of a trial. Trials need none, because they follow where its containers keep it.
+
+import { quoted } from '../../lab/base/shell-words.ts';
+import { servicePrograms } from '../../lab/observe/programs.ts';
+import { ContainerTracker } from '../../lab/observe/running.ts';
+import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { formatDuration, parseDuration } from '../../simulation/model/duration.ts';
+import { isIn } from '../project/services/storage.ts';
+
+export interface DataPlace {
+  readonly machine: string;
+  /** The name of a volume, or a directory of the machine. */
+  readonly source: string;
+}
+
+/** Where the running containers of a service keep their data, unless that is in their own files. */
+export function dataPlacesOf(swarm: Swarm, service: string): readonly DataPlace[] {
+  const { data = [] } = servicePrograms(swarm.world).get(service) ?? {};
+  return ContainerTracker.of(swarm)
+    .list(service)
+    .flatMap(({ machine, container: { mounts } }) => {
+      const innermostFirst = mounts.toSorted((a, b) => b.target.length - a.target.length);
+      const sources = data.flatMap(
+        (path) => innermostFirst.find(({ target }) => isIn(path, target))?.source || [],
+      );
+      return [...new Set(sources)].map((source) => ({ machine, source }));
+    });
+}
+
+/** The plan with lines that write to these places. @param time in microseconds */
+export function withWrites(plan: Plan, time: number, places: readonly DataPlace[]): Plan {
+  const writes = places.map(({ machine, source }) => `lab volume ${machine} ${quoted(source)} records 1000`);
+  return withLinesAt(plan, time, writes);
+}
+
+/** They come before the plan's own lines of that moment. */
+export function withLinesAt(plan: Plan, time: number, commands: readonly string[]): Plan {
+  const before = plan.lines.filter(({ at }) => parseDuration(at) < time).length;
+  const lines = commands.map((type): PlanLine => ({ at: formatDuration(time), type }));
+  return { ...plan, lines: plan.lines.toSpliced(before, 0, ...lines) };
+}
