@@ -92,7 +92,8 @@ const finders: Readonly<Record<SubjectKind, Finder>> = {
   image: (name, { picture }) => imageState(name, picture),
   node: (name, { picture }) => {
     const machine = picture.machines.find((each) => each.name === name);
-    const oldEntries = picture.oldNodes?.filter((each) => each.name === name) ?? [];
+    // The entries are those of the largest swarm, and the machine may be in another.
+    const oldEntries = picture.oldNodes?.filter((each) => each.name === name && machine?.swarm === 0) ?? [];
     return machine && { kind: 'node', machine, oldEntries };
   },
   volume: (name, { picture }) => {
