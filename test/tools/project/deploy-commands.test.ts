@@ -88,6 +88,7 @@ deploy-%:
     'a workflow',
     { '.github/workflows/ci.yml': `env: { SITE: x.example }\njobs:\n  up:\n    steps: [{ run: ${deploy} }]` },
   ],
+  ['a pasted README', { 'README.md': `SITE=x.example ${deploy}`.replaceAll(' ', '\u00a0') }],
   ['a README', { 'README.md': `Run:\n\n    $ ${exported}\n\nThen run \`${deploy}\`.` }],
 ])('the name and the variables come from %s', (_, files) => {
   expect(loaded({ ...one, ...files }).stacks).toEqual(['shop apps/a.yml SITE=x.example']);

@@ -93,6 +93,7 @@ const commandStart =
 /** Each line is evaluated alone, because another may be no valid command. */
 function examplesOf(path: string, text: string): readonly Entry[] {
   const lines = text
+    .replaceAll('\u00a0', ' ')
     .replace(/\\[ \t]*\n/g, ' ')
     .split('\n')
     .map((line) => /`([^`]*\bstack (?:deploy|up) [^`]*)`/.exec(line)?.[1] ?? line)
