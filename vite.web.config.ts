@@ -1,6 +1,7 @@
 // The playground: static files for any web host and any path, with the world in a worker.
 
 import { defineConfig } from 'vite';
+import { lessonTexts } from './bundling/lesson-texts.ts';
 import { licenses } from './bundling/licenses.ts';
 import { firstFrame } from './src/apps/web/worker/first-frame.ts';
 
@@ -11,7 +12,7 @@ export default defineConfig({
   base: './',
   define: { FIRST_FRAME: JSON.stringify(firstFrame()) },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
-  plugins: [licensePlugins.build],
+  plugins: [licensePlugins.build, lessonTexts()],
   worker: {
     format: 'es',
     plugins: () => [licensePlugins.worker],

@@ -4,7 +4,6 @@
 import { count } from '../../lab/base/wording.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { coveragePoints, coveragePointText } from '../self-test/coverage.ts';
-import { exemptionCountsText } from '../self-test/self-test.ts';
 import { type Caveat, caveatsOf } from '../sweep/caveats.ts';
 import { injectedText } from '../sweep/evidence-text.ts';
 import { type Gap, type Judgement, judge } from '../sweep/judge.ts';
@@ -109,4 +108,12 @@ function coverageLines(outcomes: readonly SeedOutcome[]): readonly string[] {
       ? [exemptionCountsText(outcomes.flatMap(({ exemptions = [] }) => exemptions))]
       : []),
   ];
+}
+
+/** @param applied the names of the exemptions that each seed needed */
+export function exemptionCountsText(applied: readonly string[]): string {
+  const counts = [...new Set(applied)]
+    .sort((a, b) => (a < b ? -1 : 1))
+    .map((name) => `${name} ${applied.filter((other) => other === name).length}`);
+  return `Seeds that needed an exemption: ${counts.join('; ') || 'none'}`;
 }

@@ -79,11 +79,3 @@ function named(name: string, plan: Plan): Plan {
 export function selfTestName({ lines }: Plan): string | undefined {
   return lines.find(({ type }) => type.startsWith(heading))?.type.slice(heading.length);
 }
-
-/** @param applied the names of the exemptions that each seed needed */
-export function exemptionCountsText(applied: readonly string[]): string {
-  const counts = [...new Set(applied)]
-    .sort((a, b) => (a < b ? -1 : 1))
-    .map((name) => `${name} ${applied.filter((other) => other === name).length}`);
-  return `Seeds that needed an exemption: ${counts.join('; ') || 'none'}`;
-}

@@ -7,8 +7,9 @@ import { workloadDifferences } from '../../../src/lab/properties/conditions/unse
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
 import { withProperties } from '../../../src/lab/session/plan/with-properties.ts';
 import { differencesOf } from '../../../src/simulation/invariants/harness/convergence.ts';
+import { exemptionCountsText } from '../../../src/tools/campaign/summary.ts';
 import { runAndCheck } from '../../../src/tools/self-test/run-plan.ts';
-import { exemptionCountsText, selfTestProperty } from '../../../src/tools/self-test/self-test.ts';
+import { selfTestProperty } from '../../../src/tools/self-test/self-test.ts';
 import { runLines } from '../../lab/properties/run.ts';
 
 const folder = new URL('exemptions/', import.meta.url);

@@ -103,6 +103,7 @@ describe('what the repository says', () => {
     ['FROM nginx\nhealthcheck --interval=5s \\\n  CMD true', '', true],
     ['FROM nginx\n# HEALTHCHECK CMD true', '', false],
     ['FROM example/base', '', undefined],
+    ['FROM nginx\nHEALTH CHECK', '', undefined],
     ['ARG BASE=example/base\nFROM $BASE\nHEALTHCHECK NONE', '', false],
     ['FROM node AS dev\nHEALTHCHECK CMD true\nFROM --platform=arm64 node:22', '', false],
     ['FROM node AS dev\nHEALTHCHECK CMD true\nFROM node:22', 'dev', true],

@@ -1,6 +1,12 @@
 // What a Dockerfile says about the image that it builds.
 
-import { DockerfileParser, From } from 'dockerfile-ast';
+import {
+  type Dockerfile,
+  type Instruction,
+  parseDockerfile,
+} from '../../../simulation/engine/build/dockerfile.ts';
+import { expandWord, splitWords } from '../../../simulation/engine/build/words.ts';
+import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import type { ImageSettings } from '../services/images.ts';
 
 interface Stage extends Pick<ImageSettings, 'base' | 'hasHealthCheck' | 'programs'> {
@@ -9,31 +15,45 @@ interface Stage extends Pick<ImageSettings, 'base' | 'hasHealthCheck' | 'program
 
 /**
  * @param target the stage to build; empty for the last one
- * @returns undefined if there is no such stage
+ * @returns undefined if there is no such stage, or the builder would reject the file
  */
 export function readDockerfile(text: string, target: string): ImageSettings | undefined {
-  const dockerfile = DockerfileParser.parse(text);
-  const stages: Stage[] = [];
-  const named = (name: string): Stage | undefined =>
-    stages.findLast((stage) => stage.name === name.toLowerCase());
-  for (const instruction of dockerfile.getInstructions()) {
-    if (instruction instanceof From) {
-      const base = instruction.getExpandedArguments()[0]?.getValue() ?? '';
-      stages.push({ ...(named(base) ?? { base }), name: instruction.getBuildStage()?.toLowerCase() });
-    } else if (instruction.getKeyword() === 'HEALTHCHECK') {
-      const stage = stages.pop();
-      const hasHealthCheck = instruction.getArguments()[0]?.getValue().toUpperCase() !== 'NONE';
-      if (stage !== undefined) stages.push({ ...stage, hasHealthCheck });
-    } else if (['CMD', 'ENTRYPOINT'].includes(instruction.getKeyword())) {
-      const stage = stages.pop();
-      const [path = ''] = /[^\s"'[\],]+/.exec(instruction.getArgumentsContent() ?? '') ?? [];
-      // Options are for the entrypoint.
-      const program = path === '' || path.startsWith('-') ? [] : path.split('/').slice(-1);
-      if (stage !== undefined) stages.push({ ...stage, programs: [...(stage.programs ?? []), ...program] });
-    }
-  }
-  const stage = target === '' ? stages.at(-1) : named(target);
+  const stages = attempt(ParseFailure, () => stagesOf(parseDockerfile(text))) ?? [];
+  const stage = target === '' ? stages.at(-1) : stageCalled(target, stages);
   if (stage === undefined) return undefined;
   const { name, ...settings } = stage;
   return settings.base === 'scratch' ? { hasHealthCheck: false, ...settings } : settings;
+}
+
+function stagesOf({ instructions, escapeCharacter }: Dockerfile): readonly Stage[] {
+  const stages: Stage[] = [];
+  const globals = new Map<string, string>();
+  for (const instruction of instructions) {
+    const words = splitWords(instruction.argument, escapeCharacter);
+    const current = stages.at(-1);
+    if (instruction.keyword === 'FROM') {
+      const [image = '', , name] = words;
+      const base = expandWord(image, globals, escapeCharacter);
+      stages.push({ ...(stageCalled(base, stages) ?? { base }), name: name?.toLowerCase() });
+    } else if (current !== undefined) {
+      stages[stages.length - 1] = withInstruction(current, instruction);
+    } else if (instruction.keyword === 'ARG') {
+      for (const [name = '', value = ''] of words.map((word) => word.split(/=(.*)/s)))
+        globals.set(name, expandWord(value, globals, escapeCharacter));
+    }
+  }
+  return stages;
+}
+
+function withInstruction(stage: Stage, { keyword, argument }: Instruction): Stage {
+  if (keyword === 'HEALTHCHECK') return { ...stage, hasHealthCheck: argument.toUpperCase() !== 'NONE' };
+  if (keyword !== 'CMD' && keyword !== 'ENTRYPOINT') return stage;
+  const [path = ''] = /[^\s"'[\],]+/.exec(argument) ?? [];
+  // Options are for the entrypoint.
+  const program = path === '' || path.startsWith('-') ? [] : path.split('/').slice(-1);
+  return { ...stage, programs: [...(stage.programs ?? []), ...program] };
+}
+
+function stageCalled(name: string, stages: readonly Stage[]): Stage | undefined {
+  return stages.findLast((stage) => stage.name === name.toLowerCase());
 }
