@@ -26,6 +26,7 @@ import { noteStaleTasks } from '../observe/stale-records.ts';
 import type { TaskView } from '../observe/views.ts';
 import { connect } from '../session/connect.ts';
 import type { Driver } from './driver.ts';
+import { servicesWithListedReplicas } from './listed-replicas.ts';
 
 /** The startup time of the docker client. It spaces a script's commands as a shell would. */
 const clientStartupTime = 50 * millisecond;
@@ -111,7 +112,7 @@ export class DockerClients {
       const errorOutput = trimNewlines(stderr);
       if (exitCode !== 0) throw new Rejection(errorOutput || `docker exited with code ${exitCode}`);
       if (errorOutput !== '') this.#onStderr(host, errorOutput);
-      if (!this.#isPolling && listsAllReplicas(words)) this.#noteStaleReplicas();
+      this.#noteStaleReplicas(words);
       return trimNewlines(stdout);
     });
   }
@@ -138,7 +139,7 @@ export class DockerClients {
       const address = { address: defaultAddress, endpoint: this.engine(host), failure: undefined };
       try {
         const listed = this.#drive(read(createClient(address, undefined)));
-        if (!this.#isPolling && listsAllReplicas(line)) this.#noteStaleReplicas();
+        this.#noteStaleReplicas(line);
         return listed;
       } catch (error) {
         throw new Rejection(failureText(error));
@@ -186,10 +187,11 @@ export class DockerClients {
     if (this.#isReadOnly && !this.#isPolling) noteStaleTasks(this.#driver.session, service, tasks);
   }
 
-  #noteStaleReplicas(): void {
+  #noteStaleReplicas(command: readonly string[]): void {
+    if (this.#isPolling) return;
     const { session } = this.#driver;
-    for (const { spec } of this.swarm.state()?.list('service') ?? [])
-      noteStaleTasks(session, spec.name, session.inspector.running(spec.name));
+    for (const name of servicesWithListedReplicas(command, this.swarm))
+      noteStaleTasks(session, name, session.inspector.running(name));
   }
 
   #onStderr(host: string, message: string): void {
@@ -263,11 +265,6 @@ export class DockerClients {
     if (done !== true) throw new ReadOnlyViolation('this takes time');
     return value;
   }
-}
-
-/** Whether it is a plain `service ls`. An option may leave out services, or their replicas. */
-function listsAllReplicas([group, command, ...options]: readonly string[]): boolean {
-  return group === 'service' && (command === 'ls' || command === 'list') && options.length === 0;
 }
 
 function wordsOf(line: string | readonly string[]): readonly string[] {

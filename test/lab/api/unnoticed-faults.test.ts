@@ -19,6 +19,8 @@ describe.each<[string, 'reboot' | 'crash' | 'isolate' | 'pause', Step]>([
   ['a wait on lab.running', 'reboot', (lab) => lab.until('back', () => lab.running('web').length === 1)],
   ['service ls', 'crash', (lab) => lab.docker('service ls')],
   ['a wait on service ls', 'crash', (lab) => lab.until('up', () => lab.docker('service ls').includes('1/1'))],
+  ['service ls with a format', 'crash', (lab) => lab.docker('service ls --format {{.Replicas}}')],
+  ['service ls with a filter', 'crash', (lab) => lab.docker('service ls -f name=web')],
   ['service.ls', 'crash', (lab) => lab.service.ls()],
   ['a wait on service.ps', 'crash', (lab) => lab.until('up', () => lab.service.ps('web').length > 0)],
   ['lab.containers', 'pause', (lab) => ['worker1', 'worker2'].map((name) => lab.containers(name))],
@@ -31,6 +33,15 @@ describe.each<[string, 'reboot' | 'crash' | 'isolate' | 'pause', Step]>([
     expect(run((lab) => lab[fault]('worker1'), read)).rejects.toThrow('stale-records'));
   test('has none if the service runs elsewhere', () => run((lab) => lab[fault]('worker2'), read));
 });
+
+test.each(['-q', '--format {{.Name}}', '--filter=name=db'])(
+  'service ls %s shows no stale replicas, and has no caveat',
+  (flags) =>
+    run((lab) => {
+      lab.crash('worker1', 'worker2');
+      lab.docker(`service ls ${flags}`);
+    }),
+);
 
 test('a wait until service ls shows a loss has no caveat', () =>
   run((lab) => {
