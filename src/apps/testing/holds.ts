@@ -16,20 +16,21 @@ import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts'
 import { type Caveat, caveatsOf } from '../../tools/sweep/caveats.ts';
 import { evidenceText } from '../../tools/sweep/evidence-text.ts';
 import { type Gap, type Judgement, judge, type Verdict } from '../../tools/sweep/judge.ts';
+import { openObligations } from '../../tools/sweep/obligations.ts';
 import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, type Review, reviewed } from '../../tools/sweep/review.ts';
 import type { AbortOptions } from './open-system.ts';
-import { hasGeneratedFaults } from './plan-faults.ts';
+import { hasGeneratedFaults, obligationPlanOf } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
 import { searchError } from './plan-report.ts';
-import { type AssertParameters, searchPlans } from './plan-search.ts';
+import { type AssertParameters, Systems, searchPlans } from './plan-search.ts';
 import { type Expectations, hasClient } from './plan-subject.ts';
 import { type PlanVerdict, testEveryRequest, testPlan } from './plan-test.ts';
 import { printCaveats, problemsText } from './review-text.ts';
 
 /**
  * The predicate for `fc.asyncProperty`. It resolves if every property held, and rejects with a report
- * otherwise.
+ * otherwise. The first plan of each swarm and setup is followed by one run for their obligations.
  */
 export interface PlanPredicate {
   (plan: TestPlan): Promise<void>;
@@ -114,6 +115,11 @@ class PlanTests {
   #caveatOptions: CaveatOptions;
   readonly #outcomes: RunOutcome[] = [];
   #isUnderFaults = false;
+  readonly #systems = new Systems();
+  /** By system, for plans that come one at a time. A failure is kept, so that it recurs while fast-check shrinks. */
+  readonly #obligationRuns = new Map<string, RunOutcome | Error>();
+  /** fast-check then shrinks that plan, which the failure of an obligation would lead astray. */
+  #hasPlanFailed = false;
   /** By project and its options. Finding them takes a deployment. */
   readonly #guesses = new Map<string, readonly Assumption[]>();
 
@@ -125,14 +131,35 @@ class PlanTests {
 
   async assertOne(plan: TestPlan): Promise<void> {
     const { outcome, describe } = await this.#run(plan, undefined);
+    this.#hasPlanFailed ||= describe !== undefined;
     if (describe !== undefined) throw await describe();
-    const judgement = judgeRuns([outcome], false);
+    const open = await this.#meetObligations(plan, outcome);
+    const alone = judgeRuns([outcome], false);
+    const judgement = { ...alone, notes: [...alone.notes, ...open] };
     const remedy = '\nEach plan must satisfy it, unless they run together: use holds(...).assert(plans).';
     // An entry that this plan does not need may apply to another.
     requireEvidence(
       { ...this.#withCaveats(judgement), warnings: [] },
       judgement.problems.length > 0 ? remedy : '',
     );
+  }
+
+  /**
+   * @returns the obligations that stay open
+   * @throws Error if the run that meets them fails
+   */
+  async #meetObligations(plan: TestPlan, own: RunOutcome): Promise<readonly Gap[]> {
+    const obligations = obligationPlanOf(plan);
+    if (obligations === undefined || this.#hasPlanFailed) return [];
+    const key = this.#systems.keyOf(plan);
+    let result = this.#obligationRuns.get(key);
+    if (result === undefined) {
+      const { outcome, describe } = await this.#run(obligations, undefined);
+      result = describe === undefined ? outcome : await describe();
+      this.#obligationRuns.set(key, result);
+    }
+    if (result instanceof Error) throw result;
+    return openObligations(judgeRuns([own, result], true).properties);
   }
 
   async assert(plans: fc.Arbitrary<TestPlan>, parameters: AssertParameters = {}): Promise<void> {

@@ -36,34 +36,34 @@ export async function searchPlans(
   if (signal !== undefined) checkSignal('assert.signal', signal);
   const plans = new WithChainedValues(given);
   const systems = new Systems();
+  const firstPlans = new Map<string, TestPlan>();
   const property = fc.asyncProperty(plans, async (plan) => {
     // Interrupts fast-check, which would shrink any other error.
     if (signal?.aborted) throw new fc.PreconditionFailure(true);
     const { describe } = await run(plan);
     if (describe !== undefined) throw new FailedPlan(describe);
-    systems.add(plan);
+    const key = systems.keyOf(plan);
+    if (!firstPlans.has(key)) firstPlans.set(key, plan);
   });
   const details = await fc.check(property, parameters);
   signal?.throwIfAborted();
   await report(details, parameters);
-  for (const plan of systems.firstPlans.values()) await meetObligations(plan, plans, run);
+  for (const plan of firstPlans.values()) await meetObligations(plan, plans, run);
 }
 
 /** Plans that differ only in their seeds and faults test one system. */
-class Systems {
-  readonly firstPlans = new Map<string, TestPlan>();
+export class Systems {
   /** Numbers the setup functions, which JSON leaves out. */
   readonly #scripts = new Map<unknown, number>();
 
-  add(plan: TestPlan): void {
+  keyOf(plan: TestPlan): string {
     const script = plan.scenario?.script;
     if (!this.#scripts.has(script)) this.#scripts.set(script, this.#scripts.size);
-    const key = JSON.stringify({
+    return JSON.stringify({
       ...obligationPlanOf(plan),
       seed: undefined,
       script: this.#scripts.get(script),
     });
-    if (!this.firstPlans.has(key)) this.firstPlans.set(key, plan);
   }
 }
 

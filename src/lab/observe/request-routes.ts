@@ -153,6 +153,14 @@ function isCutOff({ machine, task }: RunningContainer, swarm: Swarm): boolean {
   return isReplaced ? others.some(isCutFrom) : others.every(isCutFrom);
 }
 
+/** The backends of the load balancers on a path; none if it has no balancer. */
+export function balancedMachines(path: RequestPath, swarm: Swarm): readonly string[] {
+  const port = entranceOf(path, swarm)?.port;
+  if (port === undefined || path.from !== undefined) return [];
+  const balancers = balancersOf(swarm, port.publishedPort).filter(([name]) => name === (path.via ?? name));
+  return [...new Set(balancers.flatMap(([, { backends }]) => backends.map(({ host }) => host)))];
+}
+
 /** Those that stand in front of a published port. */
 function balancersOf({ world }: Swarm, port: number): readonly (readonly [string, LoadBalancerConfig])[] {
   return world.hostNames().flatMap((name) => {

@@ -1,4 +1,4 @@
-// Chooses a fault for the obligations that the rounds of a run have left open.
+// Chooses a fault for the obligations that the rounds of a run have left open, and then the hard faults.
 
 import { isOpen, type OpenTarget } from '../../lab/properties/obligations.ts';
 import { kindOfObligation, type Obligation, type ObligationKind } from '../../lab/properties/result.ts';
@@ -10,11 +10,12 @@ import { isMachineLoss } from '../sweep/obligations.ts';
 import { type FaultOptions, parseDurationRange } from './fault-options.ts';
 import { kindsOf } from './fault-rounds.ts';
 import { firstTargets, mayFailTogether } from './fault-targets.ts';
+import { type HardFault, hardFaults } from './hard-faults.ts';
 
 export interface Loss {
   readonly kind: FaultKind;
   readonly machines: readonly string[];
-  /** What it is to meet. */
+  /** What it is to meet; nothing for a hard fault. */
   readonly targets: readonly OpenTarget[];
 }
 
@@ -41,6 +42,8 @@ export class Losses {
   readonly #tries = new Map<Obligation, number>();
   /** As they were when the swarm last had no fault. */
   #known: readonly Loss[];
+  /** The keys of the hard faults so far. */
+  readonly #tried = new Set<string>();
 
   constructor(session: Session, options: FaultOptions) {
     this.#session = session;
@@ -48,20 +51,32 @@ export class Losses {
     this.#known = this.#inReach(true);
   }
 
-  /** Whether the options leave an open obligation in reach. It may be asked before the swarm has recovered. */
+  /** Whether an open obligation or a hard fault is in reach. It may be asked before the swarm has recovered. */
   get hasMore(): boolean {
-    return [...this.#known, ...this.#inReach(false)].some(({ targets }) =>
-      targets.some((each) => this.#isDue(each)),
-    );
+    const losses = [...this.#known, ...this.#inReach(false)];
+    const hasOpen = losses.some(({ targets }) => targets.some((each) => this.#isDue(each)));
+    return hasOpen || this.#nextHardFault() !== undefined;
   }
 
   /** The next fault. Call it once the swarm has recovered. */
   take(): Loss | undefined {
     this.#known = this.#inReach(true);
     const [loss] = this.#known;
-    for (const { obligation } of loss?.targets ?? [])
+    if (loss === undefined) return this.#takeHardFault();
+    for (const { obligation } of loss.targets)
       this.#tries.set(obligation, (this.#tries.get(obligation) ?? 0) + 1);
     return loss;
+  }
+
+  #nextHardFault(): HardFault | undefined {
+    return hardFaults(this.#session, this.#options).find(({ key }) => !this.#tried.has(key));
+  }
+
+  #takeHardFault(): Loss | undefined {
+    const fault = this.#nextHardFault();
+    if (fault === undefined) return undefined;
+    this.#tried.add(fault.key);
+    return { kind: fault.kind, machines: fault.machines, targets: [] };
   }
 
   /** The manager that should lead when it is lost, because its tasks are then replaced most slowly. */

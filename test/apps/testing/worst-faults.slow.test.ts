@@ -1,5 +1,6 @@
 // What `holds` and `assertScenario` find, or say that they have left out, however few plans they run.
 
+import fc from 'fast-check';
 import { assertScenario, holds, type Lab, plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
 import type { PlanOptions } from '../../../src/apps/testing/plan-options.ts';
@@ -84,6 +85,88 @@ describe('the obligations', () => {
       deploy(`--name cron ${onWorkers} ${flags}`)(lab);
     };
     expect((await obligationsOf('cron.running <= 1', { cluster: small, setup })).verdict).toBe('violated');
+  });
+});
+
+describe('the hard faults', () => {
+  const runs = 'web.running >= 1 within 1m';
+  const withNeed = (lab: Lab): void => {
+    lab.network.create('net');
+    lab.image('web:1', { needs: ['db:80'] });
+    deploy('--name db --network net --constraint node.hostname==worker1')(lab);
+    lab.docker(
+      `service create --name web --network net ${onWorkers} --constraint node.hostname!=worker1 web:1`,
+    );
+  };
+  const behind =
+    (...backends: string[]) =>
+    (lab: Lab): void => {
+      deploy('--name web -p 80:80 --constraint node.role==manager')(lab);
+      lab.loadBalancer('lb', { port: 80, backends });
+      lab.wait('10s');
+    };
+  const withClient = (lab: Lab): void => {
+    lab.network.create('net');
+    deploy(
+      '--name api --network net --constraint node.role==manager',
+      `--name web --network net ${onWorkers}`,
+    )(lab);
+    lab.wait('5s');
+  };
+
+  test.each<[string, string, PlanOptions, PlanOptions]>([
+    [
+      'lose a task with the quorum',
+      runs,
+      {
+        setup: deploy(`--name web ${onWorkers} --constraint node.hostname!=worker4`),
+        faults: { concurrent: 2, spare: ['worker4'] },
+      },
+      { faults: { concurrent: 2 } },
+    ],
+    [
+      'lose a task with the service that it needs',
+      runs,
+      { setup: withNeed, faults: { concurrent: 2 } },
+      { faults: { concurrent: 1 } },
+    ],
+    [
+      'lose the backends of a balancer',
+      'web responds via lb within 30s',
+      { setup: behind('worker4:80'), faults: { concurrent: 1 } },
+      { setup: behind('worker3:80', 'worker4:80') },
+    ],
+    [
+      'close the overlay port of a task',
+      'web:80 responds from api within 1m',
+      { setup: withClient, faults: { kinds: ['crash', 'closed-port'] } },
+      { faults: { kinds: ['crash'] } },
+    ],
+  ])('%s, if the options allow it', async (_, property, flawed, remedy) => {
+    const system = { cluster: { managers: 1, workers: 4 }, ...flawed };
+    expect((await obligationsOf(property, system)).verdict).toBe('violated');
+    expect((await obligationsOf(property, { ...system, ...remedy })).verdict).not.toBe('violated');
+  });
+});
+
+describe('under fc.asyncProperty, the predicate', () => {
+  const check = (flags: string, options: PlanOptions = {}) => {
+    const swarms = plans({ cluster: small, setup: deploy(`--name web ${onWorkers} ${flags}`), ...options });
+    const predicate = holds('web.running >= 1 within 1m', { failOn: 'caveat' });
+    return fc.check(fc.asyncProperty(swarms, predicate), { seed: 1, numRuns: 2 });
+  };
+
+  test('meets the obligations', async () => {
+    expect(String((await check('--restart-max-attempts 5')).errorInstance)).toContain('violated');
+    expect((await check('')).errorInstance).toBeNull();
+  });
+
+  test('has a caveat for those that are out of reach', async () => {
+    const { errorInstance } = await check('', {
+      cluster: { managers: 1, workers: 1 },
+      faults: { kinds: ['clock'] },
+    });
+    expect(String(errorInstance)).toContain('open-obligation');
   });
 });
 
