@@ -17,20 +17,22 @@ const sentences = {
   en: {
     notRun: 'This command has not run yet.',
     noOutput: 'No output.',
+    untrue: 'That is not true yet.',
     succeeds: 'The suggested commands succeed.',
     noFile: 'There is no such file.',
     relapse: 'That is true now, but it does not last.',
-    restart: 'That is true now, but no longer once the tasks are restarted.',
+    restart: 'That is true now, but would not be again if the containers were killed.',
     unharmed: 'Every service keeps its application and its data, and still runs.',
     startAgain: ' That cannot be undone, so start again.',
   },
   zh: {
     notRun: '这条命令还没有运行。',
     noOutput: '没有输出。',
+    untrue: '这一点还不成立。',
     succeeds: '建议的命令执行成功。',
     noFile: '没有这个文件。',
     relapse: '此刻成立，但不能持续。',
-    restart: '此刻成立，但任务重启之后就不再成立。',
+    restart: '此刻成立，但如果容器被杀掉，就无法恢复。',
     unharmed: '所有服务照常运行，应用和数据都不变。',
     startAgain: '这无法撤销，请重新开始。',
   },
@@ -39,7 +41,7 @@ const sentences = {
 /** @param hasGoal whether the step has an `until` block */
 export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): UnmetText {
   const { expected, found, isInvalid, isLater, isAfterRestart, damage, commandError } = unmet;
-  const { notRun, noOutput, noFile, relapse, restart, succeeds } = sentences[language];
+  const { notRun, noOutput, untrue, noFile, relapse, restart, succeeds } = sentences[language];
   if (damage !== undefined) return damageText(damage, language);
   if (commandError !== undefined)
     return {
@@ -53,7 +55,9 @@ export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): U
       found: { kind: 'sentence', text: notRun },
       isInvalid,
     };
-  const nothing = fileTest.test(expected.text) ? noFile : noOutput;
+  // With a sentence in its place, the learner does not see the command that had no output.
+  const silent = expected.comment === undefined ? noOutput : untrue;
+  const nothing = fileTest.test(expected.text) ? noFile : silent;
   const later = isAfterRestart ? restart : isLater && relapse;
   const sentence = later ?? (found === '' ? nothing : unmet.observation?.[language]);
   return {

@@ -122,7 +122,10 @@ describe('a repair', () => {
       const unmet = player.unmet();
       outcomes.push(unmet && unmetText(unmet, true, 'en').found.text);
     }
-    expect(outcomes).toEqual([undefined, 'That is true now, but no longer once the tasks are restarted.']);
+    expect(outcomes).toEqual([
+      undefined,
+      'That is true now, but would not be again if the containers were killed.',
+    ]);
   });
 
   test('may remove what the solution removes', async () => {
