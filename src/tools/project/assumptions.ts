@@ -38,7 +38,10 @@ export interface Assumption<Text = string> {
    * The likeliest settings that would replace it. Only a guess that can be a question has them.
    * @internal
    */
-  readonly answer?: readonly { readonly at: readonly string[]; readonly value: string | number }[];
+  readonly answer?: readonly {
+    readonly at: readonly string[];
+    readonly value: string | number | readonly string[];
+  }[];
 }
 
 /** @internal */

@@ -64,11 +64,23 @@ export function skippedCells(skipped: readonly SkippedStack[]): readonly Cell[] 
 }
 
 export function skippedCaveats(skipped: readonly SkippedStack[]): readonly StackCaveat[] {
-  return skipped.flatMap(({ stack, kind, reason }) =>
-    kind === 'unused' && typeof reason !== 'string'
-      ? { id: 'stack-left-out', kind: 'condition', subject: stack, text: inEnglish(reason), message: reason }
-      : [],
-  );
+  return skipped.flatMap(({ stack, kind, reason, chosen }): readonly StackCaveat[] => {
+    if (kind !== 'unused' || typeof reason === 'string') return [];
+    const answer = chosen?.map(([name, paths]) => ({
+      at: ['stacks', name],
+      value: paths.length > 1 ? paths : paths.join(''),
+    }));
+    return [
+      {
+        id: 'stack-left-out',
+        kind: 'condition',
+        subject: stack,
+        text: inEnglish(reason),
+        message: reason,
+        ...(answer && { answer }),
+      },
+    ];
+  });
 }
 
 /** A file that the project's commands never deploy causes no error. */

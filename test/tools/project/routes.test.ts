@@ -109,6 +109,24 @@ test.each([
     web(),
     ['http://a.test edge web', unknown('http://a.test', 'the value of one of its options is not known')],
   ],
+  [
+    edge('image: dockerflow/docker-flow-proxy'),
+    web("'com.df.serviceDomain=$SHOP,$WIKI', com.df.servicePath.1=/x"),
+    [
+      'https://shop/x edge web',
+      'https://wiki/x edge web',
+      unknown('https://shop/x and https://wiki/x', 'it is not one of the simulated proxies'),
+    ],
+  ],
+  [
+    edge('image: traefik:1.7'),
+    web("'traefik.a.frontend.rule=Host:$SHOP', 'traefik.b.frontend.rule=PathPrefixStrip: /b'"),
+    [
+      'https://shop edge web',
+      'https://*/b edge web',
+      unknown('https://shop and https://*/b', 'it is not one of the simulated proxies'),
+    ],
+  ],
   [edge('image: me/traefik-dns'), web(), ['edge:80 edge']],
   [
     edge('image: nginxproxy/nginx-proxy'),

@@ -74,6 +74,7 @@ test.each([
   ['error', 'cannot parse', {}, site("routers.w.rule=Host('a.test')")],
   ['error', 'no Docker socket', { volumes: [] }, site()],
   ['error', 'swarmMode', { image: 'traefik:v2.11' }, site()],
+  ['error', 'tag latest', { image: 'traefik', command: ['--providers.docker.swarmmode'] }, site()],
   ['error', 'API 1.24', { image: 'traefik:v3.6.0' }, site()],
   [
     'error',
@@ -217,4 +218,11 @@ test('the lost machine may be the leader with the only replica, which took 52 s 
   const result = await check(stacks, 'machine lost', { managers: 3, workers: 2 });
   expect(Number(/back within (\d+)/.exec(rowOf(result) ?? '')?.[1])).toBeGreaterThanOrEqual(52);
   expect(timeNotes(result.addresses)).toHaveLength(1);
+});
+
+test('two unset variables in a Caddyfile are two sites', async () => {
+  const proxy = { ...front('caddy', '/etc/caddy/Caddyfile'), environment: ['SHOP=$A', 'WIKI=$B'] };
+  const settings = ['SHOP', 'WIKI'].map((name) => `http://{$${name}} {\nreverse_proxy web:80\n}\n`).join('');
+  const { addresses } = await check(load({ proxy, web: { image: 'nginx' } }, { settings }), 'deploy');
+  expect(addresses.map(({ address }) => address)).toEqual(['http://shop', 'http://wiki']);
 });

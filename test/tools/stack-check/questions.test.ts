@@ -5,12 +5,14 @@ import { noColour } from '../../../src/lab/base/screen.ts';
 import { generateSetup } from '../../../src/tools/project/cluster/cluster.ts';
 import { noSettings, readSettings } from '../../../src/tools/project/load/settings.ts';
 import { openStack } from '../../../src/tools/project/load/stack-file.ts';
+import { stackFilesOf } from '../../../src/tools/project/project.ts';
 import { chinese } from '../../../src/tools/stack-check/catalogue/chinese.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { commonFolders } from '../../../src/tools/stack-check/report/common-folders.ts';
 import { questionsOf } from '../../../src/tools/stack-check/report/questions.ts';
 import { reportText } from '../../../src/tools/stack-check/report/text.ts';
 import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
+import { loaded } from '../project/in-memory.ts';
 import { graded, postgres } from './checks.ts';
 import { englishLines } from './chinese.ts';
 
@@ -57,6 +59,22 @@ describe('the generated swarm', () => {
     expect(clusterFor(pinned('x', 'y', 'z'), size).names).toEqual({ managers: ['z'], workers: ['y', 'x'] });
   });
 
+  test.each([
+    ['n1', 1],
+    ['n2', 2],
+  ])('keeps the labels of a script on n1 and %s on %i machines', (node, machines) => {
+    const nodeLabels = [
+      ['n1', 'a=1'],
+      [node, 'b=1'],
+    ] as const;
+    const stacks = stacksOf(database(where('node.labels.a == 1')), database(where('node.labels.b == 1')));
+    const { cluster } = generateSetup(
+      stacks.map((stack) => openStack({ ...stack, nodeLabels })),
+      noSettings,
+    );
+    expect(Object.keys(cluster.nodes ?? {})).toHaveLength(machines);
+  });
+
   test('has one machine with the label of two servers in different stacks', () => {
     const store = `volumes: { files: {} }\nservices: { s: { image: minio/minio, volumes: ['files:/data'], ${where('node.labels.disk == big')} } }`;
     expect(Object.keys(clusterFor([store, store]).nodes ?? {})).toHaveLength(1);
@@ -78,6 +96,16 @@ describe('the number of machines', () => {
     const result = await check([database(), site(where('node.role == worker'))], 'managers: 1');
     expect(graded(result)).toEqual(['error data-left-behind a_db']);
     expect(printedAnswers(result).trim()).toBe('workers: 1');
+  });
+
+  test('is asked for a single stack if an address survives only because there are several managers', async () => {
+    const texts = [site(where('node.role == manager'))];
+    const guessed = await check(texts, 'workers: 0', ['machine lost']);
+    expect(questionsOf(guessed).map(({ text }) => text)).toEqual([
+      expect.stringContaining('takes down web:80'),
+    ]);
+    expect(printedAnswers(guessed).trim()).toBe('managers: 1');
+    expect(topics(await check([site()], 'workers: 0', ['machine lost']))).toEqual([]);
   });
 
   test('is asked if a pass rests on one machine, unless that is accepted', async () => {
@@ -131,4 +159,17 @@ test.each([
   ['$DATA/a $DATA/b rows rows', '$DATA rows'],
 ])('%s are asked about as %s', (names, folders) => {
   expect(commonFolders(names.split(' '))).toEqual(folders.split(' '));
+});
+
+test('two alternatives are a question, and the printed answer settles it', async () => {
+  const files = {
+    'a.yml': 'services:\n  web: { image: nginx, ports: ["80:80"] }',
+    'b.yml': 'services:\n  app: { image: httpd, ports: ["80:80"] }',
+  };
+  const { project } = loaded(files);
+  const settings = { skipped: project.skipped, managers: 1, workers: 0, groups: new Set([]) };
+  const guessed = await checkStack(stackFilesOf(project), settings);
+  expect([topics(guessed), printedAnswers(guessed).trim()]).toEqual([['files'], 'stacks: { "a": a.yml }']);
+  const answered = loaded({ ...files, 'swarmlab.yml': printedAnswers(guessed) });
+  expect([answered.stacks, answered.skipped]).toEqual([['a a.yml'], []]);
 });

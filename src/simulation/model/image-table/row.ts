@@ -149,7 +149,11 @@ export interface ImageKind {
     readonly by: RegExp;
     readonly unless?: RegExp;
     readonly port?: RegExp;
+    /** Matches each of several rules. Default: all labels are one rule. */
+    readonly rules?: RegExp;
+    /** The lists in a rule. */
     readonly hosts?: RegExp;
+    readonly paths?: RegExp;
   };
   /** Another image is a build of this proxy if its options match, or if its name does and it mounts the Docker socket. */
   readonly customBuild?: { readonly options: RegExp; readonly name: RegExp };

@@ -54,7 +54,9 @@ export const webServers: Rows = {
       by: /^traefik\./m,
       unless: /^traefik\.enable=false$/m,
       port: /^\S*\.port=(\d+)/m,
-      hosts: /frontend\.rule=Host: ?([^;\n]+)/,
+      rules: /frontend\.rule=.*/g,
+      hosts: /[=;] ?Host: ?([^;]+)/,
+      paths: /[=;] ?Path(?:Prefix)?(?:Strip)?: ?([^;]+)/,
     },
     customBuild: {
       options: /(?:--providers\.|TRAEFIK_PROVIDERS_)(?:docker|swarm)/i,
@@ -132,7 +134,12 @@ export const webServers: Rows = {
     respondsAfter: '1s',
     data: [],
     isProxy: true,
-    routes: { by: /^VIRTUAL_HOST=/m, port: /^VIRTUAL_PORT=(\d+)/m, hosts: /^VIRTUAL_HOST=(.+)/m },
+    routes: {
+      by: /^VIRTUAL_HOST=/m,
+      port: /^VIRTUAL_PORT=(\d+)/m,
+      hosts: /^VIRTUAL_HOST=(.+)/m,
+      paths: /^VIRTUAL_PATH=(\/.*)/m,
+    },
   },
   'docker-flow-proxy': {
     names: 'docker-flow-proxy',
@@ -140,7 +147,12 @@ export const webServers: Rows = {
     respondsAfter: '1s',
     data: [],
     isProxy: true,
-    routes: { by: /^com\.df\./m, hosts: /^com\.df\.serviceDomain=(.+)/m, port: /^\S*\.port=(\d+)/m },
+    routes: {
+      by: /^com\.df\./m,
+      hosts: /^com\.df\.serviceDomain(?:\.\d+)?=(.+)/m,
+      paths: /^com\.df\.servicePath(?:\.\d+)?=(.+)/m,
+      port: /^\S*\.port=(\d+)/m,
+    },
     builds: {
       'dockerflow/docker-flow-proxy': {
         healthCheck: healthCheck('check.sh', { interval: 5, timeout: 10, startPeriod: 3 }),

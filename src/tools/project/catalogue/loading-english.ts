@@ -4,9 +4,9 @@ export const loading = {
   notDeployed: (paths: string) =>
     `no command deploys ${paths}, so the check leaves that out (to add it, list it under stacks: in swarmlab.yml)`,
   otherFiles: (stack: string, paths: string, others: string) =>
-    `the stack ${stack} is ${paths}, without ${others} (to choose, list it under stacks: in swarmlab.yml)`,
+    `the stack ${stack} is ${paths}, without ${others}`,
   samePort: (paths: string, stack: string, port: string) =>
-    `${paths} is not deployed, because ${stack} has the port ${port} (to choose, list one under stacks: in swarmlab.yml)`,
+    `${paths} is not deployed, because ${stack} has the port ${port}`,
   rejectedAndUnused: (error: string) =>
     `this file is not deployed as a stack, because Docker rejects it: ${error}`,
   rejectedAsWritten: (error: string) =>

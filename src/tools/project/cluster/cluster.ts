@@ -49,7 +49,7 @@ export function generateSetup(stacks: readonly OpenStack[], settings: Settings):
     size,
     placed.map(({ constraints }) => constraints),
   );
-  const labels = labelsFor(placed, machines, settings.labels);
+  const labels = labelsFor(placed, machines, settings.labels, stacks[0]?.nodeLabels ?? []);
   const platforms = platformsFor(placed, machines);
   const resources = resourcesFor(
     configs.flatMap(({ services }) => [...services.values()]),

@@ -4,6 +4,8 @@ import type { MachineRequest } from '../../../lab/setup/cluster.ts';
 import type { Constraint } from '../../../simulation/model/constraint.ts';
 import { allowed, type Machine, namesMachine, type Placement, preferred } from './machines.ts';
 
+type NodeLabels = readonly (readonly [node: string, label: string])[];
+
 interface RequiredLabel {
   readonly kind: 'labels' | 'engineLabels';
   readonly label: string;
@@ -15,12 +17,14 @@ interface RequiredLabel {
  * A label that pins a service with local files goes on one machine per replica, and different labels go on
  * different machines. Any other label goes on all eligible machines, which are divided among its values.
  * @param counts the user's number of machines, by `KEY=VALUE`
+ * @param scripted what the project's commands give to which node. The labels of one node stay together
  * @returns the labels by machine
  */
 export function labelsFor(
   placed: readonly Placement[],
   machines: readonly Machine[],
   counts: ReadonlyMap<string, number>,
+  scripted: NodeLabels,
 ): ReadonlyMap<string, MachineRequest> {
   const required = requiredLabels(placed);
   const assigned = new Map<RequiredLabel, readonly Machine[]>();
@@ -39,7 +43,9 @@ export function labelsFor(
       const pool = preferred(eligible);
       const rank = (machine: Machine): number => {
         const labels = labelsOn(machine);
-        const alsoRequired = labels.filter((other) => other.users.includes(user)).length;
+        const alsoRequired = labels.filter(
+          (other) => other.users.includes(user) || shareNode(each, other, scripted),
+        ).length;
         return (
           Number(chosen.has(machine)) * 1e6 +
           alsoRequired * 1e4 +
@@ -70,6 +76,12 @@ export function labelsFor(
     assigned.set({ kind: 'labels', label, value, users: [] }, ordered.slice(0, wanted));
   }
   return new Map(machines.map((machine) => [machine.name, requestFor(labelsOn(machine))]));
+}
+
+function shareNode(one: RequiredLabel, other: RequiredLabel, scripted: NodeLabels): boolean {
+  const nodesOf = ({ label, value }: RequiredLabel): readonly string[] =>
+    scripted.filter(([node, pair]) => node !== '' && pair === `${label}=${value}`).map(([node]) => node);
+  return nodesOf(one).some((node) => nodesOf(other).includes(node));
 }
 
 function requestFor(required: readonly RequiredLabel[]): MachineRequest {

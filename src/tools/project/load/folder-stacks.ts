@@ -55,10 +55,6 @@ export function searchedFolder(loader: FolderLoader): FolderStacks {
   const all = openStacks(candidatesOf(files, guessed, runs), loader);
   const undeployed = undeployedStacks(all);
   const possible = all.filter((stack) => !undeployed.includes(stack));
-  const unused = [
-    ...undeployedNote(undeployed),
-    ...possible.flatMap(({ candidate }) => rivalNote(candidate)),
-  ];
   const beaten = alternatives(possible.filter(isOpened));
   const stacks = inDeploymentOrder(
     possible.filter(({ file }) => beaten.every(({ stack }) => stack !== file.stack)),
@@ -78,7 +74,13 @@ export function searchedFolder(loader: FolderLoader): FolderStacks {
     throw new ScenarioFailure(
       'no file in this folder has services that all have an image: list the right files under stacks: in swarmlab.yml',
     );
-  return resultOf(stacks, [...unused, ...beaten], runs);
+  const choice = { chosen: chosen.map(({ candidate }) => [candidate.name, candidate.paths] as const) };
+  const rivals = [...stacks.flatMap(({ candidate }) => rivalNote(candidate)), ...beaten];
+  return resultOf(
+    stacks,
+    [...undeployedNote(undeployed), ...rivals.map((each) => ({ ...each, ...choice }))],
+    runs,
+  );
 }
 
 function runsOf(

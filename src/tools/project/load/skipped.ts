@@ -21,6 +21,8 @@ export interface SkippedStack {
   readonly reason: Text;
   /** The variables for which it needs values. */
   readonly unset?: readonly string[];
+  /** For one of several alternatives: all stacks that were taken, in their order. */
+  readonly chosen?: readonly (readonly [stack: string, paths: readonly string[]])[];
 }
 
 export type WrittenStack = Omit<StackFile, 'env'>;

@@ -108,7 +108,7 @@ function definedName(
   return candidates.find((value) => others.every(({ standIn }) => standIn !== value)) ?? candidates[0];
 }
 
-function wordOf(name: string, { stack, ownVariables = [] }: StackPlace): string {
+export function wordOf(name: string, { stack, ownVariables = [] }: StackPlace = {}): string {
   const text = ownVariables.includes(name) ? `${stack}_${name}` : name;
   return text.toLowerCase().replace(/_+/g, '-').replace(/^-|-$/g, '') || 'unset';
 }

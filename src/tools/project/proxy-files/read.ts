@@ -7,6 +7,7 @@ import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { attempt } from '../../../simulation/model/failure.ts';
 import type { FileTree } from '../load/file-tree.ts';
 import type { OpenStack } from '../load/stack-file.ts';
+import { placeholder, wordOf } from '../load/variables.ts';
 import { profileOf } from '../services/images.ts';
 import { readCaddyfile } from './caddyfile.ts';
 import { type Format, formatOf, mayHaveRoutes } from './formats.ts';
@@ -98,7 +99,13 @@ function textsAt(
 }
 
 function parse(format: Format, texts: MountedTexts, service: Mapping, all: readonly OpenStack[]): ProxyFiles {
-  const env = new Map(pairsAt(service, 'environment'));
+  // Two unset variables must not name one site.
+  const env = new Map(
+    pairsAt(service, 'environment').map(([name, value]) => [
+      name,
+      value === placeholder ? wordOf(name) : value,
+    ]),
+  );
   switch (format) {
     case 'nginx':
       return readNginx(texts, env);

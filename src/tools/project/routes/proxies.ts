@@ -9,7 +9,11 @@ import {
   tcpPortsOf,
 } from '../../../lab/observe/addresses.ts';
 import { isApiRefused } from '../../../simulation/agent/proxy/poll.ts';
-import { parseWebAddress, type WebAddress } from '../../../simulation/model/networking/web-address.ts';
+import {
+  anyHost,
+  parseWebAddress,
+  type WebAddress,
+} from '../../../simulation/model/networking/web-address.ts';
 import { listIn } from '../../../simulation/model/proxy/options.ts';
 import { products } from '../../../simulation/model/proxy/products.ts';
 import { type Definitions, serviceAtHost } from '../../../simulation/model/proxy/references.ts';
@@ -151,13 +155,19 @@ function productOf(service: StackService): ProductName | undefined {
   const rows = rowOf(profile).products ?? [];
   const version = versionOf(service);
   const byTag = rows.find(([tag]) => tag.test(version))?.[1];
-  if (/^v?\d/.test(version)) return byTag;
+  if (/^v?\d/.test(version) || isLatest(service)) return byTag;
   // Without a version in the tag, the options show which one the file was written for.
   const fits = (name: ProductName | undefined): boolean => {
     const settings = name && products[name].settings(proxyInputOf(spec, proxyFiles?.settings));
     return settings !== undefined && !settings.unread && !settings.ignoresServices;
   };
   return [byTag, ...rows.map(([, name]) => name)].find(fits) ?? byTag;
+}
+
+/** A deploy pulls the newest release, whichever one the file was written for. */
+function isLatest({ image, profile }: StackService): boolean {
+  const isOfficial = profileOf(image).kind === profile.kind && !profile.isRebuilt;
+  return isOfficial && !image.includes('@') && ['', 'latest'].includes(tagOf(image));
 }
 
 function whyUnread(
@@ -292,15 +302,25 @@ function mayBeOwn(name: string, own: readonly string[], stacks: readonly OpenSta
   );
 }
 
-/** The hosts in the labels or variables of a proxy without a row, such as `VIRTUAL_HOST`. */
+/** The hosts and paths in the labels or variables of a proxy without a row, such as `VIRTUAL_HOST`. */
 function plainAddresses(proxy: StackService, { spec }: StackService): ProxyLink['addresses'] {
-  const { hosts, unless } = rowOf(proxy.profile).routes ?? {};
+  const { rules = /.+/gs, hosts, paths, unless } = rowOf(proxy.profile).routes ?? {};
   const ports = tcpPortsOf(proxy.spec);
   const secure = ports.find(({ targetPort }) => targetPort === 443);
   const port = secure ?? ports.find(({ targetPort }) => targetPort === 80);
   if (port === undefined || unless?.test(labelLines(spec))) return [];
-  return listIn(hosts?.exec(labelLines(spec))?.[1]).flatMap((host) => {
-    const address = parseWebAddress(`http${secure ? 's' : ''}://${host}:${port.publishedPort}`);
-    return address === undefined ? [] : { address, isOwn: false, priority: 0 };
-  });
+  return (labelLines(spec).match(rules) ?? [])
+    .flatMap((rule) => hostsWithPaths(hosts?.exec(rule)?.[1], paths?.exec(rule)?.[1]))
+    .flatMap(([host, path]) => {
+      const address = parseWebAddress(`http${secure ? 's' : ''}://${host}:${port.publishedPort}${path}`);
+      return address === undefined ? [] : { address, isOwn: false, priority: 0 };
+    });
+}
+
+/** The stand-in for an unset variable has no slash. */
+function hostsWithPaths(hosts?: string, paths?: string): readonly (readonly [string, string])[] {
+  if (hosts === undefined && paths === undefined) return [];
+  return listIn(hosts ?? anyHost).flatMap((host) =>
+    listIn(paths ?? '/').map((path) => [host, path.replace(/^\/?/, '/')] as const),
+  );
 }

@@ -184,7 +184,7 @@ export function staleAddresses(
   return {
     name: 'stale-addresses',
     promise: 'change',
-    breaks: msg('failsInUpdate', worst.address, worst.staleFor, name),
+    breaks: msg('failsInUpdate', worst.address, worst.failsFor, name, worst.staleFor),
     why: msg('staleAddresses', proxy, labels.interval / second),
     cause: serviceLabels,
     guesses: stopsServingGuess(service, labels.interval),

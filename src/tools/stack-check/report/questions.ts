@@ -4,19 +4,20 @@ import type { Group } from '../../../lab/base/groups.ts';
 import { atMost } from '../../brief/brief.ts';
 import type { Size } from '../../project/cluster/machines.ts';
 import { isOneMachine } from '../../project/cluster/size.ts';
+import type { AddressAnswer } from '../../project/routes/answers.ts';
 import { isIn } from '../../project/services/storage.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { aboutLocalFiles } from '../causes.ts';
 import { type Finding, type Guess, occurrences, servicesIn } from '../finding.ts';
 import type { Change } from '../fixes/change.ts';
-import { labelsOf, stackCount } from '../judge/guesses.ts';
+import { isOnManagers, labelsOf, stackCount } from '../judge/guesses.ts';
 import type { StackCaveat, StackResult } from '../result.ts';
 import { commonFolders } from './common-folders.ts';
 
 /** One guess, such as that images have no health check of their own. */
 export interface Question<F extends Finding = Finding> {
   /** All but `other` are about the swarm. */
-  readonly topic: 'machines' | 'machine size' | 'labels' | 'storage' | 'other';
+  readonly topic: 'files' | 'machines' | 'machine size' | 'labels' | 'storage' | 'other';
   readonly text: string;
   /** Each settles it. A number or a size in their changes may be replaced by the user's own. */
   readonly answers: Group<Answer>;
@@ -53,6 +54,7 @@ const swarmQuestions = {
   'node-label': labelsQuestion,
   'local-path': localPathsQuestion,
   'shared-path': sharedPathsQuestion,
+  'stack-left-out': filesQuestion,
 };
 
 /**
@@ -129,16 +131,31 @@ function sizeWith(changes: readonly Change[], { managers, workers }: Size): Size
 /** Whether a result that is no finding depends on the guess. */
 function decidesVerdict(
   { id, kind, subject = '', answer = [], accepted }: StackCaveat,
-  { addresses, services }: Result<Finding>,
+  result: Result<Finding>,
 ): boolean {
+  const { addresses, services } = result;
   if (accepted !== undefined) return false;
   if (kind === 'condition') return true;
   const surviving = addresses.filter(({ faults }) => faults.state === 'up' || faults.state === 'unknown');
   // Several stacks are a real system, and not a file that may be deployed anywhere.
-  if (id === 'swarm-size') return stackCount(services) > 1 && addresses.length > 0;
+  if (id === 'swarm-size')
+    return (stackCount(services) > 1 && addresses.length > 0) || needSecondManager(answer, result).length > 0;
   if (id !== 'node-label' || answer.every(({ value }) => value === 1)) return false;
   const labelled = services.filter((service) => labelsOf(service).includes(subject));
   return surviving.some(({ route }) => route.some((stop) => labelled.some(({ name }) => name === stop.name)));
+}
+
+/** The addresses that survive the loss of a manager only because the swarm is assumed to have several. */
+function needSecondManager(smallest: readonly Change[], result: Result<Finding>): readonly string[] {
+  if (result.managers === 1 || sizeWith(smallest, result).managers > 1) return [];
+  const onManagers = result.services.filter(isOnManagers).map(({ name }) => name);
+  const survivesManager = ({ faults, route }: AddressAnswer): boolean => {
+    if (faults.state === 'broken' || faults.state === 'not tested') return false;
+    const weak = faults.state === 'down' ? faults.at.map(({ hop }) => hop) : [];
+    const stops = route.filter(({ name }) => onManagers.includes(name));
+    return stops.length > 0 && stops.every(({ name }) => !weak.includes(name));
+  };
+  return result.addresses.filter(survivesManager).map(({ address }) => address);
 }
 
 /** Of two changes to one setting, it keeps the last. */
@@ -167,10 +184,24 @@ function machinesQuestion(basis: Basis, t: Catalogue): Wording {
   };
   const asAssumed = smallest.map((change) => ({ ...change, value: assumed(change) }));
   const first = answer(larger.length > 0 ? distinct([...asAssumed, ...larger]) : smallest);
+  const resting = needSecondManager(smallest, basis.result);
+  const text = t.sentences([
+    t.howManyMachines(t.machines(managers, workers)),
+    ...(resting.length === 0 ? [] : [t.downWithOnlyManager(t.list(resting, 2))]),
+  ]);
   return {
     topic: 'machines',
-    text: isOneMachine(basis.result) ? t.isItOneMachine() : t.howManyMachines(t.machines(managers, workers)),
+    text: isOneMachine(basis.result) ? t.isItOneMachine() : text,
     answers: [first, ...[answer(asAssumed)].filter(({ label }) => label !== first.label)],
+  };
+}
+
+function filesQuestion(basis: Basis, t: Catalogue): Wording {
+  const choices = basis.caveats.map(({ text }) => text);
+  return {
+    topic: 'files',
+    text: t.whichFiles(t.semicolonSeparated(atMost(3, choices, t.andMore))),
+    answers: [{ label: t.yesOrNo(true), changes: distinct(answersOf(basis)) }],
   };
 }
 

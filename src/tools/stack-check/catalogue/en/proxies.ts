@@ -19,7 +19,7 @@ export const proxies = {
     'in a swarm, Traefik skips a service without the label traefik.http.services.NAME.loadbalancer.server.port',
   bothPrefixes: () => 'Traefik skips a service that has both traefik.docker.* and traefik.swarm.* labels',
   noProvider: () =>
-    'Traefik reads the labels of services only with --providers.swarm, or in version 2 with --providers.docker.swarmMode',
+    'Traefik reads the labels of services only with --providers.swarm, or in version 2 with --providers.docker.swarmMode. Version 3, which the tag latest is, does not start with that',
   noSocket: (proxy: string) =>
     `${proxy} cannot read labels: it mounts no Docker socket, and names no other endpoint`,
   oldApi: (proxy: string, api: string, engine: string) =>
@@ -48,8 +48,8 @@ export const proxies = {
   wrongNetwork: (proxy: string, name: string) => `${proxy} may pick the wrong network for ${name}`,
   randomNetwork: (name: string, networks: string, named: string, wrong: string) =>
     `${name} is on ${networks}, and ${named === '' ? 'no label that it reads names one' : `none of them is called ${named}`}. Each poll picks one at random, and requests over ${wrong} time out`,
-  failsInUpdate: (address: string, time: number, name: string) =>
-    `${address} fails requests for ${seconds(time)} during an update of ${name}`,
+  failsInUpdate: (address: string, time: number, name: string, stale: number) =>
+    `${address} fails requests for ${seconds(time)} during an update of ${name}${seconds(stale) === seconds(time) ? '' : `, for ${seconds(stale)} of which they go to stopped tasks`}`,
   staleAddresses: (proxy: string, interval: number) =>
     `${proxy} sends requests to the addresses of tasks, which it polls every ${seconds(interval)}, so it still uses those of stopped tasks`,
   failsWithoutFault: (address: string) => `${address} fails without a fault`,

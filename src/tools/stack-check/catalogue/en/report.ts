@@ -159,6 +159,8 @@ export const report = {
       ? 'one machine'
       : `${count(managers, 'manager')} and ${count(workers, 'worker')}`,
   howManyMachines: (assumed: string) => `How many machines are there? Assumed: ${assumed}.`,
+  downWithOnlyManager: (addresses: string) => `With only one manager, its loss takes down ${addresses}.`,
+  whichFiles: (assumed: string) => `Which files do you deploy? Assumed: ${assumed}.`,
   isItOneMachine: () =>
     'How many machines are there? Assumed: one, since every service is constrained to a manager. With more managers, services can move away from their data.',
   howLargeMachines: (cpus: number, memory: number) =>

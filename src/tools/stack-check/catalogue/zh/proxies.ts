@@ -27,7 +27,7 @@ export const proxies: typeof english = {
     '在集群中，Traefik 会跳过没有标签 traefik.http.services.NAME.loadbalancer.server.port 的服务',
   bothPrefixes: () => 'Traefik 会跳过同时带有 traefik.docker.* 和 traefik.swarm.* 标签的服务',
   noProvider: () =>
-    '只有加上 --providers.swarm（版本 2 是 --providers.docker.swarmMode），Traefik 才读取服务的标签',
+    '只有加上 --providers.swarm（版本 2 是 --providers.docker.swarmMode），Traefik 才读取服务的标签。latest 是版本 3，带上后一个选项就无法启动',
   noSocket: (proxy) => zh`${proxy} 读不到标签：它没有挂载 Docker 套接字，也没有指定其他端点`,
   oldApi: (proxy, api, engine) =>
     zh`${proxy} 请求 API ${api}，而 Docker Engine ${engine} 拒绝这个版本。Traefik 从 2.11.31 和 3.6.1 起才会协商版本`,
@@ -48,8 +48,8 @@ export const proxies: typeof english = {
   wrongNetwork: (proxy, name) => zh`${proxy} 可能为 ${name} 选错网络`,
   randomNetwork: (name, networks, named, wrong) =>
     zh`${name} 连接了 ${networks}，而${named === '' ? '代理读取的标签没有指定用哪一个' : `其中没有名为 ${named} 的网络`}。每次轮询都随机选一个，经过 ${wrong} 的请求会超时`,
-  failsInUpdate: (address, time, name) =>
-    zh`更新 ${name} 期间，发往 ${address} 的请求会失败 ${seconds(time)}`,
+  failsInUpdate: (address, time, name, stale) =>
+    zh`更新 ${name} 期间，发往 ${address} 的请求会失败 ${seconds(time)}${seconds(stale) === seconds(time) ? '' : zh`，其中 ${seconds(stale)}发往已停止的任务`}`,
   staleAddresses: (proxy, interval) =>
     zh`${proxy} 把请求直接发往任务的地址，每 ${seconds(interval)}才轮询一次，所以还在使用已停止任务的地址`,
   failsWithoutFault: (address) => zh`即使没有故障，${address} 也无法访问`,

@@ -173,6 +173,8 @@ export const report: typeof english = {
   machines: (managers, workers) =>
     managers + workers === 1 ? '一台机器' : zh`${managers} 个管理节点和 ${workers} 个工作节点`,
   howManyMachines: (assumed) => zh`一共有多少台机器？假设：${assumed}。`,
+  downWithOnlyManager: (addresses) => zh`如果只有一个管理节点，失去它就无法访问${addresses}。`,
+  whichFiles: (assumed) => zh`你部署哪些文件？假设：${assumed}。`,
   isItOneMachine: () =>
     '一共有多少台机器？假设：一台，因为每个服务都被约束在管理节点上。如果有更多管理节点，服务可能离开它的数据。',
   howLargeMachines: (cpus, memory) => zh`每台机器有多大？假设：${cpus} 个 CPU 和 ${memory} GiB 内存。`,
