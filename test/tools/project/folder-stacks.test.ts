@@ -132,3 +132,16 @@ test('a stack that a manager rejects is an error, and one that no script deploys
   expect(verdictOf({ ...result, failOn: 'error' })).toBe('violated');
   expect(() => new Deployments(project)).toThrow('a.yml:4: service web: undefined network');
 });
+
+test.each([
+  ['jenkins', ['ci ci/stack.yml', 'web web.yml']],
+  ['web', ['web web.yml']],
+])('a stack named ci is left out only as a copy of another: %s', (service, expected) => {
+  const { stacks } = loaded({
+    'ci/stack.yml': `services:\n  ${service}:\n    image: example/app\n`,
+    'ci/up.sh': 'docker stack deploy -c stack.yml ci',
+    'web.yml': web(),
+    'up.sh': 'docker stack deploy -c web.yml web',
+  });
+  expect(stacks.toSorted()).toEqual(expected);
+});

@@ -46,6 +46,7 @@ async function inferred(text: string, settings = ''): Promise<readonly string[]>
 
 const unknown = (address: string, reason: string) =>
   `the route of ${address} works behind edge, where it is unknown: ${reason}`;
+const otherProxy = unknown('edge:80', 'it is not one of the simulated proxies');
 const noRoutes = unknown('edge:80', 'no labels of the project give it a route');
 
 test.each([
@@ -127,7 +128,9 @@ test.each([
       unknown('https://shop and https://*/b', 'it is not one of the simulated proxies'),
     ],
   ],
-  [edge('image: me/traefik-dns'), web(), ['edge:80 edge']],
+  [edge('image: me/traefik-dns'), web(), ['edge:80 edge', otherProxy]],
+  ["edge: { image: me/gate, ports: ['80:80'] }", web('gate.host=a.test'), ['edge:80 edge', otherProxy]],
+  ["edge: { image: me/gate, ports: ['80:80'] }", web('team=a'), ['edge:80 edge']],
   [
     edge('image: nginxproxy/nginx-proxy'),
     web('', 'environment: [VIRTUAL_HOST=a.test]'),

@@ -15,7 +15,9 @@ export interface DeployedStack extends FoundStack {
 /** The most trustworthy first. Those for development count only if there are no others. */
 export function rankedRuns(runs: readonly Run[]): readonly Run[] {
   const labelOf = ({ path, title = '' }: Run): string => `${path} ${title}`;
-  const others = runs.filter((run) => !isForDevelopment(labelOf(run)));
+  const others = runs.filter(
+    (run) => !isForDevelopment(labelOf(run)) || (run.deploys.length === 1 && run.deploys.every(isNamedCi)),
+  );
   return (others.some(({ deploys }) => deploys.length > 0) ? others : runs).toSorted(
     (a, b) =>
       Number(a.kind === 'example') - Number(b.kind === 'example') ||
@@ -48,7 +50,9 @@ export function deployedStacks(
     }),
   );
   const chosen = new Map<string, DeployedStack>();
-  for (const stack of all.filter((each) => !isVariantForDevelopment(each, all))) {
+  const isCiServer = (stack: DeployedStack): boolean =>
+    isNamedCi(stack) && all.every((other) => isNamedCi(other) || !overlap(stack, other));
+  for (const stack of all.filter((each) => isCiServer(each) || !isVariantForDevelopment(each, all))) {
     const namesake = chosen.get(stack.name);
     const isAddition = namesake !== undefined && !overlap(stack, namesake);
     if (namesake === undefined || isAddition) {
@@ -64,6 +68,11 @@ export function deployedStacks(
 function repeats(stack: DeployedStack, chosen: readonly DeployedStack[]): boolean {
   const others = chosen.filter(({ run }) => run !== stack.run || run.kind === 'example');
   return stack.paths.every((path) => others.some(({ paths }) => paths.includes(path)));
+}
+
+/** Such a stack may be the servers that build and test, and not a copy of the system for them. */
+function isNamedCi({ name }: Pick<DeployCommand, 'name'>): boolean {
+  return name === 'ci';
 }
 
 function isVariantForDevelopment(stack: DeployedStack, all: readonly DeployedStack[]): boolean {

@@ -33,7 +33,7 @@ import {
 } from '../../../simulation/model/proxy/wanted.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import type { OpenStack } from '../load/stack-file.ts';
-import { profileOf, rowOf, tagOf } from '../services/images.ts';
+import { profileOf, rowOf, tagOf, untagged } from '../services/images.ts';
 import { isLongRunning, labelLines, type StackService } from '../services/services.ts';
 
 export interface ProjectProxy {
@@ -114,6 +114,20 @@ export function proxiesOf(all: readonly StackService[]): readonly ProjectProxy[]
           }
         : { service, reads, unread };
     });
+}
+
+/** An unknown image on a port of the web, which can list the services or has labels on them. */
+export function looksLikeProxy(
+  { image, profile, spec }: StackService,
+  all: readonly StackService[],
+): boolean {
+  const isOnWeb = tcpPortsOf(spec).some(({ publishedPort }) => publishedPort === 80 || publishedPort === 443);
+  if (profile.kind !== undefined || !isOnWeb) return false;
+  const hasSocket = spec.task.container.mounts.some(({ source }) => source.endsWith('/docker.sock'));
+  const prefix = `${untagged(image).split('/').at(-1)}.`;
+  return all
+    .filter((other) => other.spec !== spec && shareNetwork(spec, other.spec))
+    .some((other) => hasSocket || other.spec.labels.some(([key]) => key.startsWith(prefix)));
 }
 
 /** The tag of a custom build is not the version of the proxy. */

@@ -16,7 +16,7 @@ import { isLongRunning, type StackService, servicesOf } from '../services/servic
 import { addressesOf } from './addresses.ts';
 import { fileRoutingOf } from './file-routes.ts';
 import { needArgument, needsOf, needText, type ServiceNeed } from './needs.ts';
-import { linkOf, type ProjectProxy, type ProxyLink, proxiesOf } from './proxies.ts';
+import { linkOf, looksLikeProxy, type ProjectProxy, type ProxyLink, proxiesOf } from './proxies.ts';
 import { serviceInSettings } from './setting-names.ts';
 
 export interface Routing {
@@ -71,7 +71,8 @@ export function routedServices(swarm: Swarm, { settings, stacks }: OpenProject):
   return all.map((service) => {
     const proxy = proxies.find((each) => each.service === service);
     const own = sites.flatMap(([site]) => (site.entry === service.name ? site : []));
-    const unknown = files.get(service)?.unknown ?? (own.length === 0 ? whyNoSites(proxy) : undefined);
+    const unknown =
+      files.get(service)?.unknown ?? (own.length === 0 ? whyNoSites(service, proxy, all) : undefined);
     const routing = {
       needs: needs.get(service.name) ?? [],
       link: links.get(service.name),
@@ -109,8 +110,13 @@ function labelledSites(
   );
 }
 
-function whyNoSites(proxy: ProjectProxy | undefined): string | undefined {
-  return proxy && (proxy.unread ?? 'no labels of the project give it a route');
+function whyNoSites(
+  service: StackService,
+  proxy: ProjectProxy | undefined,
+  all: readonly StackService[],
+): string | undefined {
+  if (proxy !== undefined) return proxy.unread ?? 'no labels of the project give it a route';
+  return looksLikeProxy(service, all) ? 'it is not one of the simulated proxies' : undefined;
 }
 
 function givenSite(

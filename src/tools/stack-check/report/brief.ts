@@ -118,7 +118,8 @@ function askedCount(questions: readonly Question[]): number {
 }
 
 function tableOf(asked: readonly Question<FindingWithFix>[], { result, t }: Context): Table {
-  return addressTable(result.addresses, t.oneMachineLost(), t, t.andMore).map((cells) => {
+  const more = (count: number): string => t.seeVerbose(t.andMore(count));
+  return addressTable(result.addresses, t.oneMachineLost(), t, more).map((cells) => {
     const answer = result.addresses.find(({ address }) => address === cells[0]);
     const numbers = answer === undefined ? [] : questionsOfCells(answer, result, asked);
     return cells.map((text, column) => {
