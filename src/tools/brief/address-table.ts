@@ -1,13 +1,14 @@
 // The table of addresses in a brief.
 
+import { isWebAddress } from '../../simulation/model/networking/web-address.ts';
 import { type Catalogue, english } from '../project/catalogue/english.ts';
 import { type AddressAnswer, addressRows } from '../project/routes/answers.ts';
 import type { Table } from './brief.ts';
 
-const maxAddresses = 6;
+const maxAddresses = 10;
 
 /**
- * Of many addresses, it keeps those that lose data or go down.
+ * Of many addresses, it keeps the sites before the plain ports, and of each those that go down or lose data.
  * @param faults the heading of that column
  */
 export function addressTable(
@@ -18,11 +19,16 @@ export function addressTable(
 ): Table {
   if (answers.length === 0) return [];
   if (answers.length <= maxAddresses) return addressRows(answers, faults, catalogue);
-  const shown = answers.toSorted((a, b) => severityOf(b) - severityOf(a)).slice(0, maxAddresses - 1);
+  const shown = answers.toSorted(byImportance).slice(0, maxAddresses - 1);
   return [...addressRows(shown, faults, catalogue), [more(answers.length - shown.length)]];
 }
 
+function byImportance(a: AddressAnswer, b: AddressAnswer): number {
+  return Number(isWebAddress(b.address)) - Number(isWebAddress(a.address)) || severityOf(b) - severityOf(a);
+}
+
+/** A finding names each loss of data, but only the table names a single point of failure. */
 function severityOf({ faults, dataLost = [] }: AddressAnswer): number {
-  const states = ['up', 'not tested', 'unknown', 'down', 'broken'];
-  return dataLost.length > 0 ? states.length : states.indexOf(faults.state);
+  const order = ['up', 'not tested', 'unknown', 'loses data', 'down', 'broken'];
+  return Math.max(order.indexOf(faults.state), dataLost.length > 0 ? order.indexOf('loses data') : 0);
 }

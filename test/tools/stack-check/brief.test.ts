@@ -105,3 +105,23 @@ test('a long cell is not repeated in the next row', () => {
   const report = reportText({ ...result, addresses }, options);
   expect(report.match(/down with|as above/g)).toEqual(['down with', 'as above']);
 });
+
+test('a long table keeps the sites, and the addresses that go down', () => {
+  const addresses = result.addresses.slice(0, 1).flatMap((base) => {
+    const up = { ...base, faults: { state: 'up', failsFor: 0 }, dataLost: ['db1'] } as const;
+    return [
+      ...Array.from({ length: 10 }, (_, i) => ({ ...up, address: `books:${i}` })),
+      { ...base, address: 'down:80', faults: { state: 'down', at: [] }, dataLost: [] } as const,
+      { ...up, address: 'http://a.test', dataLost: [] },
+    ];
+  });
+  expect(reportText({ ...result, addresses }, options)).toMatch(
+    /data\n +http:\/\/a\.test .*\n +down:80 .*and 3 more: see --verbose/s,
+  );
+});
+
+test('of several errors with one cause, one that has a fix is shown', () => {
+  const mend = { changes: [{ at: ['services', 'db2', 'hostname'], value: 'db2' }], commands: [] };
+  const both = errors.slice(0, 1).flatMap((error) => [error, { ...error, breaks: 'db2 breaks', mend }]);
+  expect(reportWith(both)).toMatch(/db2 breaks.*hostname: db2/s);
+});

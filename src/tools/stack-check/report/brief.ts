@@ -154,8 +154,10 @@ function causeOf({ name, cause, why }: FindingWithFix): unknown {
   return [name, cause[0] === 'volumes' ? 'volumes' : cause];
 }
 
-function errorEntry(alike: Group<FindingWithFix>, context: Context): Entry {
-  const [first] = alike;
+/** One with a fix leads, because the advice for another may not suit the rest. */
+function errorEntry(group: Group<FindingWithFix>, context: Context): Entry {
+  const first = group.find(({ mend }) => mend !== undefined) ?? group[0];
+  const alike = [first, ...group.filter((each) => each !== first)] as const;
   const cause = causeRows(alike, context);
   return {
     tag: { text: nameOf(first, context), tone: 'bad' },
