@@ -7,7 +7,7 @@ import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import type { FindingWithFix } from '../../../src/tools/stack-check/fixes/fixed-result.ts';
 import { reportText } from '../../../src/tools/stack-check/report/text.ts';
 import { unwrapped } from '../brief/unwrapped.ts';
-import { check } from './checks.ts';
+import { check, postgres } from './checks.ts';
 import { englishLines } from './chinese.ts';
 
 const text = `services:
@@ -124,4 +124,15 @@ test('of several errors with one cause, one that has a fix is shown', () => {
   const mend = { changes: [{ at: ['services', 'db2', 'hostname'], value: 'db2' }], commands: [] };
   const both = errors.slice(0, 1).flatMap((error) => [error, { ...error, breaks: 'db2 breaks', mend }]);
   expect(reportWith(both)).toMatch(/db2 breaks.*hostname: db2/s);
+});
+
+test.each([
+  ['stop-first', []],
+  ['start-first', undefined],
+])('data counts as kept only without a second writer: %s', async (order, dataLost) => {
+  const keys = `ports: ['5432:5432'], volumes: ['rows:/var/lib/postgresql/data'], deploy: { update_config: { order: ${order} } }`;
+  const { addresses } = await check(`volumes: { rows: {} }\nservices: { db: { ${postgres}, ${keys} } }`, [
+    'new image',
+  ]);
+  expect(addresses.map((each) => each.dataLost)).toEqual([dataLost]);
 });

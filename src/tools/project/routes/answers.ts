@@ -42,7 +42,7 @@ export interface AddressAnswer extends ProjectAddress {
   readonly faults: Availability;
   /** When its service gets a new image. Only the stack check tries that. */
   readonly deploy?: Availability;
-  /** The services on its route that lose data. Absent if the data of none was watched. */
+  /** The services on its route that lose data. Absent if the data of none was watched, or is only at risk. */
   readonly dataLost?: readonly string[];
 }
 

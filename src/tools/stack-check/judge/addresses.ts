@@ -59,9 +59,16 @@ export function addressAnswers(
       ...address,
       faults: under([...episodes('machine lost'), ...lossOfOnlyMachine(results)]),
       deploy: under(episodes('new image')),
-      ...(own.length > 0 && { dataLost: lost }),
+      ...((lost.length > 0 || (own.length > 0 && !own.some(endangersData))) && { dataLost: lost }),
     };
   });
+}
+
+/** Its files are still there, but may be corrupt or incomplete, so they do not count as kept. */
+function endangersData({ findings }: Cell): boolean {
+  return findings.some(
+    (name) => name === 'two-writers' || name === 'volume-split' || name === 'replicas-diverge',
+  );
 }
 
 /** A proxy on a worker has no routes, so the requests that reach it fail. A single request may miss it. */
