@@ -29,5 +29,7 @@ export default defineConfig({
     outDir: '../../../../dist/web',
     emptyOutDir: true,
     target: 'es2022',
+    // The styles of the parts that load on demand are small, and compress better with the others.
+    cssCodeSplit: false,
   },
 });
