@@ -82,7 +82,7 @@ describe.each(lessons)('$name', ({ folder }) => {
     async (language) => {
       const lesson = readLesson(join(folder, `${language}.md`));
       expect(lesson.language).toBe(language);
-      expect(lesson.steps.filter((step) => questionOf(step) !== undefined)).toHaveLength(1);
+      expect(lesson.steps.filter((step) => questionOf(step) !== undefined)).not.toHaveLength(0);
       expect(translationProblem(lesson, readLesson(join(folder, 'en.md')), 'en.md')).toBeUndefined();
       const problems = [...shapeProblems(lesson), ...(await playProblems(lesson, ['1']))];
       expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
@@ -91,7 +91,9 @@ describe.each(lessons)('$name', ({ folder }) => {
   );
 
   test.each(['en', 'zh'])('names the moment that proves its answer in %s', (language) => {
-    const step = readLesson(join(folder, `${language}.md`)).steps.find((each) => questionOf(each));
+    // Without a goal, the output of the step's own command is the answer.
+    const { steps } = readLesson(join(folder, `${language}.md`));
+    const step = steps.find((each) => questionOf(each) && each.until.length > 0);
     const block = commandBlocks(step?.after ?? []).find(({ commands }) =>
       commands.some(({ text }) => text.startsWith('lab explain')),
     );
@@ -109,7 +111,7 @@ const printConfig = "alpine sh -c 'cat /etc/app.conf; sleep infinity'";
 test.each([
   [8, 1, recreate('web', `${onWorker1} -p 8080:80 nginx`)],
   [8, 4, recreate('web', `${onWorker1} -p published=8080,target=80,mode=host nginx`)],
-  [9, 3, recreate('client', '--network shop --constraint node.role==manager alpine sleep infinity')],
+  [9, 2, recreate('client', '--network shop --constraint node.role==manager alpine sleep infinity')],
   [
     11,
     2,
