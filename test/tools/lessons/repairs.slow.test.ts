@@ -66,7 +66,7 @@ test.each([
     'e11',
     '2',
     "in_tasks edge_proxy 'echo timeout=60 > /etc/proxy.conf'",
-    /once the tasks are restarted/,
+    /if the containers were killed/,
     /任务重启之后/,
   ],
   [
