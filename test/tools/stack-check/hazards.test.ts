@@ -220,3 +220,12 @@ test.each([
   );
   expect(graded(await check(text, [], { workers: 2 }))).toEqual(findings);
 });
+
+test('a host path that ties a service to its machine does not keep the data inside its container', async () => {
+  const prometheus =
+    "prom: { image: prom/prometheus, ports: ['9090:9090'], volumes: ['./conf:/etc/prometheus'] }";
+  const settings = readSettings('managers: 1\nworkers: 1', 'swarmlab.yml');
+  const result = await check(stack(prometheus), ['new image', 'machine lost'], settings);
+  expect(found(result)).toContain('data-not-in-volume prom');
+  expect(result.addresses).toMatchObject([{ dataLost: ['prom'] }]);
+});

@@ -46,15 +46,15 @@ export function addressAnswers(
     const under = (own: readonly Episode[]): Availability =>
       availabilityOf(address, failure ? [{ ...failure, isDown: true, isFaultless: true }] : own);
     const own = withData.filter(({ service }) => dataStops(address).some(({ name }) => name === service));
-    // A service that a host path keeps on its machine waits there with its data.
+    // A service that a host path keeps on its machine waits there with the data in its mounts.
     const tied = results
       .filter(({ trial }) => !trial.arrangement)
       .map((result) => tiedEpisode(address, result, services, swarm)?.hop);
-    const lost = [
-      ...new Set(
-        own.flatMap(({ service, data }) => (data === 'lost' && !tied.includes(service) ? service : [])),
-      ),
-    ];
+    const losses = own.filter(
+      ({ service, data, findings }) =>
+        data === 'lost' && (!tied.includes(service) || findings.includes('data-not-in-volume')),
+    );
+    const lost = [...new Set(losses.map(({ service }) => service))];
     return {
       ...address,
       faults: under([...episodes('machine lost'), ...lossOfOnlyMachine(results)]),

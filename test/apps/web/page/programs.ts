@@ -1,6 +1,7 @@
 // Runs every program of the shell in the worker of the built page, and in Node.js.
 
 import { expect } from 'vitest';
+import { firstCommand } from '../../../../src/apps/web/first-plan.ts';
 import type { ToPage, ToWorker } from '../../../../src/apps/web/protocol.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
 import type { Open } from './in-browser.ts';
@@ -188,15 +189,17 @@ async function inBrowser(open: Open, message: ToWorker): Promise<string> {
   });
   await page.getByRole('heading', { level: 1, name: 'All 5 tasks run.' }).waitFor();
   return await page.evaluate(
-    (begin) =>
+    ({ begin, firstLine }) =>
       new Promise<string>((resolve) => {
         window.worldWorker.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
           if (data.kind === 'notice') resolve(JSON.stringify(data.notice));
-          if (data.kind === 'output' && data.machine === 'manager1' && data.text !== '') resolve(data.text);
+          if (data.kind !== 'output' || data.machine !== 'manager1') return;
+          // The first picture is there before the worker has printed the first world's command.
+          if (data.text !== '' && !data.text.includes(firstLine)) resolve(data.text);
         });
         window.worldWorker.postMessage(begin);
       }),
-    message,
+    { begin: message, firstLine: firstCommand },
   );
 }
 
