@@ -27,7 +27,7 @@ function readsFrozenRecords(condition: Condition, { swarm, properties }: Propert
   return properties.inForce.some(({ property }) => conditionOf(property) === condition);
 }
 
-/** Whether the limit of a property is so short that the time until the managers notice a loss can decide it. */
+/** Whether a property's limit is so short that its verdict can depend on when the managers detect a loss. */
 function hasShortLimit(condition: Condition, { properties }: PropertyHost): boolean {
   return properties.inForce.some(
     ({ monitor: { result } }) =>

@@ -32,7 +32,7 @@ function captionOf({ service, route = [], loss }: TrialFocus, moment: ReplayMome
   return violation === undefined || lacksTasks ? undefined : t.violationHeadline(violation, undefined)[0];
 }
 
-/** The stage is fitted anew for each new focus, so an equal one is not passed on. */
+/** The stage is fitted again for each new focus, so an equal one is not passed on. */
 export function followReplays(): void {
   effect(() => {
     if (JSON.stringify(focus.value) !== JSON.stringify(replayFocus.peek())) replayFocus.value = focus.value;
