@@ -1,4 +1,4 @@
-// One record for each of the world's faults (sim/fault.ts): its texts, its command line, its repair, how it is
+// One record for each of the world's faults (sim/fault.ts): its text, its command line, its repair, how it is
 // counted, and how long it disturbs a swarm.
 
 import type { SwarmWorld } from '../cluster/types.ts';
@@ -8,7 +8,7 @@ import type { Fault, LinkSettings, Ratio } from '../sim/fault.ts';
 import { defaultSyncLatency } from '../sim/host.ts';
 import { localNetwork } from '../sim/network.ts';
 
-type FaultOf = { readonly [F in Fault as F['kind']]: F };
+export type FaultOf = { readonly [F in Fault as F['kind']]: F };
 
 export type FaultWorld = Pick<SwarmWorld, 'hostOf' | 'isUp' | 'isPaused' | 'isCut' | 'isClosed' | 'linkOf'>;
 
@@ -17,8 +17,7 @@ type Repair = readonly [resource: string, repair: Fault | undefined];
 
 interface FaultRecord<F> {
   /** What happens, in lower case unless it starts with a machine's name. */
-  en(fault: F): string;
-  zh(fault: F): string;
+  text(fault: F): string;
   /**
    * The equivalent `lab` command line. Absent if another command causes the fault.
    * @param list formats a group of hosts
@@ -42,8 +41,7 @@ interface FaultRecord<F> {
 }
 
 const always = (): boolean => true;
-const english = (hosts: readonly string[]): string => hosts.join(', ');
-const chinese = (hosts: readonly string[]): string => hosts.join('、');
+const listOf = (hosts: readonly string[]): string => hosts.join(', ');
 
 const powerOn = ({ host }: FaultOf['crash' | 'stop']): Repair => [`power/${host}`, { kind: 'restart', host }];
 const ifUp = ({ host }: FaultOf['crash' | 'stop'], world: FaultWorld): readonly string[] | undefined =>
@@ -51,28 +49,24 @@ const ifUp = ({ host }: FaultOf['crash' | 'stop'], world: FaultWorld): readonly 
 
 const records = {
   crash: {
-    en: ({ host, torn }) => `${host} loses power${torn ? ' in the middle of a write' : ''}`,
-    zh: ({ host, torn }) => `${host} ${torn ? '在写入途中' : ''}断电`,
+    text: ({ host, torn }) => `${host} loses power${torn ? ' in the middle of a write' : ''}`,
     line: ({ host, torn }) => `lab ${torn ? 'tear-write' : 'crash'} ${host}`,
     repair: powerOn,
     count: { as: 'crash', hits: ifUp },
   },
   stop: {
-    en: ({ host, exited }) => (exited ? `the engine of ${host} is stopped` : `${host} shuts down`),
-    zh: ({ host, exited }) => (exited ? `${host} 的 Docker 引擎停止` : `${host} 关机`),
+    text: ({ host, exited }) => (exited ? `the engine of ${host} is stopped` : `${host} shuts down`),
     isMaintenance: always,
     repair: powerOn,
     count: { as: 'shutdown', hits: ifUp },
   },
   restart: {
-    en: ({ host }) => `${host} comes up again`,
-    zh: ({ host }) => `${host} 重新启动`,
+    text: ({ host }) => `${host} comes up again`,
     line: ({ host }) => `lab restart ${host}`,
     isMaintenance: always,
   },
   cut: {
-    en: ({ from, to }) => `nothing passes from ${english(from)} to ${english(to)}`,
-    zh: ({ from, to }) => `从 ${chinese(from)} 到 ${chinese(to)} 的网络中断`,
+    text: ({ from, to }) => `nothing passes from ${listOf(from)} to ${listOf(to)}`,
     line: ({ from, to }, list) => `lab cut ${list(from)} ${list(to)}`,
     repair: () => ['cuts', { kind: 'heal' }],
     count: {
@@ -81,8 +75,7 @@ const records = {
     },
   },
   partition: {
-    en: ({ groups }) => `the network splits: ${groups.map(english).join(' | ')}`,
-    zh: ({ groups }) => `网络分区：${groups.map(chinese).join(' | ')}`,
+    text: ({ groups }) => `the network splits: ${groups.map(listOf).join(' | ')}`,
     line: ({ groups }, list) => `lab partition ${groups.map(list).join(' ')}`,
     repair: () => ['cuts', { kind: 'heal' }],
     count: {
@@ -94,35 +87,29 @@ const records = {
     },
   },
   mend: {
-    en: ({ from, to }) => `the link from ${english(from)} to ${english(to)} is restored`,
-    zh: ({ from, to }) => `从 ${chinese(from)} 到 ${chinese(to)} 的网络恢复`,
+    text: ({ from, to }) => `the link from ${listOf(from)} to ${listOf(to)} is restored`,
     line: ({ from, to }, list) => `lab heal ${list(from)} ${list(to)}`,
     isMaintenance: always,
   },
   heal: {
-    en: () => 'the network is healed',
-    zh: () => '所有中断的链路都已恢复',
+    text: () => 'the network is healed',
     line: () => 'lab heal',
     isMaintenance: always,
     repair: () => ['cuts', undefined],
   },
   drop: {
-    en: ({ sender, receiver, type }) => `the ${type} from ${sender} to ${receiver} is dropped`,
-    zh: ({ sender, receiver, type }) => `从 ${sender} 到 ${receiver} 的 ${type} 消息被丢弃`,
+    text: ({ sender, receiver, type }) => `the ${type} from ${sender} to ${receiver} is dropped`,
     line: ({ sender, receiver, type }) => `lab drop ${sender} ${receiver} --type ${type}`,
   },
   delay: {
-    en: ({ sender, receiver, type, by }) =>
+    text: ({ sender, receiver, type, by }) =>
       `the ${type} from ${sender} to ${receiver} is delayed by ${formatDuration(by)}`,
-    zh: ({ sender, receiver, type, by }) =>
-      `从 ${sender} 到 ${receiver} 的 ${type} 消息被延迟 ${formatDuration(by)}`,
     line: ({ sender, receiver, type, by }) =>
       `lab delay ${sender} ${receiver} --type ${type} --by ${formatDuration(by)}`,
     setting: { disturbs: () => false, delay: ({ by }) => by },
   },
   pause: {
-    en: ({ host }) => `${host} freezes`,
-    zh: ({ host }) => `${host} 冻结`,
+    text: ({ host }) => `${host} freezes`,
     line: ({ host }) => `lab pause ${host}`,
     repair: ({ host }) => [`frozen/${host}`, { kind: 'resume', host }],
     count: {
@@ -131,25 +118,17 @@ const records = {
     },
   },
   resume: {
-    en: ({ host }) => `${host} resumes`,
-    zh: ({ host }) => `${host} 恢复运行`,
+    text: ({ host }) => `${host} resumes`,
     line: ({ host }) => `lab resume ${host}`,
     isMaintenance: always,
   },
   clock: {
-    en({ host, ratePpm, offset }) {
+    text({ host, ratePpm, offset }) {
       const changes = [
         ...(ratePpm === normalRatePpm ? [] : [`runs at ${ratePpm / 10_000} %`]),
         ...(offset === 0 ? [] : [`jumps by ${formatDuration(offset)}`]),
       ];
       return `the clock of ${host} ${changes.join(' and ') || 'runs at the right speed'}`;
-    },
-    zh({ host, ratePpm, offset }) {
-      const changes = [
-        ...(ratePpm === normalRatePpm ? [] : [`以 ${ratePpm / 10_000} % 的速度运行`]),
-        ...(offset === 0 ? [] : [`跳变 ${formatDuration(offset)}`]),
-      ];
-      return `${host} 的时钟${changes.join('，并') || '恢复正常速度'}`;
     },
     line: ({ host, ratePpm, offset }) =>
       `lab clock ${host} --percent ${ratePpm / 10_000} --offset ${formatDuration(offset)}`,
@@ -164,14 +143,10 @@ const records = {
     setting: { disturbs: ({ host }, world) => world.hostOf(host).clock.ratePpm !== normalRatePpm },
   },
   link: {
-    en: ({ from, to }) =>
+    text: ({ from, to }) =>
       from.join() === to.join()
-        ? `the links between ${english(from)} change`
-        : `the links from ${english(from)} to ${english(to)} change`,
-    zh: ({ from, to }) =>
-      from.join() === to.join()
-        ? `${chinese(from)} 之间的链路发生变化`
-        : `从 ${chinese(from)} 到 ${chinese(to)} 的链路发生变化`,
+        ? `the links between ${listOf(from)} change`
+        : `the links from ${listOf(from)} to ${listOf(to)} change`,
     line: ({ from, to, settings }, list) => `lab link ${list(from)} ${list(to)}${linkFlags(settings)}`,
     repair({ from, to, settings: { mtu } }) {
       const settings = { ...localNetwork(), ...(mtu !== undefined && { mtu: maxPacket }) };
@@ -189,43 +164,37 @@ const records = {
     },
   },
   close: {
-    en: ({ host, port }) => `the firewall of ${host} closes ${port}`,
-    zh: ({ host, port }) => `${host} 的防火墙关闭 ${port}`,
+    text: ({ host, port }) => `the firewall of ${host} closes ${port}`,
     line: ({ host, port }) => `lab close-port ${host} ${port}`,
     repair: ({ host, port }) => [`port/${host}/${port}`, { kind: 'open', host, port }],
     count: { as: 'port', hits: ({ host, port }, world) => (world.isClosed(host, port) ? undefined : [host]) },
     setting: { disturbs: ({ host, port }, world) => world.hostOf(host).closed.has(port) },
   },
   open: {
-    en: ({ host, port }) => `the firewall of ${host} opens ${port}`,
-    zh: ({ host, port }) => `${host} 的防火墙开放 ${port}`,
+    text: ({ host, port }) => `the firewall of ${host} opens ${port}`,
     line: ({ host, port }) => `lab open-port ${host} ${port}`,
     isMaintenance: always,
     repair: ({ host, port }) => [`port/${host}/${port}`, undefined],
   },
   firewall: {
-    en: ({ host, firewall }) =>
+    text: ({ host, firewall }) =>
       `the firewall of ${host} is changed with ufw, and is ${firewall.enabled ? 'active' : 'inactive'}`,
-    zh: ({ host, firewall }) => `${host} 的防火墙被 ufw 修改，当前${firewall.enabled ? '已启用' : '未启用'}`,
     isMaintenance: always,
     setting: { disturbs: ({ host }, world) => world.hostOf(host).firewall?.enabled === true },
   },
   'leave-device': {
-    en: ({ host, device }) => `the engine of ${host} leaves the device ${device} behind`,
-    zh: ({ host, device }) => `${host} 的 Docker 引擎遗留了设备 ${device}`,
+    text: ({ host, device }) => `the engine of ${host} leaves the device ${device} behind`,
     repair: ({ host, device }) => [`device/${host}/${device}`, { kind: 'delete-device', host, device }],
     setting: { disturbs: ({ host, device }, world) => world.hostOf(host).devices?.has(device) === true },
   },
   'delete-device': {
-    en: ({ host, device }) => `the device ${device} of ${host} is deleted`,
-    zh: ({ host, device }) => `${host} 的设备 ${device} 被删除`,
+    text: ({ host, device }) => `the device ${device} of ${host} is deleted`,
     line: ({ host, device }) => `ssh ${host} ip link del ${device}`,
     isMaintenance: always,
     repair: ({ host, device }) => [`device/${host}/${device}`, undefined],
   },
   'slow-disk': {
-    en: ({ host, syncLatency }) => `the disk of ${host} takes ${formatDuration(syncLatency)} to sync`,
-    zh: ({ host, syncLatency }) => `${host} 的磁盘同步一次需要 ${formatDuration(syncLatency)}`,
+    text: ({ host, syncLatency }) => `the disk of ${host} takes ${formatDuration(syncLatency)} to sync`,
     line: ({ host, syncLatency }) => `lab slow-disk ${host} --latency ${formatDuration(syncLatency)}`,
     repair: ({ host, syncLatency }) => [
       `disk/${host}`,
@@ -244,8 +213,7 @@ const records = {
     },
   },
   wipe: {
-    en: ({ host }) => `the disk of ${host} is empty`,
-    zh: ({ host }) => `${host} 的磁盘被清空`,
+    text: ({ host }) => `the disk of ${host} is empty`,
     line: ({ host }) => `lab wipe ${host}`,
     count: { as: 'disk', hits: ({ host }) => [host] },
   },
@@ -277,7 +245,7 @@ export function isFault(intervention: { readonly kind: string }): intervention i
 }
 
 export function faultText(fault: Fault): string {
-  return recordOf(fault).en(fault);
+  return recordOf(fault).text(fault);
 }
 
 /** `faultText` as the start of a sentence. A machine's name stays as it is. */
@@ -286,10 +254,6 @@ export function capitalizedFaultText(fault: Fault): string {
     /^(?:the|nothing) /,
     (word) => word.charAt(0).toUpperCase() + word.slice(1),
   );
-}
-
-export function chineseFaultText(fault: Fault): string {
-  return recordOf(fault).zh(fault);
 }
 
 /** Whether `fault` is the second half of a command that changes links in one direction and then in the other. */

@@ -1,7 +1,7 @@
 // Chinese messages for the links of a chain: commands, faults, image behaviour and committed changes.
 
-import { chineseFaultText } from '../../../../simulation/faults/records.ts';
 import type { causes as english } from '../en/causes.ts';
+import { faultText } from './faults.ts';
 import { zh } from './spacing.ts';
 
 const linkSettings = {
@@ -15,7 +15,7 @@ const linkSettings = {
 
 export const causes: typeof english = {
   injectedFault: (fault) => zh`${fault}，这是注入的故障。`,
-  fault: (fault) => chineseFaultText(fault),
+  fault: (fault) => faultText(fault),
   linkSetting: (name, value) => `${linkSettings[name]} ${value}`,
   registryDown: () => '镜像仓库停止服务',
   vxlanLeftBehind: (host, device) => zh`${host} 的 Docker 引擎遗留了 VXLAN 设备 ${device}`,

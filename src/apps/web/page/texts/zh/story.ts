@@ -1,8 +1,8 @@
 // Chinese texts of the Story panel.
 
+import { faultText } from '../../../../../lab/explain/catalogue/zh/faults.ts';
 import type { ContainerChange } from '../../../../../lab/observe/plain-containers.ts';
 import { refusalReason } from '../../../../../lab/observe/raft/chinese-text.ts';
-import { chineseFaultText } from '../../../../../simulation/faults/records.ts';
 import type { storyTexts as english } from '../en/story.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
 import { list, restoredText } from './format.ts';
@@ -101,7 +101,7 @@ export const storyTexts: typeof english = {
       case 'mended':
         return say`网络已恢复。`;
       case 'fault':
-        return say`${chineseFaultText(timelineEvent.fault)}。`;
+        return say`${faultText(timelineEvent.fault)}。`;
       case 'believed':
         return say`管理节点认为 ${b(timelineEvent.machine)} ${beliefs[timelineEvent.belief]}。`;
       case 'asks':

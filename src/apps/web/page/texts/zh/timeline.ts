@@ -1,6 +1,6 @@
 // Chinese texts of the timeline.
 
-import { chineseFaultText } from '../../../../../simulation/faults/records.ts';
+import { faultText } from '../../../../../lab/explain/catalogue/zh/faults.ts';
 import { moment } from '../../timeline/format-time.ts';
 import type { timelineTexts as english } from '../en/timeline.ts';
 import { seconds } from './format.ts';
@@ -57,7 +57,7 @@ export const timelineTexts: typeof english = {
       case 'mended':
         return '网络已恢复';
       case 'fault':
-        return chineseFaultText(timelineEvent.fault);
+        return faultText(timelineEvent.fault);
       default:
         return '';
     }

@@ -1,6 +1,6 @@
 // Chinese texts of what-if branches.
 
-import { chineseFaultText } from '../../../../../simulation/faults/records.ts';
+import { faultText } from '../../../../../lab/explain/catalogue/zh/faults.ts';
 import type { whatIfTexts as english } from '../en/what-if.ts';
 
 export const whatIfTexts: typeof english = {
@@ -24,7 +24,7 @@ export const whatIfTexts: typeof english = {
       case 'removed':
         return [`你没有移除 ${timelineEvent.service}？`, `${timelineEvent.service} 保留`];
       case 'fault':
-        return ['这件事没有发生？', `没有：${chineseFaultText(timelineEvent.fault)}`];
+        return ['这件事没有发生？', `没有：${faultText(timelineEvent.fault)}`];
       default:
         return undefined;
     }
