@@ -37,7 +37,7 @@ function isInPackage(path: string): boolean {
 test('the pages of the package link only to files of the package', () => {
   const pages = [...new Set([...pagePaths(), ...inDocs])].filter(isInPackage);
   expect(pages).toEqual(expect.arrayContaining(['README.md', 'docs/fidelity.md']));
-  expect(pages).not.toContain('docs/dev/mutant-catalogues.md');
+  expect(pages).not.toContain('docs/dev/mutants.md');
   const dangling = pages.flatMap((page) =>
     linksOf(proseOf(page))
       .filter(([, path]) => path && !isInPackage(posix.join(posix.dirname(page), path)))

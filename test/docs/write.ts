@@ -4,14 +4,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { library, update } from '../builds.ts';
 import { commandsPage } from '../lab/commands/reference-page.ts';
-import { invariantsPage } from '../simulation/invariants/page.ts';
 import { cliPage } from './cli-page.ts';
 import { examplePages, withCurrentOutput } from './examples.ts';
 
 update(library);
 writeFileSync('docs/reference/cli.md', cliPage());
 writeFileSync('docs/reference/commands.md', commandsPage());
-writeFileSync('docs/dev/invariants.md', invariantsPage(readFileSync('docs/dev/invariants.md', 'utf8')));
 const chosen = process.argv.slice(2);
 for (const path of chosen.length > 0 ? chosen : examplePages) {
   try {

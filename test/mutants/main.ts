@@ -1,13 +1,20 @@
 // `npm run mutants`: injects bugs one at a time, and reports which are caught by the tests or by a campaign
 // of `swarmlab check`. See docs/dev/mutants.md.
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readCaughtBy, withCatches, writeCaughtBy } from './caught-by.ts';
 import { MutantCampaign } from './checked.ts';
 import equivalent from './equivalent.json' with { type: 'json' };
 import { checkAnchors, type Mutant } from './mutant.ts';
 import { type Options, readOptions, usage } from './options.ts';
-import { caughtCells, checkedCells, withCells } from './page.ts';
-import { type Equivalents, isCaught, type Result, resultText, reviewText, summaryTable } from './report.ts';
+import {
+  catalogueTable,
+  type Equivalents,
+  isCaught,
+  type Result,
+  resultText,
+  reviewText,
+  summaryTable,
+} from './report.ts';
 import { readSeeds, withSeeds, writeSeeds } from './seeds.ts';
 import { MutantTests } from './suite.ts';
 import { catalogueTests, generatedTests } from './tests.ts';
@@ -20,11 +27,6 @@ const maxLines = 12;
 
 function print(line: string): void {
   process.stdout.write(`${line}\n`);
-}
-
-function editCatalogues(edit: (text: string) => string): void {
-  const page = new URL('../../docs/dev/mutant-catalogues.md', import.meta.url);
-  writeFileSync(page, edit(readFileSync(page, 'utf8')));
 }
 
 /** Prints each result as it comes. After an error, it waits for the mutants in progress. */
@@ -79,15 +81,10 @@ function reportGenerated({ catalogue }: Options, results: readonly Result[]): bo
 }
 
 /** @returns whether every mutant that must be caught was caught */
-function reportCatalogue({ name, catalogue, check, write }: Options, results: readonly Result[]): boolean {
+function reportCatalogue({ check, write }: Options, results: readonly Result[]): boolean {
   const caught = results.filter(isCaught).length;
   print(`${caught} caught, ${results.length - caught} survived`);
-  if (write) {
-    const [column, cells] = check
-      ? (['`swarmlab check`', checkedCells(results)] as const)
-      : (['caught by', caughtCells(results)] as const);
-    editCatalogues((text) => withCells(text, `## The \`${name}\` catalogue`, catalogue, column, cells));
-  }
+  if (write && !check) writeCaughtBy(withCatches(readCaughtBy(), results));
   if (write && check) writeSeeds(withSeeds(readSeeds(), results));
   if (!check) return caught === results.length;
   return results.every(({ mutant: { id }, campaign }) => {
@@ -104,7 +101,8 @@ try {
   const options = readOptions(process.argv.slice(2), (id) => known.has(id));
   checkAnchors(options.catalogue);
   const report = options.name === 'generated' ? reportGenerated : reportCatalogue;
-  process.exitCode = report(options, await measure(options)) ? 0 : 1;
+  if (options.list) print(catalogueTable(options.mutants, readCaughtBy(), known));
+  else process.exitCode = report(options, await measure(options)) ? 0 : 1;
 } catch (error) {
   print(`${error instanceof Error ? error.message : error}\nusage: ${usage}`);
   process.exitCode = 1;

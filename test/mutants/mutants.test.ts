@@ -6,9 +6,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { needs } from '../installed.ts';
+import { readCaughtBy, withCatches } from './caught-by.ts';
 import { applyMutant, checkAnchors, type Mutant, sample } from './mutant.ts';
-import { withCells } from './page.ts';
 import { raftMutants } from './raft.ts';
+import { catalogueTable } from './report.ts';
 import { readSeeds, withSeeds } from './seeds.ts';
 import { serviceMutants } from './services.ts';
 import { root, sourceOf } from './sources.ts';
@@ -97,22 +98,19 @@ test('a sample depends only on its text', () => {
   expect(sample(raftMutants, 10, 'one')).not.toEqual(sample(raftMutants, 10, 'two'));
 });
 
-test('a run updates its own column and keeps everything else', () => {
+test('a test is on record for every mutant, and a survivor loses its record', () => {
+  const known = readCaughtBy();
+  expect(allMutants.filter(({ id }) => !known.has(id))).toEqual([]);
+  const survivors = mutants('M-1').map((mutant) => ({ mutant, tests: { reached: 1 } }));
+  const after = withCatches(known, survivors);
+  expect([...known.keys()].filter((id) => !after.has(id))).toEqual(['M-1']);
+});
+
+test('the table of a catalogue has the records of each mutant', () => {
   const catalogue = mutants('M-1', 'M-2');
-  const table =
-    '| mutant | old |\n| --- | --- |\n| M-1 | votes | a \\| b | 3 lines: x |\n| M-0 | gone | c | no |\n';
-  const page = `# Page\n\n## One\n\n${table}\n## Two\n\nText.\n`;
-  const written = withCells(page, '## One', catalogue, '`swarmlab check`', new Map([['M-2', '5 lines: y']]));
-  expect(written.split('\n')).toEqual([
-    ...['# Page', '', '## One', ''],
-    '| mutant | injected bug | caught by | `swarmlab check` |',
-    '| --- | --- | --- | --- |',
-    `| M-1 | ${catalogue[0]?.title} | a \\| b | 3 lines: x |`,
-    `| M-2 | ${catalogue[1]?.title} |  | 5 lines: y |`,
-    ...['', '## Two', '', 'Text.', ''],
+  const table = catalogueTable(catalogue, new Map([['M-1', 'a.test.ts']]), new Map([['M-2', 7]]));
+  expect(table.split('\n').slice(2)).toEqual([
+    `| M-1 | ${catalogue[0]?.title} | a.test.ts | none |`,
+    `| M-2 | ${catalogue[1]?.title} | none | 7 |`,
   ]);
-  expect(() => withCells(page, '## Three', catalogue, 'caught by', new Map())).toThrow(
-    'no table below "## Three"',
-  );
-  expect(() => withCells(page, '## Two', catalogue, 'caught by', new Map())).toThrow('no table');
 });

@@ -7,7 +7,7 @@ import { raftMutants } from './raft.ts';
 import { serviceMutants } from './services.ts';
 
 export const usage =
-  'npm run mutants -- raft|services|generated [--sample N --by TEXT | --only ID,ID] [--check] [--seeds N] [--no-shrink] [--jobs N] [--write]';
+  'npm run mutants -- raft|services|generated [--sample N --by TEXT | --only ID,ID] [--check] [--seeds N] [--no-shrink] [--jobs N] [--write | --list]';
 
 const catalogues = new Map<string, () => readonly Mutant[]>([
   ['raft', () => raftMutants],
@@ -28,7 +28,10 @@ export interface Options {
   readonly shrinks: boolean;
   /** How many mutants run at a time. */
   readonly jobs: number;
+  /** Record what caught each mutant. */
   readonly write: boolean;
+  /** Print the mutants with those records, and run nothing. */
+  readonly list: boolean;
 }
 
 /**
@@ -48,12 +51,13 @@ export function readOptions(words: readonly string[], hasSeed: (id: string) => b
       'no-shrink': { type: 'boolean', default: false },
       jobs: { type: 'string', default: '1' },
       write: { type: 'boolean', default: false },
+      list: { type: 'boolean', default: false },
     },
   });
   const name = positionals.join(' ');
   const catalogue = catalogues.get(name)?.();
   if (catalogue === undefined) throw new Error(`the catalogues are ${[...catalogues.keys()].join(', ')}`);
-  const { only, by, check, write } = values;
+  const { only, by, check, write, list } = values;
   const isGenerated = name === 'generated';
   if ((values.sample === undefined) !== (by === undefined))
     throw new Error('--sample and --by must be used together');
@@ -61,7 +65,9 @@ export function readOptions(words: readonly string[], hasSeed: (id: string) => b
   if (write && values.seeds !== undefined) throw new Error('--write needs the default number of seeds');
   if (isGenerated && only === undefined && by === undefined)
     throw new Error(`there are ${catalogue.length} generated mutants: select some with --sample or --only`);
-  if (isGenerated && write) throw new Error('--write is for the catalogues raft and services');
+  if (isGenerated && (write || list))
+    throw new Error('--write and --list are for the catalogues raft and services');
+  if (write && list) throw new Error('use either --write or --list');
   let mutants = catalogue;
   if (only !== undefined) mutants = [...new Set(only.split(','))].map((id) => withId(catalogue, id));
   if (by !== undefined) {
@@ -70,7 +76,17 @@ export function readOptions(words: readonly string[], hasSeed: (id: string) => b
   }
   const seeds = countOf('--seeds', values.seeds ?? (isGenerated ? '150' : '200'));
   const shrinks = !isGenerated && !values['no-shrink'];
-  return { name, catalogue, mutants, check, seeds, shrinks, jobs: countOf('--jobs', values.jobs), write };
+  return {
+    name,
+    catalogue,
+    mutants,
+    check,
+    seeds,
+    shrinks,
+    jobs: countOf('--jobs', values.jobs),
+    write,
+    list,
+  };
 }
 
 function countOf(flag: string, text: string | undefined): number {

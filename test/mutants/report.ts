@@ -1,10 +1,11 @@
 // The texts that `npm run mutants` prints: the result of each mutant, and the summary of generated mutants.
 
 import { createPatch } from 'diff';
-import type { CheckResult } from './checked.ts';
+import type { CaughtBy } from './caught-by.ts';
+import type { CheckResult, SeedFailure } from './checked.ts';
 import { folders } from './generate.ts';
 import { applyMutant, type Mutant } from './mutant.ts';
-import { failureText, tableOf } from './page.ts';
+import type { Seeds } from './seeds.ts';
 import { sourceOf } from './sources.ts';
 import type { TestResult } from './suite.ts';
 
@@ -77,4 +78,20 @@ export function summaryTable(results: readonly Result[], equivalents: Equivalent
     ['folder', 'drawn', 'left out', 'caught by tests', 'caught by the campaign', 'as a crash', 'as a hang'],
     [...folders.map((folder) => rowOf(`\`${folder}\``, inFolder(folder))), rowOf('total', results)],
   );
+}
+
+/** A row for each mutant, with the test and the seed of the self-test that caught it last. */
+export function catalogueTable(mutants: readonly Mutant[], caughtBy: CaughtBy, seeds: Seeds): string {
+  return tableOf(
+    ['mutant', 'injected bug', 'caught by', 'seed of the self-test'],
+    mutants.map(({ id, title }) => [id, title, caughtBy.get(id) ?? 'none', String(seeds.get(id) ?? 'none')]),
+  );
+}
+
+function failureText({ lines, property }: SeedFailure): string {
+  return lines === undefined ? property : `${lines} ${lines === 1 ? 'line' : 'lines'}: ${property}`;
+}
+
+function tableOf(head: readonly string[], rows: readonly (readonly string[])[]): string {
+  return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }

@@ -1,9 +1,9 @@
 // Selects the test files for a mutant. The run stops at the first failure, so the likeliest come first.
 
-import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
+import { readCaughtBy } from './caught-by.ts';
 import type { Mutant } from './mutant.ts';
-import { readFolder, root } from './sources.ts';
+import { readFolder } from './sources.ts';
 
 export const testSources = readFolder('test');
 
@@ -17,14 +17,7 @@ const simulationTests = testFiles.filter(
     ) && !file.endsWith('.slow.test.ts'),
 );
 
-/** For each mutant ID, the test file that caught it when `docs/dev/mutant-catalogues.md` was last written. */
-const caughtBefore = new Map(
-  [
-    ...readFileSync(join(root, 'docs/dev/mutant-catalogues.md'), 'utf8').matchAll(
-      /^\| (\S+) \|.*? \| `(test\/\S+)`: /gm,
-    ),
-  ].map(([, id, test]) => [id, test]),
-);
+const caughtBefore = readCaughtBy();
 
 /** Groups of test files, relative to the project root. A group runs only if those before it have passed. */
 export type TestGroups = readonly (readonly string[])[];

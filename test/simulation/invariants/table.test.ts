@@ -1,19 +1,14 @@
-// Every invariant has an ID, under which docs/dev/invariants.md lists it.
+// An invariant can be found by its ID and by its number.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { allInvariants } from '../../../src/simulation/invariants/all.ts';
 import { readSources } from '../../architecture/source.ts';
-import { invariantsPage } from './page.ts';
 
-const page = readFileSync('docs/dev/invariants.md', 'utf8');
-
-test('docs/dev/invariants.md is current; `npm run docs` writes it', () => {
-  expect(page).toBe(invariantsPage(page));
-});
+const sources = readSources('src/simulation/invariants');
 
 test('every invariant is in allInvariants, with the path of its file as its ID, and a name of its own', () => {
-  const declared = readSources('src/simulation/invariants').flatMap(({ path, text }) =>
+  const declared = sources.flatMap(({ path, text }) =>
     [...text.matchAll(/: Invariant = \{\n {2}id: '(.*)'/g)].map(([, id]) => {
       expect(path).toBe(`src/simulation/invariants/${id}.ts`);
       return id;
@@ -23,6 +18,8 @@ test('every invariant is in allInvariants, with the path of its file as its ID, 
   expect(new Set(allInvariants.map(({ name }) => name)).size).toBe(allInvariants.length);
 });
 
-test('every number can be looked up', () => {
-  for (let number = 1; number <= 50; number++) expect(page).toMatch(new RegExp(`I-${number}\\b`));
+test('every number is in the comment at the top of a file, or among the limits in the docs', () => {
+  const comments = sources.map(({ text }) => text.split('\n\n')[0]);
+  const texts = [...comments, readFileSync('docs/dev/invariants.md', 'utf8')].join('\n');
+  for (let number = 1; number <= 50; number++) expect(texts).toMatch(new RegExp(`I-${number}\\b`));
 });
