@@ -77,18 +77,18 @@ describe('a citation', () => {
     expect(cited('test/a.test.ts', '// S-E8 to S-E10')).toEqual(['S-E8', 'S-E9', 'S-E10']);
   });
 
-  it('may be a range in tests and in the fidelity table', () => {
+  it('may be a range in tests and in the table of differences', () => {
     expect(cited('test/a.test.ts', '// R-R8 to R-R10, E-5')).toEqual(['R-R8', 'R-R9', 'R-R10', 'E-5']);
-    expect(cited('docs/fidelity.md', '| Joins | absent | E-1 to E-2 |')).toEqual(['E-1', 'E-2']);
+    expect(cited('docs/reference/differences.md', '| Joins | absent | E-1 to E-2 |')).toEqual(['E-1', 'E-2']);
   });
 
   it('cannot be a range in source files, even across lines', () => {
     expect(cited('src/a.ts', '// R-R1, R-R8 to\n// R-R10, R-R12')).toEqual(['R-R1', 'R-R12']);
   });
 
-  it('counts on the fidelity page only in rows that describe a difference', () => {
+  it('counts on the page of differences only in rows that describe a difference', () => {
     const rows = ['R-R1 is hard.', '| Ticks | simplified | R-R2 |', '| Joins | real | R-R3 |'];
-    expect(cited('docs/fidelity.md', rows.join('\n'))).toEqual(['R-R2']);
+    expect(cited('docs/reference/differences.md', rows.join('\n'))).toEqual(['R-R2']);
   });
 });
 

@@ -1,5 +1,5 @@
 // Finds citations of rules and edge cases. Source files must cite them one by one. Tests, and rows of the
-// fidelity page that describe a simplification or omission, may also cite a range, `R-R119 to R-R123`,
+// page of differences that describe a simplification or omission, may also cite a range, `R-R119 to R-R123`,
 // because they vouch for every rule in it.
 
 import { readFileSync } from 'node:fs';
@@ -14,7 +14,7 @@ export interface Citation {
   readonly line: number;
 }
 
-const fidelity = 'docs/fidelity.md';
+const differences = 'docs/reference/differences.md';
 /** This suite and its test contain example citations, which do not count. */
 const ownPath = 'test/conformance/rules';
 
@@ -22,18 +22,18 @@ const ownPath = 'test/conformance/rules';
 const range = /\b(R-[A-Z]|[SOD]-E|E-)(\d+)\s+(?:(?:\/\/|\*)\s*)?to\s+(?:(?:\/\/|\*)\s*)?\1(\d+)\b/g;
 const single = /\b(?:(?:R-[A-Z]|[OD]-E|E-)\d+|S-E\d+b?)\b/g;
 
-/** On the fidelity page, only rows that describe a difference count. Faithful behaviour needs code or a test. */
+/** On the page of differences, only rows that describe a difference count. Faithful behaviour needs code or a test. */
 const otherThanRow = /^(?!\|[^|]*\| (?:simplified|absent) \|).*$/gm;
 
 /** All files that may cite. Paths are relative to the project's root, where this must run. */
 export function readCiting(): Source[] {
   const tests = readSources('test').filter(({ path }) => !path.startsWith(ownPath));
-  return [...readSources('src'), ...tests, { path: fidelity, text: readFileSync(fidelity, 'utf8') }];
+  return [...readSources('src'), ...tests, { path: differences, text: readFileSync(differences, 'utf8') }];
 }
 
 /** What a file cites, in the order of its lines. */
 export function citationsOf({ path, text: whole }: Source): Citation[] {
-  const text = path === fidelity ? whole.replaceAll(otherThanRow, '') : whole;
+  const text = path === differences ? whole.replaceAll(otherThanRow, '') : whole;
   const found: { readonly id: string; readonly index: number }[] = [];
   const rest = text.replaceAll(
     range,

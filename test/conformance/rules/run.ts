@@ -1,5 +1,5 @@
 // The `rules` suite of `npm run conformance`. Every entry in docs/rules/ must be cited by the code that
-// implements it, by a test, or by a row of docs/fidelity.md that states a limit. Every cited number must exist.
+// implements it, by a test, or by a row of docs/reference/differences.md that states a limit. Every cited number must exist.
 
 import type { Source } from '../../architecture/source.ts';
 import { type Citation, citationsOf, readCiting } from './citations.ts';

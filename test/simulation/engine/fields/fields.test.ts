@@ -1,5 +1,5 @@
 // Nothing in a request is silently ignored. The schemas say which fields exist, and each needs a sample in one of this
-// folder's tables. The fidelity page lists those that have no effect.
+// folder's tables. The page of differences lists those that have no effect.
 
 import { describe, expect, test } from 'vitest';
 import type { Schema } from '../../../../src/simulation/engine/api/schema.ts';
@@ -8,7 +8,7 @@ import { routes } from '../../../../src/simulation/engine/routes.ts';
 import { statusAndMessage } from '../drive.ts';
 import { containerTables } from './containers.ts';
 import { parameterTables } from './parameters.ts';
-import { type FieldTable, fidelityRows, freshBench, type Json } from './samples.ts';
+import { documentedRows, type FieldTable, freshBench, type Json } from './samples.ts';
 import { swarmTables } from './swarm.ts';
 
 const tables = [...containerTables, ...swarmTables, ...parameterTables];
@@ -155,6 +155,6 @@ function rowsOf(table: FieldTable, outcome: 'stored' | 'ignored'): readonly stri
 test.each([
   ['stored', '| Request | Stored and returned, without effect |'],
   ['ignored', '| Request | Accepted, with nothing to act on |'],
-] as const)('the fidelity page lists the fields that are %s', (outcome, head) => {
-  expect(fidelityRows(head)).toEqual(tables.flatMap((table) => rowsOf(table, outcome)));
+] as const)('the page of differences lists the fields that are %s', (outcome, head) => {
+  expect(documentedRows(head)).toEqual(tables.flatMap((table) => rowsOf(table, outcome)));
 });

@@ -1,5 +1,5 @@
 // No flag of the docker command is silently ignored. Each flag of the command tree is added to a command line that
-// succeeds. It must change the requests or the output, or be refused, or be listed on the fidelity page.
+// succeeds. It must change the requests or the output, or be refused, or be listed on the page of differences.
 
 import { expect, test } from 'vitest';
 import type { Command } from '../../../../src/simulation/docker/command-line/command.ts';
@@ -20,7 +20,7 @@ import {
   valuesByName,
   valuesByType,
 } from './command-lines.ts';
-import { fidelityRows, freshBench, post, second } from './samples.ts';
+import { documentedRows, freshBench, post, second } from './samples.ts';
 
 const folders: NonNullable<ProcessOptions['folders']> = {
   listFolder: () => [],
@@ -176,7 +176,7 @@ function commandsBelow(
   ];
 }
 
-test('every flag has an effect, is refused, or is listed on the fidelity page', () => {
+test('every flag has an effect, is refused, or is listed on the page of differences', () => {
   const rows = commandsBelow(root, []).flatMap(([path, { flags = [] }]) => {
     expect.soft(commandLines, 'a command needs a line').toHaveProperty([path]);
     const words = (text = ''): readonly string[] => text.split(' ').filter((word) => word !== '');
@@ -198,5 +198,5 @@ test('every flag has an effect, is refused, or is listed on the fidelity page', 
     const names = without.map(({ name }) => `\`--${name}\``);
     return names.length === 0 ? [] : [`| \`${`docker ${path}`.trim()}\` | ${names.join(', ')} |`];
   });
-  expect(fidelityRows('| Command | Flags without effect |')).toEqual(rows);
+  expect(documentedRows('| Command | Flags without effect |')).toEqual(rows);
 });

@@ -29,7 +29,7 @@ export interface Samples {
 export interface FieldTable extends Samples {
   /** As in the engine's routes: `POST /containers/{}/exec`. */
   readonly route: string;
-  /** What the fidelity page calls the request. */
+  /** What the page of differences calls the request. */
   readonly title: string;
   readonly type: Schema<unknown>;
   /** A valid request. Its fields count as effective. */
@@ -113,8 +113,8 @@ export function each(members: object, path = ''): readonly object[] {
   );
 }
 
-/** The rows of the table with this head on the fidelity page. */
-export function fidelityRows(head: string): readonly string[] {
-  const page = readFileSync(new URL('../../../../docs/fidelity.md', import.meta.url), 'utf8');
+/** The rows of the table with this head on the page of differences. */
+export function documentedRows(head: string): readonly string[] {
+  const page = readFileSync(new URL('../../../../docs/reference/differences.md', import.meta.url), 'utf8');
   return (page.split('\n\n').find((block) => block.startsWith(head)) ?? '').split('\n').slice(2);
 }
