@@ -3,6 +3,7 @@
 #
 # Run the test on a computer outside the swarm that can log in to each machine as root, without a password.
 # Each function takes host names, returns once its fault or repair is in force, and fails if it is not.
+# This file has the functions for the common faults. docs/guides/confirming.md lists the others, such as pause.
 
 # Every node of the swarm, by its name in `docker node ls`.
 declare -A addresses=(

@@ -22,6 +22,12 @@ export function lasts(kind: FaultKind): boolean {
   return faultKindRecords[kind].repair !== undefined;
 }
 
+/** Whether commands on the targets of a fault cannot reach the swarm meanwhile. */
+export function disconnects(kind: FaultKind): boolean {
+  const { impact } = faultKindRecords[kind];
+  return impact === 'stop' || impact === 'disconnection';
+}
+
 /** The command line that injects a fault into a swarm with these machines. */
 export function injectionLine(fault: TargetedFault, machines: readonly string[]): string {
   return faultKindRecords[fault.kind].injection.line(scopeOf(fault, machines));

@@ -1,5 +1,6 @@
-// The kinds of fault that a schedule can hold. Each is made of the world's own faults (records.ts), whose
-// `lab` lines do the same. inject.ts applies them to a swarm.
+// One record for each kind of fault that a schedule can hold. Campaigns, tolerance searches, plans, exports and their
+// reports all read it. A kind is made of the world's own faults (records.ts), whose `lab` lines do the same.
+// inject.ts applies it to a swarm.
 
 import type { Swarm } from '../cluster/swarm.ts';
 import { millisecond, second } from '../model/duration.ts';
@@ -46,8 +47,18 @@ export interface FaultKindRecord {
   readonly targets: 'machine' | 'group' | 'container' | 'registry';
   /** Whether campaigns inject it unless the user chooses the kinds. */
   readonly isDefault: boolean;
-  /** Set if commands on its targets cannot reach the swarm meanwhile. */
-  readonly disconnects?: true;
+  /**
+   * What it does to its targets. After a `stop` or a `disconnection`, commands on them cannot reach the swarm. With a
+   * `degraded network` they stay ready, so Swarm moves none of their tasks.
+   */
+  readonly impact: 'stop' | 'disconnection' | 'degraded network' | 'other';
+  /**
+   * Its name in the report of a tolerance search, such as `a crash`. Undefined if a search cannot try it, because a
+   * set of machines cannot have it at the same moment.
+   */
+  readonly toleranceText: string | undefined;
+  /** The bash functions that an exported script calls. Undefined if no function can cause it on a real machine. */
+  readonly exportFunctions: ExportFunctions | undefined;
   readonly injection: FaultStep;
   /** Absent if the fault is over at once, or ends by itself. */
   readonly repair?: FaultStep;
@@ -56,6 +67,9 @@ export interface FaultKindRecord {
   /** Set if it changes links, which it may share with a fault that has other targets. */
   readonly links?: 'cuts' | 'delay' | 'loss';
 }
+
+/** The repair is absent if the fault is over at once, or ends by itself. */
+export type ExportFunctions = readonly [injection: string, repair?: string];
 
 type StateTest = (swarm: Swarm, machine: string) => boolean;
 
@@ -127,11 +141,11 @@ function availability(to: 'drain' | 'active'): FaultStep {
 function orderly(
   command: string,
   what: 'machine' | 'daemon',
-): Pick<FaultKindRecord, 'targets' | 'isDefault' | 'disconnects' | 'injection' | 'isAway'> {
+): Pick<FaultKindRecord, 'targets' | 'isDefault' | 'impact' | 'injection' | 'isAway'> {
   return {
     targets: 'machine',
     isDefault: true,
-    disconnects: true,
+    impact: 'stop',
     injection: {
       line: ({ targets }) => `lab ${command} ${targets.join(' ')}`,
       act: (swarm, machine) => restartInOrder(swarm, machine, what),
@@ -153,17 +167,21 @@ const overlayPort = '4789/udp';
 const records = {
   crash: {
     text: (targets) => `crash of ${targets}`,
+    toleranceText: 'a crash',
+    exportFunctions: ['crash', 'power_on'],
     targets: 'machine',
     isDefault: true,
-    disconnects: true,
+    impact: 'stop',
     injection: power('crash', staysUp),
     repair: powerOn,
   },
   restart: {
     text: (targets) => `crash and immediate restart of ${targets}`,
+    toleranceText: 'a crash and immediate restart',
+    exportFunctions: ['crash', 'power_on'],
     targets: 'machine',
     isDefault: true,
-    disconnects: true,
+    impact: 'stop',
     injection: {
       ...step(({ targets }) =>
         (['crash', 'restart'] as const).flatMap((kind) => targets.map((host) => ({ kind, host }))),
@@ -173,9 +191,11 @@ const records = {
   },
   cut: {
     text: (targets) => `isolation of ${targets}`,
+    toleranceText: 'an isolation',
+    exportFunctions: ['isolate', 'heal'],
     targets: 'machine',
     isDefault: true,
-    disconnects: true,
+    impact: 'disconnection',
     links: 'cuts',
     injection: {
       line: ({ targets }) => `lab isolate ${targets.join(' ')}`,
@@ -189,16 +209,21 @@ const records = {
   },
   pause: {
     text: (targets) => `freeze of ${targets}`,
+    toleranceText: 'a freeze',
+    exportFunctions: ['pause', 'resume'],
     targets: 'machine',
     isDefault: true,
-    disconnects: true,
+    impact: 'stop',
     injection: power('pause', ({ world }, host) => world.isUp(host) && !world.isPaused(host)),
     repair: power('resume', ({ world }, host) => world.isPaused(host)),
   },
   clock: {
     text: (targets) => `wrong clock on ${targets}`,
+    toleranceText: 'a wrong clock',
+    exportFunctions: ['shift_clock', 'restore_clock'],
     targets: 'machine',
     isDefault: true,
+    impact: 'other',
     ...setting(
       (host) => ({ kind: 'clock', host, ratePpm: 900_000, offset: 30 * second }),
       (host) => ({ kind: 'clock', host, ratePpm: normalRatePpm, offset: 0 }),
@@ -206,38 +231,55 @@ const records = {
   },
   drain: {
     text: (targets) => `drain of ${targets}`,
+    toleranceText: 'a drain',
+    exportFunctions: ['drain', 'activate'],
     targets: 'machine',
     isDefault: true,
+    impact: 'other',
     injection: availability('drain'),
     repair: availability('active'),
   },
   partition: {
     text: (targets) => `partition of ${targets} from the other machines`,
+    toleranceText: 'a partition',
+    exportFunctions: ['block', 'unblock'],
     targets: 'group',
     isDefault: true,
-    disconnects: true,
+    impact: 'disconnection',
     links: 'cuts',
     injection: step(({ targets, others }) => [{ kind: 'partition', groups: [targets, others] }]),
     repair: heal,
   },
   'one-way': {
     text: (targets) => `loss of all traffic from ${targets} to the other machines`,
+    toleranceText: 'a one-way partition',
+    exportFunctions: ['block', 'unblock'],
     targets: 'machine',
     isDefault: true,
-    disconnects: true,
+    impact: 'disconnection',
     links: 'cuts',
     injection: step(({ targets, others }) => [{ kind: 'cut', from: targets, to: others }]),
     repair: heal,
   },
-  reboot: { text: (targets) => `reboot of ${targets}`, ...orderly('reboot', 'machine') },
+  reboot: {
+    text: (targets) => `reboot of ${targets}`,
+    toleranceText: 'a reboot',
+    exportFunctions: ['reboot_machine'],
+    ...orderly('reboot', 'machine'),
+  },
   'daemon-restart': {
     text: (targets) => `restart of the engine on ${targets}`,
+    toleranceText: 'a restart of the engine',
+    exportFunctions: ['restart_docker'],
     ...orderly('daemon-restart', 'daemon'),
   },
   kill: {
     text: (targets, service = 'a service') => `kill of a container of ${service} on ${targets}`,
+    toleranceText: undefined,
+    exportFunctions: ['kill'],
     targets: 'container',
     isDefault: false,
+    impact: 'other',
     injection: {
       line: ({ targets, service = 'SERVICE' }) =>
         targets.map((machine) => `lab kill ${service} ${machine}`).join('; '),
@@ -246,31 +288,43 @@ const records = {
   },
   registry: {
     text: () => 'outage of the registry',
+    toleranceText: undefined,
+    exportFunctions: ['registry_down', 'registry_up'],
     targets: 'registry',
     isDefault: false,
+    impact: 'other',
     injection: registry('down'),
     repair: registry('up'),
   },
   'slow-link': {
     text: (targets) => `slow links to and from ${targets}`,
+    toleranceText: 'a slow link',
+    exportFunctions: ['slow_links', 'restore_links'],
     targets: 'machine',
     isDefault: false,
+    impact: 'degraded network',
     links: 'delay',
     injection: link(() => ({ latency: 200 * millisecond, jitter: 100 * millisecond })),
     repair: link(() => ({ latency: localNetwork().latency, jitter: localNetwork().jitter })),
   },
   'lossy-link': {
     text: (targets) => `lossy links to and from ${targets}`,
+    toleranceText: 'a lossy link',
+    exportFunctions: ['lossy_links', 'restore_links'],
     targets: 'machine',
     isDefault: false,
+    impact: 'degraded network',
     links: 'loss',
     injection: link(() => ({ loss: { num: 100, den: 1000 } })),
     repair: link(() => ({ loss: { num: 0, den: 1000 } })),
   },
   'closed-port': {
     text: (targets) => `closed overlay port on ${targets}`,
+    toleranceText: 'a closed overlay port',
+    exportFunctions: ['close_overlay_port', 'open_overlay_port'],
     targets: 'machine',
     isDefault: false,
+    impact: 'degraded network',
     ...setting(
       (host) => ({ kind: 'close', host, port: overlayPort }),
       (host) => ({ kind: 'open', host, port: overlayPort }),
@@ -278,8 +332,11 @@ const records = {
   },
   'slow-disk': {
     text: (targets) => `slow disk on ${targets}`,
+    toleranceText: 'a slow disk',
+    exportFunctions: ['slow_disk', 'restore_disk'],
     targets: 'machine',
     isDefault: false,
+    impact: 'other',
     ...setting(
       (host) => ({ kind: 'slow-disk', host, syncLatency: 500 * millisecond }),
       (host) => ({ kind: 'slow-disk', host, syncLatency: defaultSyncLatency }),
@@ -287,9 +344,11 @@ const records = {
   },
   'torn-write': {
     text: (targets) => `crash of ${targets} in the middle of a write`,
+    toleranceText: undefined,
+    exportFunctions: undefined,
     targets: 'machine',
     isDefault: false,
-    disconnects: true,
+    impact: 'stop',
     injection: onEach(
       (host) => ({ kind: 'crash', host, torn: true }),
       (swarm, host) => swarm.world.isWriting(host) && staysUp(swarm, host),
@@ -333,3 +392,8 @@ function isFaultKind(word: string): word is FaultKind {
 export const faultKinds: readonly FaultKind[] = Object.keys(records).filter(isFaultKind);
 
 export const defaultFaultKinds: readonly FaultKind[] = faultKinds.filter((kind) => records[kind].isDefault);
+
+/** The kinds that have a `toleranceText`. */
+export type ToleranceKind = {
+  [Kind in FaultKind]: (typeof records)[Kind]['toleranceText'] extends string ? Kind : never;
+}[FaultKind];

@@ -3,13 +3,8 @@
 import { count, listOf } from '../../lab/base/wording.ts';
 import { allowanceOf, limitsOutages, reactionTime } from '../../lab/properties/result.ts';
 import { endOf, type FaultSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
-import {
-  type FaultKind,
-  type FaultName,
-  faultKindRecords,
-  faultKinds,
-  usualName,
-} from '../../simulation/faults/kinds.ts';
+import { disconnects } from '../../simulation/faults/inject.ts';
+import { type FaultKind, type FaultName, faultKinds, usualName } from '../../simulation/faults/kinds.ts';
 import type { PropertyEvidence } from '../sweep/judge.ts';
 import { type CoverageTable, coverageTable } from './coverage-table.ts';
 
@@ -60,7 +55,7 @@ export function gapsOf(
   const together = schedules.flatMap(hitTogether);
   // A wrong clock or a slow disk takes no machine away.
   const awayTogether = schedules.flatMap((schedule) =>
-    hitTogether({ faults: schedule.faults.filter(({ kind }) => faultKindRecords[kind].disconnects) }),
+    hitTogether({ faults: schedule.faults.filter(({ kind }) => disconnects(kind)) }),
   );
   const longestFault = faults.reduce((longest, { duration = 0 }) => Math.max(longest, duration), 0);
   const names = (test: (property: PropertyEvidence) => boolean) =>

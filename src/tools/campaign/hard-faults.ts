@@ -11,7 +11,7 @@ import { limitsOutages, type PropertyResult } from '../../lab/properties/result.
 import type { Session } from '../../lab/session/session.ts';
 import { layoutOf } from '../../lab/setup/layout.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import type { FaultKind } from '../../simulation/faults/kinds.ts';
+import { type FaultKind, faultKindRecords, faultKinds } from '../../simulation/faults/kinds.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { kindsOf } from './fault-rounds.ts';
@@ -25,7 +25,9 @@ export interface HardFault {
 }
 
 /** A node stays ready under these, so Swarm moves none of its tasks. */
-const unnoticedKinds: readonly FaultKind[] = ['closed-port', 'lossy-link', 'slow-link'];
+const unnoticedKinds = faultKinds
+  .filter((kind) => faultKindRecords[kind].impact === 'degraded network')
+  .sort();
 
 /** Those that the options allow, for the properties in force. */
 export function hardFaults(session: Session, options: FaultOptions): readonly HardFault[] {

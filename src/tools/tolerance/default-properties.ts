@@ -43,7 +43,8 @@ function requestProperties(services: readonly NamedSpec[], fault: ToleranceFault
 
 /** Whether a fault hits only the network, which counting containers does not show. */
 export function keepsContainers(fault: ToleranceFault): boolean {
-  return faultKindRecords[kindOf(fault)].links !== undefined || fault === 'closed-port';
+  const { impact } = faultKindRecords[kindOf(fault)];
+  return impact === 'disconnection' || impact === 'degraded network';
 }
 
 /** Leaves out jobs, services without replicas, and those whose tasks have done their work. */

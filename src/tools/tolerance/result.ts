@@ -2,6 +2,13 @@
 // All times are microseconds of virtual time.
 
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
+import {
+  faultKindRecords,
+  faultKinds,
+  kindOf,
+  type ToleranceKind,
+  usualName,
+} from '../../simulation/faults/kinds.ts';
 import type { Assumption } from '../project/assumptions.ts';
 import type { ProjectAddress } from '../project/routes/addresses.ts';
 import type { Cause } from '../run/cause.ts';
@@ -9,11 +16,11 @@ import type { WithNotSimulated } from '../run/not-simulated.ts';
 import type { WithCaveats } from '../sweep/caveats.ts';
 
 /** The faults that a search can try: those that several machines can have at the same moment. */
-export const toleranceFaults = [
-  ...['crash', 'isolate', 'drain', 'reboot', 'daemon-restart', 'restart', 'pause', 'partition', 'one-way'],
-  ...['clock', 'slow-link', 'lossy-link', 'closed-port', 'slow-disk'],
-] as const;
-export type ToleranceFault = (typeof toleranceFaults)[number];
+export type ToleranceFault = Exclude<ToleranceKind, 'cut'> | 'isolate';
+
+export const toleranceFaults: readonly ToleranceFault[] = faultKinds
+  .map(usualName)
+  .filter((name): name is ToleranceFault => faultKindRecords[kindOf(name)].toleranceText !== undefined);
 
 /** What fails: machine names, or values of the label `by`. Sorted, or with `inTurn` in the order of their failure. */
 export type FailureSet = readonly string[];

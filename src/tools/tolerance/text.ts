@@ -1,9 +1,9 @@
 import { count, listOf } from '../../lab/base/wording.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
 import { lasts } from '../../simulation/faults/inject.ts';
-import { kindOf } from '../../simulation/faults/kinds.ts';
+import { faultKindRecords, kindOf } from '../../simulation/faults/kinds.ts';
 import { countAllSets, countMoments, countRuns, type SearchPlan } from './plan.ts';
-import type { Answer, SearchScope, ToleranceFault } from './result.ts';
+import type { Answer, SearchScope } from './result.ts';
 
 /** What is printed before a search starts. */
 export function announcement(plan: SearchPlan): string {
@@ -11,23 +11,6 @@ export function announcement(plan: SearchPlan): string {
   const more = moments === 0 ? '' : `, and each ${unitOf(plan)} at ${count(moments, 'moment')}`;
   return `${plan.name}: up to ${count(countRuns(plan), 'run')} (${count(countAllSets(plan), nounOf(plan))} with ${count(plan.seeds.length, 'seed')}${more}), more if recovery is slow`;
 }
-
-const faultTexts: Record<ToleranceFault, string> = {
-  crash: 'a crash',
-  isolate: 'an isolation',
-  drain: 'a drain',
-  reboot: 'a reboot',
-  'daemon-restart': 'a restart of the engine',
-  restart: 'a crash and immediate restart',
-  pause: 'a freeze',
-  partition: 'a partition',
-  'one-way': 'a one-way partition',
-  clock: 'a wrong clock',
-  'slow-link': 'a slow link',
-  'lossy-link': 'a lossy link',
-  'closed-port': 'a closed overlay port',
-  'slow-disk': 'a slow disk',
-};
 
 function nounOf({ inTurn }: Pick<SearchScope, 'inTurn'>): string {
   return inTurn ? 'sequence' : 'set';
@@ -40,8 +23,9 @@ export function unitOf({ by }: Pick<SearchScope, 'by'>): string {
 export function scopeText(search: SearchScope): string {
   const { sets, upTo, candidates, fault, inTurn, seeds } = search;
   const noun = nounOf(search);
+  const kind = kindOf(fault);
   const length = inTurn?.duration === undefined ? ' without repair' : ` of ${timeText(inTurn.duration)}`;
-  const how = `${inTurn ? ', one at a time,' : ''} as ${faultTexts[fault]}${lasts(kindOf(fault)) ? length : ''}`;
+  const how = `${inTurn ? ', one at a time,' : ''} as ${faultKindRecords[kind].toleranceText}${lasts(kind) ? length : ''}`;
   const which = `up to ${upTo} of ${count(candidates.length, unitOf(search))}${how}`;
   const each = `${seeds.length === 1 ? '' : 'each '}with ${count(seeds.length, 'seed')}`;
   const supersets = inTurn

@@ -4,6 +4,7 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import { handOver, taskOn } from '../../../simulation/faults/actions.ts';
 import {
+  disconnects,
   injectFault,
   injectionLine,
   lasts,
@@ -207,12 +208,7 @@ export class FaultInjector {
     return this.#injected.some((fault) => {
       const end = this.#returns.get(fault) ?? endOf(fault);
       const isOver = (fault.duration !== undefined || !lasts(fault.kind)) && end + reactionTime < time;
-      return (
-        faultKindRecords[fault.kind].disconnects &&
-        fault.targets.includes(machine) &&
-        fault.start <= time &&
-        !isOver
-      );
+      return disconnects(fault.kind) && fault.targets.includes(machine) && fault.start <= time && !isOver;
     });
   }
 
