@@ -7,24 +7,14 @@ import { type Seed, text } from '../../lab/base/validate.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { type ClusterRequest, clusterShape } from '../../lab/setup/cluster.ts';
 import { initialLayout } from '../../lab/setup/layout.ts';
-import { sizeLimits } from '../../simulation/model/limits.ts';
-import { checkFaultOptions, defaultRounds, type FaultOptions } from '../../tools/campaign/fault-options.ts';
-import {
-  aims,
-  type FaultPick,
-  kindsOf,
-  maxGap,
-  maxLength,
-  maxMoment,
-  type Round,
-} from '../../tools/campaign/fault-rounds.ts';
-import { checkTargets, maxFaultsOf } from '../../tools/campaign/fault-targets.ts';
+import { checkFaultOptions, type FaultOptions } from '../../tools/campaign/fault-options.ts';
+import { checkTargets } from '../../tools/campaign/fault-targets.ts';
 import { faultLines } from './fault-lines.ts';
-import type { ClusterOptions } from './plan-options.ts';
-import { checkPlanOptions } from './plan-options.ts';
+import { type ClusterOptions, checkPlanOptions } from './plan-options.ts';
 import { planOfReplay } from './replay.ts';
+import { roundsOf } from './rounds.ts';
 
-/** Swarms of several sizes. */
+/** Swarms of several sizes, or the one swarm that `cluster` describes. */
 export function clusters(given: ClusterOptions = {}): fc.Arbitrary<ClusterRequest> {
   // The options of `plans` are valid here too.
   checkPlanOptions('clusters', given);
@@ -32,14 +22,20 @@ export function clusters(given: ClusterOptions = {}): fc.Arbitrary<ClusterReques
   if (cluster !== undefined) {
     if ((given.managers ?? given.workers ?? nodes) !== undefined)
       throw new ScenarioFailure('`cluster` is the whole swarm: remove `managers`, `workers` and `nodes`');
-    clusterShape(cluster);
-    return fc.constant(cluster);
+    return fc.constant(validated(cluster));
   }
   const { managers, workers } = sizesOf(given);
   const sizes = fc.record({ managers: fc.constantFrom(...managers), workers: fc.constantFrom(...workers) });
   if (nodes === undefined) return sizes;
-  clusterShape({ managers: Math.min(...managers), workers: Math.min(...workers), nodes });
+  // Each machine that `nodes` names must exist in the smallest swarm.
+  validated({ managers: Math.min(...managers), workers: Math.min(...workers), nodes });
   return sizes.map((size) => ({ ...size, nodes }));
+}
+
+/** @throws ScenarioFailure if no such swarm can be formed */
+function validated(cluster: ClusterRequest): ClusterRequest {
+  clusterShape(cluster);
+  return cluster;
 }
 
 /**
@@ -52,18 +48,16 @@ export function services(name: string): fc.Arbitrary<string> {
     .record({
       replicas: fc.integer({ min: 1, max: 6 }),
       order: fc.constantFrom('stop-first', 'start-first'),
-      isChecked: fc.boolean(),
+      hasHealthCheck: fc.boolean(),
       isPublished: fc.boolean(),
     })
-    .map(({ replicas, order, isChecked, isPublished }) =>
-      [
-        `docker service create --name ${quoted(name)} --replicas ${replicas}`,
-        ...(order === 'stop-first' ? [] : [`--update-order ${order}`]),
-        ...(isChecked ? ['--health-cmd true --health-interval 2s'] : []),
-        ...(isPublished ? ['--publish 80'] : []),
-        'nginx',
-      ].join(' '),
-    );
+    .map(({ replicas, order, hasHealthCheck, isPublished }) => {
+      const words = [`docker service create --name ${quoted(name)} --replicas ${replicas}`];
+      if (order === 'start-first') words.push('--update-order start-first');
+      if (hasHealthCheck) words.push('--health-cmd true --health-interval 2s');
+      if (isPublished) words.push('--publish 80');
+      return [...words, 'nginx'].join(' ');
+    });
 }
 
 /**
@@ -75,16 +69,25 @@ export function faults(cluster: ClusterRequest, given: FaultOptions = {}): fc.Ar
   checkFaultOptions('faults', given);
   if (machines.every(({ name }) => cluster.nodes?.[name]?.off === true))
     throw new ScenarioFailure('faults: every machine of the cluster is off, so no fault can be injected');
-  if (given.targets?.includes('leader') && !machines.some(({ name }) => name === 'leader'))
+  requireKnownInAdvance(given, machines);
+  checkTargets(initialLayout(cluster), given);
+  return roundsOf(machines.length, given).map((rounds) => faultLines(cluster, rounds, given));
+}
+
+/** @throws ScenarioFailure for a fault whose target is known only once the swarm runs */
+function requireKnownInAdvance(
+  { targets = [], kinds = [] }: FaultOptions,
+  machines: readonly { readonly name: string }[],
+): void {
+  const isMachineName = machines.some(({ name }) => name === 'leader');
+  if (targets.includes('leader') && !isMachineName)
     throw new ScenarioFailure(
       'faults: lines are written before a leader is known: for the target "leader", use plans()',
     );
-  if (given.kinds?.includes('kill'))
+  if (kinds.includes('kill'))
     throw new ScenarioFailure(
       'faults: lines are written before any task runs: for the kind "kill", use plans()',
     );
-  checkTargets(initialLayout(cluster), given);
-  return roundsOf(machines.length, given).map((rounds) => faultLines(cluster, rounds, given));
 }
 
 /** A plan whose lines run on the first manager, one after the other. */
@@ -92,35 +95,9 @@ export function planOf(cluster: ClusterRequest, seed: Seed, lines: readonly stri
   return planOfReplay({ seed, cluster, lines });
 }
 
-/** Rounds for any swarm of up to this many machines, so that the swarm and its faults shrink independently. */
-export function roundsOf(machines: number, given: FaultOptions): fc.Arbitrary<readonly Round[]> {
-  const size = Math.min(machines, maxMachines);
-  const pick = fc.record<FaultPick>({
-    kind: fc.constantFrom(...kindsOf(given)),
-    aim: fc.constantFrom(...aims),
-    index: fc.nat(size - 1),
-    gap: fc.nat(maxGap),
-  });
-  const round = fc.record<Round>({
-    picks: oneTo(maxFaultsOf(size, given), pick),
-    length: fc.nat(maxLength),
-    // A bias to small numbers would leave out the middle of a workload.
-    moment: fc.noBias(fc.nat(maxMoment)),
-  });
-  return oneTo(given.rounds ?? defaultRounds, round);
-}
-
-const maxMachines = sizeLimits.managers + sizeLimits.workers;
-
-function oneTo<T>(maxLength: number, item: fc.Arbitrary<T>): fc.Arbitrary<readonly T[]> {
-  // Without `size: 'max'` fast-check stays below a dozen items. With `minLength: 1` it could not shrink to
-  // the first item alone.
-  return fc.array(item, { maxLength, size: 'max' }).filter((items) => items.length > 0);
-}
-
-export function sizesOf({
-  managers = [3, 5],
-  workers = [2, 3, 4, 5, 6],
-}: ClusterOptions): Required<Pick<ClusterOptions, 'managers' | 'workers'>> {
+/** The numbers of managers and workers to pick from, with the defaults filled in. */
+export function sizesOf({ managers = [3, 5], workers = [2, 3, 4, 5, 6] }: ClusterOptions): SwarmSizes {
   return { managers, workers };
 }
+
+type SwarmSizes = Required<Pick<ClusterOptions, 'managers' | 'workers'>>;

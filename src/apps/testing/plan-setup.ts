@@ -1,4 +1,7 @@
-// The workload that the options of `plans` describe.
+// Turns the options `setup`, `scenario`, `file` and `project` of `plans` into what a plan runs before its faults.
+//
+// `file` can be three things: a folder or `swarmlab.yml` (a whole project), one stack file, or a workload such
+// as a script.
 
 import type { Lab } from '../../lab/api/lab.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
@@ -6,7 +9,6 @@ import { optionOrAlias } from '../../lab/base/option-alias.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
 import { disk, isProject, isWholeProject, type StackOptions } from '../../tools/project/load/files.ts';
 import { requireProjectFor, stackOptionsIn } from '../../tools/project/system.ts';
-import { checkProgram } from '../client/options.ts';
 import type { PlanOptions, TestPlan } from './plan-options.ts';
 
 /** What a plan runs before its first fault. */
@@ -14,7 +16,7 @@ export interface Setup extends StackOptions, Pick<TestPlan, 'file' | 'scenario' 
   readonly lines: readonly string[];
 }
 
-/** The option `setup`. */
+/** The option `setup`: command lines, or a function that gets the lab object. */
 type Steps = NonNullable<PlanOptions['setup']>;
 
 /** @throws ScenarioFailure if two options exclude each other */
@@ -25,22 +27,23 @@ export function setupOf(given: PlanOptions): Setup {
 }
 
 function workloadOf(given: PlanOptions): Setup {
-  const { file, ...withoutFile } = given;
-  const { project, scenario } = given;
-  if (project === undefined && file !== undefined && isWholeProject(file))
-    return { ...workloadOf(withoutFile), project: file };
+  const { file, ...otherOptions } = given;
+  if (file !== undefined && given.project === undefined && isWholeProject(file))
+    return { ...workloadOf(otherOptions), project: file };
 
   const steps = optionOrAlias('plans', given, 'setup', 'begin') ?? [];
-  if (scenario !== undefined) {
-    if (isEmpty(steps) && file === undefined) return { lines: [], scenario };
-    throw new ScenarioFailure(
-      'plans: `scenario` takes the place of `setup` and `file`: move those into its script',
-    );
+  if (given.scenario !== undefined) {
+    if (!isEmpty(steps) || file !== undefined)
+      throw new ScenarioFailure(
+        'plans: `scenario` takes the place of `setup` and `file`: move those into its script',
+      );
+    return { lines: [], scenario: given.scenario };
   }
   if (file === undefined) return setupOfSteps(steps);
-  if (isProject(file)) return setupOfStack(file, steps, given);
-  if (isEmpty(steps)) return { lines: [], file };
-  throw new ScenarioFailure(`plans: ${file} takes the place of \`setup\`: move those lines into it`);
+  if (isProject(file)) return setupOfStackFile(file, steps, given);
+  if (!isEmpty(steps))
+    throw new ScenarioFailure(`plans: ${file} takes the place of \`setup\`: move those lines into it`);
+  return { lines: [], file };
 }
 
 function isEmpty(steps: Steps): boolean {
@@ -52,53 +55,37 @@ function setupOfSteps(steps: Steps): Setup {
   return { lines: steps };
 }
 
-function setupOfStack(file: string, steps: Steps, given: PlanOptions): Setup {
-  // Beside a project, the file is one more step.
-  if (given.project !== undefined) return setupOfSteps(thenDeploy(steps, file, stackNameOfFile(file)));
-  const { name = stackNameOfFile(file) } = given;
+function setupOfStackFile(file: string, steps: Steps, given: PlanOptions): Setup {
+  // If there is a project already, deploying the file is only one more step.
+  if (given.project !== undefined) return setupOfSteps(withDeployment(steps, file, stackNameOfFile(file)));
+  const name = given.name ?? stackNameOfFile(file);
   if (isEmpty(steps)) return { lines: [], project: file, name };
 
-  // The steps may create what the stack needs, so they come first. They may even write the file.
+  // The steps may create what the stack needs, so the stack is deployed after them.
   if ((given.envFile ?? given.swarm) !== undefined)
     throw new ScenarioFailure(
       `plans: with \`setup\` and \`envFile\` or \`swarm\`, give ${file} as \`project\``,
     );
-  const setup = setupOfSteps(thenDeploy(steps, file, name));
+  const setup = setupOfSteps(withDeployment(steps, file, name));
+  // A file that the steps have yet to write cannot be read as a project.
   if (disk.stat(file) === undefined) return setup;
   return { ...setup, project: file, name, deploysProject: true };
 }
 
-function thenDeploy(steps: Steps, file: string, name: string): Steps {
+/** The steps, followed by a deployment of the stack and a wait until it has converged. */
+function withDeployment(steps: Steps, file: string, name: string): Steps {
   if (typeof steps !== 'function' && steps.length > 0) return [...steps, ...deployLines(file, name)];
+  // A function needs no lines, and can deploy a file from any folder.
   return (lab: Lab): unknown => {
     const result = typeof steps === 'function' ? steps(lab) : undefined;
     lab.stack.deploy(name, file);
     lab.untilConverged();
-    // The runner refuses a promise.
+    // If the user's function is async, the runner must see its promise, to refuse it.
     return result;
   };
 }
 
-/** The members of a plan that are about its client or program; undefined if it has neither. */
-export function clientOf(given: PlanOptions): Partial<TestPlan> | undefined {
-  const { client, program, speed, timeout, backToBack } = given;
-  const settings = {
-    ...(speed !== undefined && { speed }),
-    ...(timeout !== undefined && { timeout }),
-    ...(backToBack !== undefined && { backToBack }),
-  };
-  if (client !== undefined && program !== undefined)
-    throw new ScenarioFailure('plans: `program` takes the place of `client`: remove one of them');
-  if (client !== undefined) return { client, ...settings };
-  if (program !== undefined) {
-    checkProgram(program, settings, (key) => `\`${key}\``);
-    return { program, ...settings };
-  }
-  const [unused] = Object.keys(settings);
-  if (unused === undefined) return undefined;
-  throw new ScenarioFailure(`plans.${unused} needs \`client\` or \`program\`: add one, or remove it`);
-}
-
+/** A path that is absolute, on Windows too, or starts with `..`. */
 const outsideFolder = /^(?:[/\\]|\w:|\.\.[/\\])/;
 
 function deployLines(file: string, name: string): readonly string[] {
@@ -112,6 +99,7 @@ function deployLines(file: string, name: string): readonly string[] {
   ];
 }
 
+/** `stacks/my.shop.yml` gives `my-shop`. */
 function stackNameOfFile(file: string): string {
   return file
     .replace(/^.*[/\\]/, '')

@@ -10,12 +10,14 @@ import { concurrentOf, type FaultOptions } from '../../tools/campaign/fault-opti
 import { isWholeProject } from '../../tools/project/load/files.ts';
 import type { ChosenSwarm } from '../../tools/project/project.ts';
 import { FromPlanStream } from './chained-values.ts';
-import { clusters, planOf, roundsOf, sizesOf } from './generators.ts';
+import { clusters, planOf, sizesOf } from './generators.ts';
+import { clientOf } from './plan-client.ts';
 import { withFaultLines } from './plan-faults.ts';
 import { type ClusterOptions, checkPlanOptions, type PlanOptions, type TestPlan } from './plan-options.ts';
-import { clientOf, type Setup, setupOf } from './plan-setup.ts';
+import { type Setup, setupOf } from './plan-setup.ts';
 import { isDeployedFirst } from './plan-subject.ts';
 import { type LinesReplay, planOfReplay, type Replay } from './replay.ts';
+import { roundsOf } from './rounds.ts';
 
 /** Whole plans: a swarm, its setup, and at least one fault. */
 export function plans<Result = void>(given: PlanOptions<Result> = {}): fc.Arbitrary<TestPlan> {

@@ -1,0 +1,41 @@
+// The fast-check generator of rounds of faults. A round is made of numbers, and gets its machines when it runs.
+
+import fc from 'fast-check';
+import { sizeLimits } from '../../simulation/model/limits.ts';
+import { defaultRounds, type FaultOptions } from '../../tools/campaign/fault-options.ts';
+import {
+  aims,
+  type FaultPick,
+  kindsOf,
+  maxGap,
+  maxLength,
+  maxMoment,
+  type Round,
+} from '../../tools/campaign/fault-rounds.ts';
+import { maxFaultsOf } from '../../tools/campaign/fault-targets.ts';
+
+const maxMachines = sizeLimits.managers + sizeLimits.workers;
+
+/** Rounds for any swarm of up to this many machines, so that the swarm and its faults shrink independently. */
+export function roundsOf(machines: number, options: FaultOptions): fc.Arbitrary<readonly Round[]> {
+  const swarmSize = Math.min(machines, maxMachines);
+  const fault = fc.record<FaultPick>({
+    kind: fc.constantFrom(...kindsOf(options)),
+    aim: fc.constantFrom(...aims),
+    index: fc.nat(swarmSize - 1),
+    gap: fc.nat(maxGap),
+  });
+  const round = fc.record<Round>({
+    picks: nonEmptyArray(fault, maxFaultsOf(swarmSize, options)),
+    length: fc.nat(maxLength),
+    // A bias to small numbers would leave out the middle of a workload.
+    moment: fc.noBias(fc.nat(maxMoment)),
+  });
+  return nonEmptyArray(round, options.rounds ?? defaultRounds);
+}
+
+function nonEmptyArray<T>(item: fc.Arbitrary<T>, maxItems: number): fc.Arbitrary<readonly T[]> {
+  // Without `size: 'max'` fast-check stays below a dozen items. With `minLength: 1` it could not shrink to
+  // the first item alone.
+  return fc.array(item, { maxLength: maxItems, size: 'max' }).filter((items) => items.length > 0);
+}
