@@ -5,8 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { RunOutcome } from '../../src/tools/sweep/outcome.ts';
 import { Sweep } from '../../src/tools/sweep/sweep.ts';
-import { prepareSearch, type SearchOptions } from '../../src/tools/tolerance/prepare.ts';
+import { prepareSearch } from '../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../src/tools/tolerance/search.ts';
+import type { SearchOptions } from '../../src/tools/tolerance/search-options.ts';
 import { fromScratch } from '../tools/tolerance/naive.ts';
 import type { BenchRow } from './heap.ts';
 

@@ -13,16 +13,12 @@ import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { answerOf, verdictOf } from '../../tools/tolerance/answer.ts';
 import { countRuns } from '../../tools/tolerance/plan.ts';
-import {
-  defaultUpTo,
-  type PreparedSearch,
-  prepareSearch,
-  type SearchOptions,
-} from '../../tools/tolerance/prepare.ts';
+import { type PreparedSearch, prepareSearch } from '../../tools/tolerance/prepare.ts';
 import type { ToleranceReport } from '../../tools/tolerance/result.ts';
 import { type ReviewedReport, reviewedReport } from '../../tools/tolerance/review.ts';
 import { searchResults } from '../../tools/tolerance/runs.ts';
 import { EverySet } from '../../tools/tolerance/search.ts';
+import { defaultUpTo, type SearchOptions } from '../../tools/tolerance/search-options.ts';
 import { type ShardJson, searchFormat, searchId, shardJson } from '../../tools/tolerance/shards.ts';
 import { announcement } from '../../tools/tolerance/text.ts';
 import { caveatOptionsOf } from './caveat-flags.ts';

@@ -1,144 +1,87 @@
-// Groups the counterexamples of a search by their cause, across properties, and names their sets briefly.
+// Groups the counterexamples of a search by their cause, across properties, so that a report says each
+// cause once.
 
 import { type Group, groupsOf } from '../../lab/base/groups.ts';
-import { countSequences, countSets, isProperSubsequence } from '../../lab/base/subsets.ts';
+import { isProperSubsequence } from '../../lab/base/subsets.ts';
 import { compareSets } from './plan.ts';
-import type { Counterexample, FailureSet, PropertyTolerance, SearchScope } from './result.ts';
+import type { Counterexample, PropertyTolerance, SearchScope } from './result.ts';
+import { groupSequences, groupSets } from './set-groups.ts';
 
-/** A minimal set of one property. */
+/** A property, and one of the minimal sets that break it. */
 export interface Breakage {
   readonly answer: PropertyTolerance;
   readonly example: Counterexample;
 }
 
-/** Sets of one size that break the same properties for one reason. If it depends on placement, each breaks some of them. */
+/**
+ * Sets of one size that break the same properties for one reason. If that depends on where the tasks run, each
+ * set breaks some of the properties.
+ */
 export interface CauseGroup {
-  /** Such as `any 2 of manager1, manager2, manager3`. */
+  /** Such as `any 2 of manager1, manager2, manager3`. Empty for a failure without any fault. */
   readonly sets: readonly string[];
   readonly breakages: Group<Breakage>;
 }
 
-/** Smallest sets first, and among those the loss of data. */
 export function causeGroups(
   properties: readonly PropertyTolerance[],
-  { candidates, inTurn }: SearchScope,
+  scope: SearchScope,
 ): readonly CauseGroup[] {
   const all = properties.flatMap((answer) => answer.counterexamples.map((example) => ({ answer, example })));
-  const rank = ([{ example }]: Group<Breakage>) =>
-    2 * example.set.length - Number(example.causeKind === 'data lost');
   return groupsOf(all, causeKey)
-    .flatMap((alike) =>
-      groupsOf(
-        alike.filter((each) => !isImplied(each, alike)),
-        conditionKey,
-      ),
-    )
-    .flatMap((alike) => (alike[0].example.dependsOnPlacement ? [alike] : byBrokenProperties(alike)))
-    .sort((one, other) => rank(one) - rank(other))
-    .map((breakages) => {
-      const sets = groupsOf(breakages, ({ example }) => example.set).map(([{ example }]) => example.set);
-      const groups =
-        sets[0]?.length === 0
-          ? []
-          : (inTurn ? groupSequences : groupSets)(sets.sort(compareSets), candidates);
-      return { sets: groups.map(({ text }) => text), breakages };
-    });
+    .flatMap((ofOneCause) => groupsOf(withoutImplied(ofOneCause), conditionKey))
+    .flatMap(splitByBrokenProperties)
+    .sort(compareGroups)
+    .map((breakages) => ({ sets: describeSets(breakages, scope), breakages }));
 }
 
-/** A failure without a fault, or of no known kind, is like another only if it reads the same. */
-function causeKey({ example: { set, verdict, cause, causeKind, ownMachine } }: Breakage): unknown {
-  return [verdict, ownMachine ?? (set.length === 0 ? cause : (causeKind ?? cause))];
+/** Equal for breakages with the same cause. */
+function causeKey({ example }: Breakage): unknown {
+  const { set, verdict, cause, causeKind, ownMachine } = example;
+  if (ownMachine !== undefined) return [verdict, ownMachine];
+  // A failure without a fault, or of no known kind, is like another only if it reads the same.
+  if (set.length === 0 || causeKind === undefined) return [verdict, cause];
+  return [verdict, causeKind];
 }
 
+/** Equal for breakages that need as many failures, under the same conditions. */
 function conditionKey({ example }: Breakage): unknown {
   return [example.set.length, example.dependsOnPlacement, example.dependsOnLeader, example.dependsOnMoment];
 }
 
-/** Whether the smaller sets of its cause already name its property, and a part of its set. */
-function isImplied(
-  { answer, example: { set, dependsOnPlacement } }: Breakage,
-  alike: readonly Breakage[],
-): boolean {
-  const smaller = alike.filter(({ example }) => example.set.length < set.length);
-  return (
-    dependsOnPlacement &&
-    smaller.some((other) => other.answer === answer) &&
-    smaller.some(({ example }) => isProperSubsequence(example.set, set))
-  );
+/**
+ * Leaves out a set that fails only with some placements if it adds nothing: smaller sets of the same cause
+ * already name its property, and some of its machines.
+ */
+function withoutImplied(ofOneCause: readonly Breakage[]): readonly Breakage[] {
+  return ofOneCause.filter(({ answer, example: { set, dependsOnPlacement } }) => {
+    if (!dependsOnPlacement) return true;
+    const smaller = ofOneCause.filter(({ example }) => example.set.length < set.length);
+    const namesProperty = smaller.some((other) => other.answer === answer);
+    const namesMachines = smaller.some(({ example }) => isProperSubsequence(example.set, set));
+    return !(namesProperty && namesMachines);
+  });
 }
 
-function byBrokenProperties(alike: readonly Breakage[]): readonly Group<Breakage>[] {
+/** Keeps sets together only if they break the same properties, unless chance decides which they break. */
+function splitByBrokenProperties(alike: Group<Breakage>): readonly Group<Breakage>[] {
+  if (alike[0].example.dependsOnPlacement) return [alike];
   const bySet = groupsOf(alike, ({ example }) => example.set);
-  return groupsOf(bySet, (own) => own.map(({ answer }) => answer.property)).map(([first, ...rest]) => [
-    ...first,
-    ...rest.flat(),
-  ]);
+  const byProperties = groupsOf(bySet, (ofOneSet) => ofOneSet.map(({ answer }) => answer.property));
+  return byProperties.map(([first, ...rest]) => [...first, ...rest.flat()]);
 }
 
-/** Minimal sets that read as one. */
-export interface SetGroup {
-  /** Such as `any 2 of manager1, manager2, manager3`. */
-  readonly text: string;
-  readonly sets: readonly FailureSet[];
+/** Smallest sets first, and among those the loss of data. */
+function compareGroups([{ example: one }]: Group<Breakage>, [{ example: other }]: Group<Breakage>): number {
+  if (one.set.length !== other.set.length) return one.set.length - other.set.length;
+  return Number(other.causeKind === 'data lost') - Number(one.causeKind === 'data lost');
 }
 
-/** @param sets of one size */
-export function groupSets(sets: readonly FailureSet[], candidates: readonly string[]): readonly SetGroup[] {
-  const groups: SetGroup[] = [];
-  for (let left = sets; left[0] !== undefined; ) {
-    const [first] = left;
-    // Either all members vary, or all but one, or only one.
-    const fixed = [
-      [],
-      ...first.map((name) => [name]),
-      ...first.map((name) => first.filter((other) => other !== name)),
-    ];
-    const group = fixed
-      .filter(({ length }) => length < first.length)
-      .map((names) => widen(first, names, left, candidates))
-      .reduce((best, each) => (each.sets.length > best.sets.length ? each : best));
-    groups.push(group);
-    left = left.filter((set) => !group.sets.includes(set));
-  }
-  return groups;
-}
-
-/** Sequences that fail in every order are grouped as sets. The others stand alone. */
-function groupSequences(
-  sequences: readonly FailureSet[],
-  candidates: readonly string[],
-): readonly SetGroup[] {
-  const ordersOf = (set: FailureSet) =>
-    sequences.filter((other) => other.every((name) => set.includes(name)));
-  const isAnyOrder = (set: FailureSet) => ordersOf(set).length === countSequences(set.length, set.length);
-  const unordered = sequences.filter((set) => isAnyOrder(set) && ordersOf(set)[0] === set);
-  return [
-    ...groupSets(unordered, candidates).map(({ text, sets }) => ({
-      text: sets[0]?.length === 1 ? text : `${text}, in any order`,
-      sets: sets.flatMap(ordersOf),
-    })),
-    ...sequences.filter((set) => !isAnyOrder(set)).map((set) => ({ text: set.join(', then '), sets: [set] })),
-  ];
-}
-
-/** The group around `first` in which the members other than `fixed` come from a pool that is as large as possible. */
-function widen(
-  first: FailureSet,
-  fixed: readonly string[],
-  sets: readonly FailureSet[],
-  candidates: readonly string[],
-): SetGroup {
-  const size = first.length - fixed.length;
-  const from = (pool: readonly string[]): readonly FailureSet[] =>
-    sets.filter(
-      (set) =>
-        fixed.every((name) => set.includes(name)) &&
-        set.every((name) => fixed.includes(name) || pool.includes(name)),
-    );
-  let pool = first.filter((name) => !fixed.includes(name));
-  for (const name of candidates.filter((each) => !first.includes(each)))
-    if (from([...pool, name]).length === countSets(pool.length + 1, size)) pool = [...pool, name];
-  if (pool.length === size) return { text: first.join(', '), sets: [first] };
-  const any = `any ${size} of ${candidates.filter((name) => pool.includes(name)).join(', ')}`;
-  return { text: fixed.length === 0 ? any : `${fixed.join(', ')} and ${any}`, sets: from(pool) };
+function describeSets(breakages: Group<Breakage>, { candidates, inTurn }: SearchScope): readonly string[] {
+  if (breakages[0].example.set.length === 0) return [];
+  const sets = groupsOf(breakages, ({ example }) => example.set)
+    .map(([{ example }]) => example.set)
+    .sort(compareSets);
+  const groups = inTurn ? groupSequences(sets, candidates) : groupSets(sets, candidates);
+  return groups.map(({ text }) => text);
 }

@@ -5,9 +5,9 @@ import { setsOf } from '../../../src/lab/base/subsets.ts';
 import { tolerance, toleranceText } from '../../../src/testing.ts';
 import { Sweep } from '../../../src/tools/sweep/sweep.ts';
 import { answerOf } from '../../../src/tools/tolerance/answer.ts';
-import { groupSets } from '../../../src/tools/tolerance/cause-groups.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../../src/tools/tolerance/search.ts';
+import { groupSets } from '../../../src/tools/tolerance/set-groups.ts';
 import { temporaryFolder } from './files.ts';
 
 const { write } = temporaryFolder();

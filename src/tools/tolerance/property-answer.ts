@@ -1,0 +1,222 @@
+// The answer of a search for one property: how many failures it tolerates, and the minimal sets that break it.
+
+import { literalOf } from '../../lab/base/literal.ts';
+import { count } from '../../lab/base/wording.ts';
+import type { ReplayFlags } from '../run/command-line.ts';
+import { runCommandLine } from '../run/command-line.ts';
+import type { Gap, PropertyEvidence } from '../sweep/judge.ts';
+import type { Failure } from '../sweep/outcome.ts';
+import type { RunIdentity } from '../sweep/run-name.ts';
+import { failureIn, type PropertyPlan, type SearchPlan } from './plan.ts';
+import type {
+  Counterexample,
+  FailingMoment,
+  FailureSet,
+  PropertyTolerance,
+  SetResult,
+  SlowestRecovery,
+} from './result.ts';
+import {
+  type Conditions,
+  conditionsOf,
+  failingSeedsOf,
+  isSkipped,
+  judgeRuns,
+  judgeSet,
+  type SetJudgement,
+  type SetRuns,
+} from './set-judgement.ts';
+import { slowSideNotes } from './slow-side.ts';
+
+export interface PropertyAnswer {
+  readonly answer: PropertyTolerance;
+  /** A property that tolerates some failures counts as held, so that it keeps its caveats. */
+  readonly evidence: readonly PropertyEvidence[];
+  /** Without the open obligations, which several properties may share. */
+  readonly gaps: readonly Gap[];
+  readonly notes: readonly string[];
+  /** The sets that got a closer look. */
+  readonly closer: readonly SetRuns[];
+}
+
+/** Gives the command that repeats a run. */
+type Replay = (run: RunIdentity) => string;
+
+const unconditional: Conditions = {
+  dependsOnPlacement: false,
+  dependsOnLeader: false,
+  dependsOnMoment: false,
+};
+
+/** @param all smallest first */
+export function propertyAnswer(
+  plan: SearchPlan,
+  property: PropertyPlan,
+  all: readonly SetRuns[],
+): PropertyAnswer {
+  const { text, within, baseline, flags } = property;
+  const replay: Replay = ({ seed, faults }) => replayLine(plan, { ...flags, seed, faults });
+  const judgements = judgeSets(property, all);
+  const counterexamples = judgements.flatMap((each) => counterexampleOfSet(each, replay) ?? []);
+  if (baseline !== undefined) counterexamples.unshift(counterexampleOf([], baseline, unconditional, replay));
+
+  const whole = judgeRuns(
+    judgements.flatMap(({ runs }) => runs),
+    [text],
+    false,
+  );
+  const problems = whole.problems.filter(({ subject }) => subject === text);
+  const gaps = whole.notes.filter(({ subject, properties }) => subject === text && properties === undefined);
+  let tolerates = baseline === undefined ? largestSurvivedSize(plan, judgements) : -1;
+  // Sets that never exposed the property do not show that it tolerates anything.
+  if (problems.length > 0) tolerates = Math.min(tolerates, 0);
+
+  const { exposed, assumes, assumesBoot } = whole.properties[0] ?? {};
+  const slowestRecovery = slowestRecoveryOf(judgements, replay);
+  const answer: PropertyTolerance = {
+    file: plan.name,
+    property: text,
+    within,
+    tolerates,
+    minimalFailures: counterexamples.map(({ set }) => set),
+    complete: problems.length === 0 && baseline?.verdict !== 'not tested' && judgements.every(isComplete),
+    counterexamples,
+    ...(slowestRecovery && { slowestRecovery }),
+    runs: whole.outcomes.length,
+    ...(exposed !== undefined && { exposed }),
+    ...(assumes !== undefined && { assumes }),
+    ...(assumesBoot && { assumesBoot }),
+    sets: judgements.filter(wasTried).map(setResultOf),
+    ...(plan.seeds.some((seed) => seed.moments) && { moments: failingMoments(judgements, replay) }),
+  };
+  return {
+    answer,
+    closer: judgements.map(({ setRuns }) => setRuns).filter(({ closer }) => closer.length > 0),
+    evidence: whole.properties.map((each) => (tolerates > 0 ? { ...each, verdict: 'held' } : each)),
+    gaps,
+    notes: [...[...problems, ...gaps].map(({ message }) => message), ...notesOnSets(text, judgements)],
+  };
+}
+
+/** Judges each set of which no part breaks the property. So every set that breaks it is minimal. */
+function judgeSets({ text, baseline }: PropertyPlan, all: readonly SetRuns[]): readonly SetJudgement[] {
+  const failsWithoutFault = baseline !== undefined;
+  if (failsWithoutFault) return [];
+  const judgements: SetJudgement[] = [];
+  const failing: FailureSet[] = [];
+  for (const setRuns of all) {
+    if (isSkipped(setRuns.set, failing)) continue;
+    const judgement = judgeSet(setRuns, text);
+    judgements.push(judgement);
+    if (judgement.violated.length > 0) failing.push(setRuns.set);
+  }
+  return judgements;
+}
+
+/** The size up to which the property held for every set. */
+function largestSurvivedSize({ upTo }: SearchPlan, judgements: readonly SetJudgement[]): number {
+  const smallest = judgements.find(({ verdict }) => verdict !== 'held');
+  return smallest === undefined ? upTo : smallest.setRuns.set.length - 1;
+}
+
+function wasTried({ runs }: SetJudgement): boolean {
+  return runs.some(({ outcome }) => outcome !== undefined);
+}
+
+function isComplete({ runs, verdict }: SetJudgement): boolean {
+  return verdict !== 'not tested' && runs.every(({ outcome }) => outcome !== undefined);
+}
+
+function setResultOf(judgement: SetJudgement): SetResult {
+  return {
+    set: judgement.setRuns.set,
+    verdict: judgement.verdict,
+    recoveries: judgement.held.map(({ recovery }) => recovery),
+    failingSeeds: failingSeedsOf(judgement),
+  };
+}
+
+function counterexampleOfSet(judgement: SetJudgement, replay: Replay): Counterexample | undefined {
+  const { setRuns, violated } = judgement;
+  // A failure that the script's own machine explains must not hide another.
+  const run = violated.find(({ ownMachine }) => ownMachine === undefined) ?? violated[0];
+  return run && counterexampleOf(setRuns.set, run, conditionsOf(judgement, run), replay);
+}
+
+function counterexampleOf(
+  set: FailureSet,
+  run: Failure & RunIdentity,
+  conditions: Conditions,
+  replay: Replay,
+): Counterexample {
+  const { verdict, cause, causeKind, harm, hop, seed, faults, at, ownMachine } = run;
+  return {
+    set,
+    verdict,
+    cause,
+    ...(causeKind && { causeKind }),
+    ...(hop && { hop }),
+    ...(harm && { harm }),
+    seed,
+    faults,
+    at,
+    replay: replay(run),
+    ...(ownMachine && { ownMachine }),
+    ...conditions,
+  };
+}
+
+/** The longest outage among the sets that are survived. */
+function slowestRecoveryOf(judgements: readonly SetJudgement[], replay: Replay): SlowestRecovery | undefined {
+  let slowest: SlowestRecovery | undefined;
+  for (const { setRuns, verdict, held } of judgements) {
+    if (verdict !== 'held') continue;
+    for (const run of held) {
+      const { recovery: time, seed, faults } = run;
+      if (time > (slowest?.time ?? 0))
+        slowest = { set: setRuns.set, time, runs: held.length, seed, faults, replay: replay(run) };
+    }
+  }
+  return slowest;
+}
+
+function failingMoments(judgements: readonly SetJudgement[], replay: Replay): readonly FailingMoment[] {
+  const moments: FailingMoment[] = [];
+  for (const { setRuns, violated } of judgements) {
+    for (const run of violated) {
+      if (run.moment === undefined) continue;
+      const { start, after } = run.moment;
+      moments.push({ set: setRuns.set, seed: run.seed, start, after, cause: run.cause, replay: replay(run) });
+    }
+  }
+  return moments.sort((one, other) => one.start - other.start);
+}
+
+function notesOnSets(text: string, judgements: readonly SetJudgement[]): readonly string[] {
+  const untested = judgements.filter(({ verdict }) => verdict === 'not tested').flatMap(({ runs }) => runs);
+  const failing = judgements
+    .filter(({ violated }) => violated.length > 0)
+    .map(({ setRuns, runs }) => ({ set: setRuns.set, runs }));
+  return [...untestedNotes(text, untested), ...slowSideNotes(text, failing)];
+}
+
+/** One note, about the first run that has not tested the property. */
+function untestedNotes(text: string, runs: SetRuns['runs']): readonly string[] {
+  const [first, ...others] = runs.flatMap(({ outcome, faults, seed }) => {
+    const failure = outcome && failureIn(outcome, text);
+    if (failure === undefined) return [];
+    const run = `"${outcome?.schedule ?? faults}" and seed ${seed}`;
+    return `${JSON.stringify(text)} was not tested with ${run}: ${sentence(failure.cause)}`;
+  });
+  if (first === undefined) return [];
+  return [others.length === 0 ? first : `${first} Nor in ${count(others.length, 'other run')}.`];
+}
+
+export function replayLine({ file, needsTypeScript }: SearchPlan, flags: ReplayFlags): string {
+  if (!needsTypeScript) return runCommandLine(file, flags);
+  return `replay: ${literalOf({ seed: flags.seed, faults: flags.faults })}, // an option of tolerance()`;
+}
+
+export function sentence(text: string): string {
+  return /[.?!]$/.test(text) ? text : `${text}.`;
+}

@@ -1,0 +1,86 @@
+// What the runs of one set of failures say about one property.
+
+import { isProperSubsequence } from '../../lab/base/subsets.ts';
+import { type Judgement, judge, type Verdict } from '../sweep/judge.ts';
+import type { Failure, RunOutcome, RunVerdict } from '../sweep/outcome.ts';
+import { type PlannedRun, verdictFor, workloadProperty } from './plan.ts';
+import type { Counterexample, FailureSet } from './result.ts';
+
+/** `outcome` is undefined if the run is missing, as after an interruption. */
+export type RunWithOutcome = PlannedRun & { readonly outcome: RunOutcome | undefined };
+
+export interface SetRuns {
+  readonly set: FailureSet;
+  readonly runs: readonly RunWithOutcome[];
+  /** The further runs of a set that came near the limit of one property. */
+  readonly closer: readonly RunWithOutcome[];
+}
+
+export type HeldRun = PlannedRun & Extract<RunVerdict, { verdict: 'held' }>;
+export type FailedRun = PlannedRun & Failure;
+
+export interface SetJudgement {
+  readonly setRuns: SetRuns;
+  readonly verdict: Verdict;
+  /** All its runs, each once. */
+  readonly runs: readonly RunWithOutcome[];
+  readonly held: readonly HeldRun[];
+  readonly violated: readonly FailedRun[];
+}
+
+/** @param text the property */
+export function judgeSet(setRuns: SetRuns, text: string): SetJudgement {
+  // A closer look may have the seed of a further placement.
+  const byName = new Map([...setRuns.runs, ...setRuns.closer].map((run) => [run.name, run]));
+  const runs = [...byName.values()];
+  const held: HeldRun[] = [];
+  const violated: FailedRun[] = [];
+  for (const { outcome, ...planned } of runs) {
+    if (outcome === undefined) continue;
+    const run = { ...planned, faults: outcome.schedule ?? planned.faults, ...verdictFor(outcome, text) };
+    if (run.verdict === 'held') held.push(run);
+    if (run.verdict === 'violated') violated.push(run);
+  }
+  const { properties, workload } = judgeRuns(runs, [text], true);
+  const { verdict } = properties.find(({ property }) => property === text) ?? workload;
+  return { setRuns, verdict, runs, held, violated };
+}
+
+/** @param isPart the runs are those of one set, which need not expose a property */
+export function judgeRuns(
+  runs: readonly RunWithOutcome[],
+  texts: readonly string[],
+  isPart: boolean,
+): Judgement {
+  const properties = texts.filter((text) => text !== workloadProperty);
+  return judge(
+    { runs: runs.map(({ name }) => name), properties, isUnderFaults: true, isPart },
+    runs.flatMap(({ outcome }) => outcome ?? []),
+  );
+}
+
+/** A set is not tried if a part of it fails already. */
+export function isSkipped(set: FailureSet, failing: readonly FailureSet[]): boolean {
+  return failing.some((other) => isProperSubsequence(other, set));
+}
+
+export function failingSeedsOf({ violated }: SetJudgement): readonly string[] {
+  return [...new Set(violated.map(({ seed }) => seed))];
+}
+
+export type Conditions = Pick<Counterexample, 'dependsOnPlacement' | 'dependsOnLeader' | 'dependsOnMoment'>;
+
+/** What, besides the set, the violation in `example` needs. The other runs of the set show that. */
+export function conditionsOf(judgement: SetJudgement, example: FailedRun): Conditions {
+  const { held, violated } = judgement;
+  const dependsOnMoment = example.moment !== undefined;
+  const dependsOnLeader =
+    example.hitsLeader !== undefined && violated.every(({ hitsLeader }) => hitsLeader === example.hitsLeader);
+  const heldAlike = held.filter(
+    ({ moment, hitsLeader }) =>
+      (moment !== undefined) === dependsOnMoment && hitsLeader === example.hitsLeader,
+  );
+  const failingSeeds = failingSeedsOf(judgement);
+  const dependsOnPlacement = heldAlike.some(({ seed }) => !failingSeeds.includes(seed));
+  return { dependsOnPlacement, dependsOnLeader, dependsOnMoment };
+}
