@@ -1,12 +1,9 @@
 // Explains why there is no leader: how many managers can reach each other, and how commands were answered in
 // the meantime.
 
-import { managersPort } from '../../../simulation/cluster/ports.ts';
-import { isConnected } from '../../../simulation/manager/peers.ts';
-import { majority } from '../../../simulation/raft/quorum.ts';
-import { msg } from '../catalogue/message.ts';
+import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';
-import { type Disruption, lastDisruption } from '../causes/disruptions.ts';
+import type { Disruption } from '../causes/disruptions.ts';
 import { originLinks } from '../causes/origins.ts';
 import type { Diagnosis, Step } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
@@ -14,177 +11,133 @@ import { comesTrue, forceNewCluster, restoreHosts, verifiedAdvice } from '../fut
 import { lockLinks } from '../nodes/lock.ts';
 import { list, quantity, quote, repeats } from '../phrases.ts';
 import { leaderOf, managerOn, type RunRecord } from '../record.ts';
+import { type ManagerReach, managerReach, type SilentManager, stalledConnection } from './manager-reach.ts';
 import { campaignsOf, type RaftNote, raftNotes, rootBefore } from './raft-facts.ts';
 
 export function explainNoLeader(record: RunRecord): Diagnosis {
-  const { world } = record;
-  const running = world.hostNames().filter((host) => managerOn(world, host) !== undefined);
-  const [any] = running;
-  const known = any === undefined ? undefined : managerOn(world, any)?.members;
-  const elections = raftNotes(record, 'raft.elected');
-  const last = elections.at(-1);
-  const hosts = known
-    ? [...known.values()].map(({ host }) => host)
-    : last
-      ? [...(managerOn(record.worldAfter(last.seq), last.host)?.members.values() ?? [])].map(
-          ({ host }) => host,
-        )
-      : [];
-  const members = hosts.length;
-  const needed = majority(members);
-  const hears = (host: string, other: string) =>
-    !world.isCut(other, host) && !world.isClosed(host, managersPort, other);
-  const reachableFrom = (host: string) =>
-    running.filter(
-      (other) => other === host || (hears(host, other) && hears(other, host) && !world.isPaused(other)),
-    );
-  // Among groups of equal size, prefer one that could elect a leader: a manager whose port is closed counts
-  // as silent.
-  const isFirewalled = (host: string) => Number(world.isClosed(host, managersPort));
-  const group =
-    [...running]
-      .sort((a, b) => isFirewalled(a) - isFirewalled(b))
-      .map(reachableFrom)
-      .sort((a, b) => b.length - a.length)[0] ?? [];
-  const subject = 'leader';
-  const end = record.last.seq;
-  const silent = hosts
-    .filter((host) => !group.includes(host))
-    .flatMap((host) => {
-      const disruption = lastDisruption(record, host, end) ?? currentOutage(record, host)?.cause;
-      return disruption === undefined ? [] : [{ host, disruption }];
-    })
-    .sort((a, b) => a.disruption.event.at - b.disruption.event.at);
-  const newest = silent.at(-1)?.disruption;
-  // A step-down within the leader's own term, so caused by check-quorum and not by a higher term.
-  const stepDown = raftNotes(record, 'raft.deposed').findLast(
-    ({ host, term: left, seq }) =>
-      (newest === undefined || !record.isBefore(seq, newest.event.seq)) &&
-      elections.some((won) => won.host === host && won.term === left),
-  );
-  const from = stepDown?.seq ?? newest?.event.seq;
-  const campaigns =
-    from === undefined
-      ? []
-      : group
-          .flatMap((host) => campaignsOf(record, host, from, end).map((each) => ({ ...each, host })))
-          .sort((a, b) => a.at - b.at);
-  const [firstCampaign] = campaigns;
-  const term = Math.max(0, ...group.map((host) => managerOn(world, host)?.raft.term ?? 0));
-  const candidates = [...new Set(campaigns.map(({ host }) => host))];
-  const hasQuorum = group.length >= needed;
-  const stalled = hasQuorum ? stalledConnection(record, group, needed) : undefined;
-  const outage = last && currentOutage(record, last.host);
-  const lost = last && outage && { host: last.host, text: outage.text };
-  const [survivor] = group;
-  const advice = hasQuorum
-    ? undefined
-    : verifiedAdvice(
-        record,
-        [
-          restoreHosts(
-            record,
-            silent.map(({ host }) => host),
-          ),
-          survivor === undefined ? undefined : forceNewCluster(survivor),
-        ].filter((each) => each !== undefined),
-        (after) => leaderOf(after) !== undefined,
-      );
-  const line = !hasQuorum
-    ? msg('quorumLost', group.length, members, needed)
-    : !comesTrue(record, (after) => leaderOf(after) !== undefined)
-      ? msg('electionFails', group.length, members)
-      : lost === undefined
-        ? msg('electionDue', group.length, members)
-        : msg('leaderLost', lost.host, lost.text, group.length, members);
-  const diagnosis: Diagnosis = {
-    subject,
-    line,
-    chain: chainOf([
-      ...silenceLinks(silent),
-      ...staleAnswer(record, newest, stepDown),
-      ...(stepDown === undefined
-        ? []
-        : [
-            {
-              at: stepDown.at,
-              actor: stepDown.host,
-              sentence: msg('steppedDownWithoutQuorum', stepDown.host, members, needed),
-              facts: { members, needed, term: stepDown.term },
-              event: stepDown.seq,
-            } satisfies Step,
-          ]),
-      ...(firstCampaign === undefined
-        ? []
-        : [
-            {
-              at: firstCampaign.at,
-              actor: firstCampaign.host,
-              sentence: msg(
-                'votesWithoutQuorum',
-                list(candidates),
-                candidates.length,
-                repeats(campaigns.length),
-                term,
-              ),
-              facts: { campaigns: campaigns.length, term },
-              event: firstCampaign.seq,
-            } satisfies Step,
-          ]),
-      ...commandErrors(record, newest),
-      ...lockLinks(record, hosts),
-      ...(newest === undefined
-        ? originLinks(record, rootBefore(record, (stepDown ?? last)?.seq ?? end))
-        : []),
-    ]),
+  const reach = managerReach(record);
+  const newest = reach.silent.at(-1)?.disruption;
+  return {
+    subject: 'leader',
+    chain: chainOf(stepsSince(newest, record, reach)),
     ...(newest && { since: { at: newest.event.at, what: newest.what } }),
-    ...(hasQuorum
-      ? {
-          rule: {
-            text: msg('ruleElectionTimeout'),
-            tag: 'src',
-            reference: 'R-R3',
-          },
-        }
-      : {
-          rule: {
-            text: msg('ruleQuorum'),
-            tag: 'docs',
-            reference: 'R-R29',
-          },
-          next: msg('withoutQuorum'),
-        }),
+    ...(reach.hasQuorum ? withQuorum(record, reach) : withoutQuorum(record, reach)),
+  };
+}
+
+type Conclusion = Pick<Diagnosis, 'line' | 'rule' | 'next' | 'youCan'>;
+
+function hasLeader(world: RunRecord['world']): boolean {
+  return leaderOf(world) !== undefined;
+}
+
+function withoutQuorum(record: RunRecord, { members, needed, group, silent }: ManagerReach): Conclusion {
+  const [survivor] = group;
+  const remedies = [
+    restoreHosts(
+      record,
+      silent.map(({ host }) => host),
+    ),
+    survivor === undefined ? undefined : forceNewCluster(survivor),
+  ].filter((remedy) => remedy !== undefined);
+  const advice = verifiedAdvice(record, remedies, hasLeader);
+  return {
+    line: msg('quorumLost', group.length, members.length, needed),
+    rule: { text: msg('ruleQuorum'), tag: 'docs', reference: 'R-R29' },
+    next: msg('withoutQuorum'),
     ...(advice !== undefined && { youCan: advice }),
   };
-  if (stalled === undefined) return diagnosis;
+}
+
+function withQuorum(record: RunRecord, reach: ManagerReach): Conclusion {
+  const stalled = stalledConnection(record, reach);
+  if (stalled !== undefined)
+    return {
+      line: msg('notReconnected', stalled.host, stalled.peer),
+      rule: { text: msg('ruleReconnect'), tag: 'src', reference: 'R-R232' },
+    };
   return {
-    ...diagnosis,
-    line: msg('notReconnected', stalled.host, stalled.peer),
-    rule: { text: msg('ruleReconnect'), tag: 'src', reference: 'R-R232' },
+    line: electionLine(record, reach),
+    rule: { text: msg('ruleElectionTimeout'), tag: 'src', reference: 'R-R3' },
   };
 }
 
-/**
- * A connection that has not recovered from an outage, if such connections keep every manager of `group` from
- * getting the `needed` votes.
- */
-function stalledConnection(
-  { world }: RunRecord,
-  group: readonly string[],
-  needed: number,
-): { readonly host: string; readonly peer: string } | undefined {
-  const isStalled = (host: string, peer: string): boolean => {
-    const [from, to] = [managerOn(world, host), managerOn(world, peer)];
-    return from !== undefined && to !== undefined && !isConnected(from, to.raft.id);
-  };
-  const votersOf = (host: string) => group.filter((peer) => !isStalled(host, peer) && !isStalled(peer, host));
-  if (group.some((host) => votersOf(host).length >= needed)) return undefined;
-  return group.flatMap((host) =>
-    group.filter((peer) => isStalled(host, peer)).map((peer) => ({ host, peer })),
-  )[0];
+/** Enough managers reach each other, so an election is due. A copy of the world shows whether it succeeds. */
+function electionLine(record: RunRecord, { group, members }: ManagerReach): Message {
+  if (!comesTrue(record, hasLeader)) return msg('electionFails', group.length, members.length);
+  const lastLeader = raftNotes(record, 'raft.elected').at(-1)?.host;
+  const outage = lastLeader === undefined ? undefined : currentOutage(record, lastLeader);
+  if (lastLeader === undefined || outage === undefined)
+    return msg('electionDue', group.length, members.length);
+  return msg('leaderLost', lastLeader, outage.text, group.length, members.length);
 }
 
-function silenceLinks(silent: readonly { readonly host: string; readonly disruption: Disruption }[]): Step[] {
+/** @param disruption what silenced the last manager; undefined if none is silent */
+function stepsSince(disruption: Disruption | undefined, record: RunRecord, reach: ManagerReach): Step[] {
+  const stepDown = stepDownAfter(record, disruption);
+  const steps = [
+    ...silenceLinks(reach.silent),
+    ...staleAnswer(record, disruption, stepDown),
+    ...stepDownLinks(stepDown, reach),
+    ...campaignLinks(record, reach, stepDown?.seq ?? disruption?.event.seq),
+    ...commandErrors(record, disruption),
+    ...lockLinks(record, reach.members),
+  ];
+  if (disruption !== undefined) return steps;
+  const lastChange = stepDown ?? raftNotes(record, 'raft.elected').at(-1) ?? record.last;
+  return [...steps, ...originLinks(record, rootBefore(record, lastChange.seq))];
+}
+
+/** A step-down within the leader's own term, so caused by check-quorum and not by a higher term. */
+function stepDownAfter(record: RunRecord, disruption: Disruption | undefined): RaftNote | undefined {
+  const elections = raftNotes(record, 'raft.elected');
+  return raftNotes(record, 'raft.deposed').findLast(({ host, term, seq }) => {
+    if (disruption !== undefined && record.isBefore(seq, disruption.event.seq)) return false;
+    return elections.some((won) => won.host === host && won.term === term);
+  });
+}
+
+function stepDownLinks(stepDown: RaftNote | undefined, { members, needed }: ManagerReach): Step[] {
+  if (stepDown === undefined) return [];
+  return [
+    {
+      at: stepDown.at,
+      actor: stepDown.host,
+      sentence: msg('steppedDownWithoutQuorum', stepDown.host, members.length, needed),
+      facts: { members: members.length, needed, term: stepDown.term },
+      event: stepDown.seq,
+    },
+  ];
+}
+
+/** One step for all the elections that the group has started since the event `from`. */
+function campaignLinks(record: RunRecord, { group }: ManagerReach, from: number | undefined): Step[] {
+  if (from === undefined) return [];
+  const campaigns = group
+    .flatMap((host) => campaignsOf(record, host, from, record.last.seq).map((each) => ({ ...each, host })))
+    .sort((a, b) => a.at - b.at);
+  const [first] = campaigns;
+  if (first === undefined) return [];
+  const candidates = [...new Set(campaigns.map(({ host }) => host))];
+  const term = Math.max(0, ...group.map((host) => managerOn(record.world, host)?.raft.term ?? 0));
+  return [
+    {
+      at: first.at,
+      actor: first.host,
+      sentence: msg(
+        'votesWithoutQuorum',
+        list(candidates),
+        candidates.length,
+        repeats(campaigns.length),
+        term,
+      ),
+      facts: { campaigns: campaigns.length, term },
+      event: first.seq,
+    },
+  ];
+}
+
+function silenceLinks(silent: readonly SilentManager[]): Step[] {
   const last = silent.at(-1);
   if (last === undefined) return [];
   const roots = new Map(silent.map(({ disruption }) => [disruption.event.seq, disruption.event.kind]));
