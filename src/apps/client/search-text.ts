@@ -14,7 +14,8 @@ import { sectionLines } from '../../tools/report/text.ts';
 import { injectedText } from '../../tools/sweep/evidence-text.ts';
 import type { PropertyEvidence } from '../../tools/sweep/judge.ts';
 import type { Review } from '../../tools/sweep/review.ts';
-import type { Finding, SearchResult } from './search.ts';
+import type { Finding } from './findings.ts';
+import type { SearchResult } from './search.ts';
 
 const maxOthers = 10;
 

@@ -2,36 +2,23 @@
 // each fault at each of them.
 
 import { asUsageError, ScenarioFailure } from '../../lab/base/failure.ts';
-import { count, listOf } from '../../lab/base/wording.ts';
-import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { SeenRequest } from '../../lab/session/faults/client-requests.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule, type FaultSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
 import { layoutOf } from '../../lab/setup/layout.ts';
 import { usualName } from '../../simulation/faults/kinds.ts';
+import { assert } from '../../simulation/sim/assert.ts';
 import { checkTargets } from '../../tools/campaign/fault-targets.ts';
 import { type CheckedRun, checkSubject } from '../../tools/run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../../tools/run/failed-commands.ts';
 import { type Gap, type Judgement, judge } from '../../tools/sweep/judge.ts';
-import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
+import { outcomeOf } from '../../tools/sweep/outcome.ts';
 import type { Strategy } from '../../tools/sweep/sweep.ts';
-import { faultsAt, isPing, isWrite, placesAmong } from './places.ts';
+import { type ClientOutcome, type Finding, Findings, failureSignature } from './findings.ts';
+import { faultsAt, isPing, isWrite } from './places.ts';
 import { type ClientTest, runClientUnderFaults } from './random-run.ts';
+import { missedFaults, untriedRequests } from './search-gaps.ts';
 import { noRequest, requireTestable } from './untestable.ts';
-
-/** A line of the `--json` output, so the keys are fixed. */
-export interface ClientOutcome extends RunOutcome {
-  readonly seed: string;
-  readonly passed: boolean;
-  /** The faults that were injected, as `--faults` takes them. */
-  readonly schedule: string;
-  /** As in `Execution`. */
-  readonly remarks: readonly string[];
-  /** Only for a run that failed: its first failure, and the lines of its report. */
-  readonly broken?: PropertyFailure;
-  readonly requests?: readonly string[] | undefined;
-  readonly output?: readonly string[] | undefined;
-}
 
 interface PlannedRun {
   readonly seed: string;
@@ -39,17 +26,6 @@ interface PlannedRun {
   readonly schedule?: FaultSchedule;
   /** The request of the first run at which its fault is aimed. */
   readonly request?: SeenRequest;
-}
-
-/** The first run that has failed in one way. */
-export interface Finding {
-  readonly outcome: ClientOutcome;
-  readonly failure: PropertyFailure;
-  readonly checked: CheckedRun;
-  /** The number of that run, from 1. */
-  readonly position: number;
-  /** The names of the later runs that have failed in that way. */
-  readonly others: readonly string[];
 }
 
 export interface SearchResult extends Judgement<ClientOutcome> {
@@ -60,11 +36,9 @@ export interface SearchResult extends Judgement<ClientOutcome> {
 
 export class ClientSearch implements Strategy<ClientOutcome> {
   readonly #test: ClientTest;
+  /** By the name of the run, in the order of the runs. */
   readonly #planned = new Map<string, PlannedRun>();
-  /** By the way of failing. The other runs are not kept, because each holds its world. */
-  readonly #findings = new Map<string, Omit<Finding, 'others'>>();
-  /** The way in which each run has failed. */
-  readonly #ways = new Map<string, string>();
+  readonly #findings = new Findings();
   /** The runs in which nothing was injected. */
   readonly #withoutFault = new Set<string>();
   /** The first run is made alone, because it shows whether the client talks to the simulator at all. */
@@ -122,7 +96,8 @@ export class ClientSearch implements Strategy<ClientOutcome> {
   }
 
   async run(name: string): Promise<ClientOutcome> {
-    const planned = this.#planned.get(name) ?? { seed: name };
+    const planned = this.#planned.get(name);
+    assert(planned !== undefined, `the run "${name}" was planned`);
     const checked = name === this.#first?.name ? this.#first.checked : await this.#check(planned);
     const { broken, run } = checked;
     const outcome = {
@@ -134,48 +109,42 @@ export class ClientSearch implements Strategy<ClientOutcome> {
       ...(broken && { broken, requests: run.requests, output: run.output }),
     };
     if (!run.session.faults.hasInjected) this.#withoutFault.add(name);
-    if (broken === undefined) return outcome;
-    const position = this.runs().indexOf(name) + 1;
-    const way = wayOf(checked);
-    this.#ways.set(name, way);
-    // Runs may end in any order.
-    const known = this.#findings.get(way);
-    if (known === undefined || position < known.position)
-      this.#findings.set(way, { outcome, failure: broken, checked, position });
+    if (broken !== undefined)
+      this.#findings.add({ outcome, failure: broken, checked, position: this.runs().indexOf(name) + 1 });
     return outcome;
   }
 
   /** Whether no earlier run has failed in the same way. Ask when all earlier runs have ended. */
   isNewFailure(outcome: ClientOutcome): boolean {
-    return [...this.#findings.values()].some((finding) => finding.outcome === outcome);
+    return this.#findings.isFirst(outcome);
   }
 
   /** Runs the schedule of a finding once more, and says whether the result differs. A timeout would take too long. */
   async isFlaky({ outcome: { seed }, checked }: Finding): Promise<boolean> {
     if (checked.run.failure?.hasTimedOut) return false;
     const again = await this.#check({ seed, schedule: checked.run.session.faults.schedule });
-    return wayOf(again) !== wayOf(checked);
+    return failureSignature(again) !== failureSignature(checked);
   }
 
   /** @param problems why runs are missing */
   result(outcomes: readonly ClientOutcome[], problems: readonly Gap[] = []): SearchResult {
     const planned = [...this.#planned.values()];
     const isUnderFaults = planned.some(({ schedule }) => schedule === undefined || hasFaults(schedule));
-    // The number of polls may vary from run to run. A write that does not come again leaves a hole.
-    const holes = missedGap(this.#missed(outcomes, isWrite), 'not tested: ');
-    const missedReads = missedGap(this.#missed(outcomes, (request) => !isWrite(request)));
+    // A write that does not come again leaves the search incomplete. A read is only noted: the number of polls varies.
+    const missedWrites = missedFaults(this.#missed(outcomes, isWrite), 'not tested: ');
+    const missedReads = missedFaults(this.#missed(outcomes, (request) => !isWrite(request)));
     const judgement = judge(
-      { runs: this.runs(), isUnderFaults, problems: [...problems, ...holes] },
+      { runs: this.runs(), isUnderFaults, problems: [...problems, ...missedWrites] },
       outcomes,
     );
 
     const seen = this.#baselineRequests;
     const tried = new Set(planned.flatMap(({ request }) => request ?? [])).size;
-    const untried = tried > 0 && seen !== undefined ? leftOut(seen) : [];
+    const untried = tried > 0 && seen !== undefined ? untriedRequests(seen) : [];
     return {
       ...judgement,
       notes: [...judgement.notes, ...untried, ...missedReads],
-      findings: this.#findingsAmong(judgement.failed),
+      findings: this.#findings.among(judgement.failed),
       requests: seen && { sent: seen.length, writes: seen.filter(isWrite).length, tried },
     };
   }
@@ -197,22 +166,13 @@ export class ClientSearch implements Strategy<ClientOutcome> {
     });
   }
 
-  #findingsAmong(failed: readonly ClientOutcome[]): readonly Finding[] {
-    const findings: Finding[] = [];
-    for (const [way, first] of this.#findings) {
-      if (!failed.includes(first.outcome)) continue;
-      const others = failed.filter((other) => other !== first.outcome && this.#ways.get(other.run) === way);
-      findings.push({ ...first, others: others.map(({ run }) => run) });
-    }
-    return findings.sort((a, b) => a.position - b.position);
-  }
-
   /** @throws ScenarioFailure if a command of the setup fails, or the program cannot be started */
   async #check({ seed, schedule, request }: PlannedRun): Promise<CheckedRun> {
     if (schedule === undefined) return await runClientUnderFaults({ ...this.#test, seed });
     const { subject } = this.#test;
     const faults = fromSchedule(schedule, { mayMiss: request !== undefined });
     const checked = requireTestable(await checkSubject(subject, { seed, faults }));
+    // The run without faults has shown already that the setup works.
     if (request !== undefined) return checked;
     const command = await firstUnexplained({ workload: subject.workload, seed, faults }, checked.failed);
     if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
@@ -225,37 +185,4 @@ const baselineName = 'no fault';
 
 function hasFaults({ faults, requestFaults = [] }: FaultSchedule): boolean {
   return faults.length + requestFaults.length > 0;
-}
-
-/** Runs fail in the same way if this is equal: the property, and the client's line, exit status, false condition or failed check. */
-function wayOf({ broken, run: { failure } }: CheckedRun): string {
-  const hasThrown = failure?.cause !== undefined;
-  const own = hasThrown ? failure.location : (failure?.check ?? failure?.message);
-  return [broken?.promise, broken?.location, own].join('\n');
-}
-
-function missedGap(missed: readonly RunOutcome[], prefix = ''): readonly Gap[] {
-  if (missed.length === 0) return [];
-  const names = listOf(
-    missed.map(({ run }) => JSON.stringify(run)),
-    2,
-  );
-  const message = `${prefix}${count(missed.length, 'fault')} hit nothing, as when a request does not come again: ${names}`;
-  return [{ id: 'fault-hit-nothing', subject: 'fault injection', message }];
-}
-
-function leftOut(seen: readonly SeenRequest[]): readonly Gap[] {
-  const { chosen, folded } = placesAmong(seen);
-  const subject = 'the requests';
-  const gaps: Gap[] = [];
-  if (folded.length > 0) {
-    const routes = listOf([...new Set(folded.map(({ route }) => route))]);
-    const message = `${count(folded.length, 'repeated poll')} (${routes}): of identical reads between two writes, the first two and the last get faults`;
-    gaps.push({ id: 'repeated-polls', subject, message });
-  }
-  if (chosen.every(({ machine, leader }) => machine === leader)) {
-    const message = 'a manager that does not lead: every request went to the leader';
-    gaps.push({ id: 'only-the-leader', subject, message });
-  }
-  return gaps;
 }

@@ -1,6 +1,5 @@
 // The outcome of one seed of a campaign. It is a line of the `--json` output, so the keys are fixed.
 
-import { groupsOf } from '../../lab/base/groups.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
@@ -19,12 +18,15 @@ import {
 export interface SeedOutcome extends RunOutcome {
   readonly seed: string;
   readonly passed: boolean;
-  /** Virtual time, microseconds. */
+  /** When the run ended, in microseconds of virtual time. */
   readonly time: number;
+  /** How many events the simulation handled. */
   readonly events: number;
+  /** A hash of those events. Runs with the same digest were identical. */
   readonly digest: string;
+  /** The rare situations that the run reached. Only the self-test records them. */
   readonly marks: readonly CoveragePoint[];
-  /** As in `Result`. */
+  /** Only in the self-test: the exemptions without which the swarm would not count as settled. */
   readonly exemptions?: readonly string[];
   /** The ID of the campaign. The command adds it when it prints the line. */
   readonly campaign?: string;
@@ -34,7 +36,7 @@ export interface SeedOutcome extends RunOutcome {
   readonly plan?: Plan;
 }
 
-/** Whether it is the run of a saved counterexample, which has the seed with which that was found. */
+/** Whether the run replays a saved counterexample. Any other run is named after its seed. */
 export function isSaved({ run, seed }: SeedOutcome): boolean {
   return run !== seed;
 }
@@ -43,7 +45,12 @@ export function seedOutcome(seed: string, checked: CheckedRun): SeedOutcome {
   const { run, broken, time, events, digest } = checked;
   const plan = broken && run.plan();
   return {
-    ...{ seed, passed: broken === undefined, time, events, digest, marks: [] },
+    seed,
+    passed: broken === undefined,
+    time,
+    events,
+    digest,
+    marks: [],
     schedule: scheduleText(run.session.faults.schedule),
     ...outcomeOf(seed, checked),
     ...(broken && { broken }),
@@ -51,41 +58,28 @@ export function seedOutcome(seed: string, checked: CheckedRun): SeedOutcome {
   };
 }
 
-/** A generated plan brings its own properties and faults, so it succeeds or fails as a whole. */
+/** The outcome of a seed of the self-test. Its generated plan brings its own properties and faults, so it succeeds or fails as a whole. */
 export function outcomeOfGenerated(seed: string, result: Result): SeedOutcome {
   const { broken, plan, time, events, digest, marks, exemptions, faults } = result;
   return {
-    ...{ seed, passed: broken === undefined, time, events, digest, marks },
+    seed,
+    passed: broken === undefined,
+    time,
+    events,
+    digest,
+    marks,
     ...(exemptions && { exemptions }),
-    ...{ run: seed, faults, properties: [], workload: verdictOfFailure(broken) },
+    run: seed,
+    faults,
+    properties: [],
+    workload: verdictOfFailure(broken),
     ...(broken && { broken, plan }),
   };
 }
 
 export function verdictOfFailure(failure: PropertyFailure | undefined): RunVerdict {
-  return failure ? { verdict: failure.verdict ?? 'violated', at: failure.at, cause: failure.found } : held;
-}
-
-/**
- * The first seed that failed in each way. Failures of the script's own machine come last, and count as one way.
- * @param outcomes in the order of their seeds
- */
-export function firstFailures(outcomes: readonly SeedOutcome[]): readonly SeedOutcome[] {
-  const firsts = groupsOf(
-    outcomes.filter(({ broken }) => broken !== undefined),
-    ({ broken }) => broken?.ownMachine ?? [broken?.promise, broken?.location],
-  ).map(([first]) => first);
-  const rank = ({ broken }: SeedOutcome): number => Number(broken?.ownMachine !== undefined);
-  return firsts.sort((one, other) => rank(one) - rank(other));
-}
-
-/** As `firstFailures`, with one seed for all properties that lack the quorum, or wait for the same machines. */
-export function firstOfEachCause(outcomes: readonly SeedOutcome[]): readonly SeedOutcome[] {
-  return groupsOf(firstFailures(outcomes), (outcome) => {
-    const { causeKind, waitsFor } =
-      violationsOf(outcome).find(({ property }) => property === outcome.broken?.promise) ?? {};
-    return causeKind === 'no quorum' || causeKind === 'no node' ? [causeKind, waitsFor] : outcome.run;
-  }).map(([first]) => first);
+  if (failure === undefined) return held;
+  return { verdict: failure.verdict ?? 'violated', at: failure.at, cause: failure.found };
 }
 
 export function violationsOf({ properties }: SeedOutcome): readonly (Observation & Failure)[] {

@@ -21,7 +21,7 @@ import { failureEntry } from '../brief/failure-entry.ts';
 import { briefText, plainLayout } from '../brief/text.ts';
 import { runBaseline } from '../campaign/baseline.ts';
 import { type Counterexample, counterexampleOf, failedRunOf } from '../campaign/counterexample.ts';
-import { firstFailures } from '../campaign/outcome.ts';
+import { firstFailures } from '../campaign/first-failures.ts';
 import { runSeed } from '../campaign/random-run.ts';
 import { faultLinesOf, scheduleReport } from '../campaign/report-text.ts';
 import { summaryOf } from '../campaign/summary.ts';

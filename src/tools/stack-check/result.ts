@@ -119,7 +119,7 @@ export interface StackResult {
   readonly failOn: FailOn;
   readonly managers: number;
   readonly workers: number;
-  /** That of each generated machine, with its memory in GiB. Absent for a real swarm. */
+  /** The CPUs and the memory, in GiB, of each generated machine. Absent for a real swarm. */
   readonly machineSize?: Readonly<Record<Resource, number>>;
   /** The number of trials. */
   readonly tried: number;

@@ -1,10 +1,10 @@
 // Writing and reading the output of shards.
 
 import { expect, test } from 'vitest';
+import { firstFailures, firstOfEachCause } from '../../../src/tools/campaign/first-failures.ts';
 import { readOutcomes } from '../../../src/tools/campaign/json-lines.ts';
 import { junitText } from '../../../src/tools/campaign/junit.ts';
 import type { SeedOutcome } from '../../../src/tools/campaign/outcome.ts';
-import { firstFailures, firstOfEachCause } from '../../../src/tools/campaign/outcome.ts';
 import { summaryOf } from '../../../src/tools/campaign/summary.ts';
 import { held } from '../../../src/tools/sweep/outcome.ts';
 

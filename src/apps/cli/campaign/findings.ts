@@ -7,12 +7,8 @@ import { parseSchedule, scheduleLines, scheduleText } from '../../../lab/session
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import type { RunFailure } from '../../../tools/brief/failure-entry.ts';
 import { counterexampleOf, type MayContinue, withMeaning } from '../../../tools/campaign/counterexample.ts';
-import {
-  firstFailures,
-  firstOfEachCause,
-  isSaved,
-  type SeedOutcome,
-} from '../../../tools/campaign/outcome.ts';
+import { firstFailures, firstOfEachCause } from '../../../tools/campaign/first-failures.ts';
+import { isSaved, type SeedOutcome } from '../../../tools/campaign/outcome.ts';
 import { namedFile, type RunRecord } from '../../../tools/campaign/record.ts';
 import { mostReliable } from '../../../tools/campaign/reliability.ts';
 import { reportOf } from '../../../tools/campaign/report.ts';

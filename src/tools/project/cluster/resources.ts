@@ -16,7 +16,7 @@ import type { Settings } from '../load/settings.ts';
 import { profileOf, settingsOfImage } from '../services/images.ts';
 import { memoryUse } from '../services/memory.ts';
 
-/** That of each machine. */
+/** The resources that each generated machine gets. */
 export interface MachineSize {
   readonly cpus: number;
   /** In GiB. */

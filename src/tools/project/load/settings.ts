@@ -37,9 +37,9 @@ export interface Settings {
   readonly workers?: number;
   /** The version of Docker Engine, such as 29. */
   readonly engine?: string | number;
-  /** Those of each machine. */
+  /** The number of CPUs of each machine. */
   readonly cpus?: number;
-  /** That of each machine, such as `4g`. */
+  /** The memory of each machine, such as `4g`. */
   readonly memory?: string;
   /** How long each machine is off in a reboot, such as `2m`. */
   readonly boot?: string;
