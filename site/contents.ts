@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
+import manifest from '../package.json' with { type: 'json' };
 
 export interface Section {
   readonly title: string;
@@ -24,6 +25,14 @@ export const entryPoints: ReadonlyMap<string, string> = new Map([
   ['src/server.ts', 'swarmlab/server'],
   ['src/simulation/raft/index.ts', 'swarmlab/raft'],
 ]);
+
+/** The source of the entry point that has this file of declarations in the package, such as `dist/testing.d.ts`. */
+export function entryPointOf(declarations: string): string | undefined {
+  const types = new Map(
+    Object.entries(manifest.exports).map(([path, { types }]) => [posix.join('swarmlab', path), types]),
+  );
+  return [...entryPoints].find(([, name]) => types.get(name) === `./${declarations}`)?.[0];
+}
 
 export function sections(): Section[] {
   return contentsPages.flatMap(sectionsOf);

@@ -1,7 +1,7 @@
 // Adapts a Markdown file of the repository to the site: it redirects links, and adds those to the playground.
 
 import { posix } from 'node:path';
-import { entryPoints, sitePath } from './contents.ts';
+import { entryPointOf, entryPoints, sitePath } from './contents.ts';
 import { changeProse, codeBlocks, exchanges, isScript, isSwarmSession } from './markdown.ts';
 import { playgroundLink } from './playground-link.ts';
 
@@ -41,10 +41,9 @@ export async function sitePage(path: string, text: string, pages: readonly strin
     anchor = '',
   ): string => {
     if (backticks !== undefined) {
-      // A page of the package cannot link to a file that the package lacks, and gives its path instead.
-      const named = link.slice(1, -1);
-      const isOnSite = pages.includes(named) || entryPoints.has(named);
-      return isOnSite ? `[${link}](${from(sitePath(named))})` : link;
+      // The declarations of an entry point lead to the reference that is generated from them.
+      const entryPoint = entryPointOf(link.slice(1, -1));
+      return entryPoint === undefined ? link : `[${link}](${from(sitePath(entryPoint))})`;
     }
     const target = posix.join(posix.dirname(path), address);
     if (link.startsWith('!')) {

@@ -445,7 +445,7 @@ program
   .option('--seed <seed>', 'seed for all random choices', seedText, '1')
   .option(
     '--speed <rate>',
-    'virtual seconds per real second, such as 1, 10 or 60, or max; 0 holds time',
+    'virtual seconds per real second, such as 1, 10 or 60, or max; 0 is manual time, which passes only for requests',
     serverSpeed,
     1,
   )
@@ -454,7 +454,7 @@ program
   .addOption(failOnOption())
   .option(
     '--back-to-back',
-    'in held time, do not let the leader finish its follow-up writes between requests',
+    'in manual time, do not let the leader finish its follow-up writes between requests',
   )
   .option('--machine-ports', 'also give each machine a free port of its own')
   .option(

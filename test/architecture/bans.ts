@@ -81,41 +81,41 @@ export const mayAwait: readonly string[] = [
   'src/apps/web/worker/worlds.ts',
 ];
 
-/** The I/O boundary, which is exempt from all rules. docs/dev/determinism.md says what each entry does. */
+/** The I/O boundary, which is exempt from all rules. No entry decides what happens in a world. */
 export const mayDoIo: readonly string[] = [
-  'src/tools/campaign/report.ts',
-  'src/tools/campaign/setup.ts',
-  'src/cli.ts',
-  'src/apps/cli/',
-  'src/apps/client/environment.ts',
-  'src/apps/client/host-process.ts',
-  'src/apps/client/namespaces.ts',
-  'src/apps/client/output.ts',
-  'src/apps/client/program.ts',
-  'src/tools/export/runner.ts',
-  'src/tools/io/',
-  'src/tools/jobs/',
-  'src/tools/run/workload-file.ts',
-  'src/apps/serve/client-workload.ts',
-  'src/apps/serve/clock.ts',
-  'src/apps/serve/guard.ts',
-  'src/apps/serve/held-time.ts',
-  'src/apps/serve/hijack.ts',
-  'src/apps/serve/lab-client.ts',
-  'src/apps/serve/lab-routes.ts',
-  'src/apps/serve/output.ts',
-  'src/apps/serve/pacer.ts',
-  'src/apps/serve/page-files.ts',
-  'src/apps/serve/run-stream.ts',
-  'src/apps/serve/server.ts',
-  'src/apps/serve/swarm-server.ts',
-  'src/tools/project/load/files.ts',
-  'src/tools/project/load/read-project.ts',
-  'src/lab/shell/programs/optional-tools.ts',
-  'src/lab/shell/shell-loop.ts',
-  'src/apps/web/page/',
-  'src/apps/web/worker/server-run.ts',
-  'src/apps/web/worker/worker.ts',
+  'src/tools/campaign/report.ts', // writes replay scripts
+  'src/tools/campaign/setup.ts', // hashes the files of a campaign
+  'src/cli.ts', // parses the command line and sets the exit code
+  'src/apps/cli/', // the commands: streams, signals, the wall clock
+  'src/apps/client/environment.ts', // writes the Docker configuration of a user's program
+  'src/apps/client/host-process.ts', // starts and ends that program
+  'src/apps/client/namespaces.ts', // creates the namespaces that confine it
+  'src/apps/client/output.ts', // removes terminal codes from its output
+  'src/apps/client/program.ts', // gives it its limits in real time
+  'src/tools/export/runner.ts', // reads the bash files that every exported script contains
+  'src/tools/io/', // files and terminals
+  'src/tools/jobs/', // starts worker processes, and talks to Redis
+  'src/tools/run/workload-file.ts', // reads the file of a workload
+  'src/apps/serve/client-workload.ts', // calls a user's client, and limits the real time that it takes
+  'src/apps/serve/clock.ts', // gives paced virtual time the dates of the wall clock
+  'src/apps/serve/guard.ts', // knows which connections cannot come from a browser
+  'src/apps/serve/manual-time.ts', // lets virtual time pass for requests, between turns of the event loop
+  'src/apps/serve/hijack.ts', // connects the socket of an exec or attach to a container
+  'src/apps/serve/lab-client.ts', // sends a `lab` command line to a server
+  'src/apps/serve/lab-routes.ts', // serves the routes under `/lab`
+  'src/apps/serve/output.ts', // cuts off a reader that has stalled
+  'src/apps/serve/pacer.ts', // makes virtual time follow the wall clock
+  'src/apps/serve/page-files.ts', // reads the files of the playground
+  'src/apps/serve/run-stream.ts', // streams the inputs of a run to a page
+  'src/apps/serve/server.ts', // owns the sockets
+  'src/apps/serve/swarm-server.ts', // opens and closes the ports of a swarm
+  'src/tools/project/load/files.ts', // gives the loader the disk and the user's variables
+  'src/tools/project/load/read-project.ts', // reads a project, and prints which stacks it has found
+  'src/lab/shell/programs/optional-tools.ts', // runs commands of just-bash in a child process, with the world's clock and randomness
+  'src/lab/shell/shell-loop.ts', // paces the interactive shell by the wall clock
+  'src/apps/web/page/', // the user interface
+  'src/apps/web/worker/server-run.ts', // receives the run of a server
+  'src/apps/web/worker/worker.ts', // receives the messages of the page, and owns the clock
 ];
 
 /** Global names by the reason for their ban. */

@@ -1,6 +1,6 @@
 // No clocks, randomness, I/O or promises, except in the files that bans.ts lists.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { banViolations, mayAwait, mayDoIo } from './bans.ts';
 import { layerOf, layers } from './layers.ts';
@@ -18,11 +18,6 @@ test('every exemption exists and lies above the core layers', () => {
     expect(existsSync(entry), entry).toBe(true);
     expect(layers.indexOf(layerOf(entry)), entry).toBeGreaterThan(layers.indexOf('lab'));
   }
-});
-
-test('docs/dev/determinism.md lists the I/O boundary', () => {
-  const page = readFileSync('docs/dev/determinism.md', 'utf8');
-  expect([...page.matchAll(/^\| `(src\/[^`]+)` \|/gm)].map(([, entry]) => entry)).toEqual(mayDoIo);
 });
 
 test('no file below io/ imports a Node.js module', () => {
@@ -71,7 +66,7 @@ test.each([
   'structuredClone(a);',
   'names.sort();',
   'names.toSorted( );',
-  "import { existsSync, readFileSync } from 'node:fs';",
+  "import { existsSync } from 'node:fs';",
   "export * from 'node:os';",
 ])('%s is reported, with its file and line', (text) => {
   const source = { path: 'src/simulation/sim/planted.ts', text: `// A comment.\n\n${text}\n` };

@@ -6,7 +6,7 @@ import { cli } from '../built.ts';
 
 const head = `# The swarmlab command
 
-[Which tool?](../getting-started/which-tool.md) helps to choose a command. This page is generated from \`--help\` by \`npm run docs\`.
+[Which tool?](../getting-started/which-tool.md) helps to choose a command. This page has the \`--help\` of each.
 
 The exit code is 0 if everything passed, 1 if something failed or was not tested, and 2 if the command line is invalid. A
 [script](../guides/scripts.md#exit-code) and the [shell](../guides/shell.md) exit with their own code. Output is coloured only on a

@@ -34,11 +34,12 @@ function isInPackage(path: string): boolean {
   return entry === undefined ? startPages.includes(path) : !entry.startsWith('!');
 }
 
+const packagePages = [...new Set([...pagePaths(), ...inDocs])].filter(isInPackage);
+
 test('the pages of the package link only to files of the package', () => {
-  const pages = [...new Set([...pagePaths(), ...inDocs])].filter(isInPackage);
-  expect(pages).toEqual(expect.arrayContaining(['README.md', 'docs/fidelity.md']));
-  expect(pages).not.toContain('docs/dev/mutants.md');
-  const dangling = pages.flatMap((page) =>
+  expect(packagePages).toEqual(expect.arrayContaining(['README.md', 'docs/fidelity.md']));
+  expect(packagePages).not.toContain('docs/dev/mutants.md');
+  const dangling = packagePages.flatMap((page) =>
     linksOf(proseOf(page))
       .filter(([, path]) => path && !isInPackage(posix.join(posix.dirname(page), path)))
       .map(([link]) => `${page}: ${link}`),
@@ -46,10 +47,23 @@ test('the pages of the package link only to files of the package', () => {
   expect(dangling).toEqual([]);
 });
 
-test('the site links the path of a page or an entry point', async () => {
-  const text = '`docs/dev/README.md`, `src/testing.ts` and `src/cli.ts`';
+test('the pages of the package name no file that only a checkout has', () => {
+  const ofCheckout = /(?<![\w./-])(?:(?:src|test|site|bundling|\.ci|docs\/dev)\/[\w./-]*|CONTRIBUTING\.md)/g;
+  const named = packagePages.flatMap((page) =>
+    // The words after the language of a code block are not shown.
+    [
+      ...readFileSync(page, 'utf8')
+        .replace(/^`{3,}.*/gm, '')
+        .matchAll(ofCheckout),
+    ].map(([path]) => `${page}: ${path}`),
+  );
+  expect(named).toEqual([]);
+});
+
+test('the site links the declarations of an entry point', async () => {
+  const text = '`dist/testing.d.ts`, `dist/raft/index.d.ts` and `dist/cli.js`';
   expect((await sitePage('docs/fidelity.md', text, pagePaths())).markdown).toBe(
-    '[`docs/dev/README.md`](./dev/index.md), [`src/testing.ts`](./reference/api/testing.md) and `src/cli.ts`',
+    '[`dist/testing.d.ts`](./reference/api/testing.md), [`dist/raft/index.d.ts`](./reference/api/raft.md) and `dist/cli.js`',
   );
 });
 

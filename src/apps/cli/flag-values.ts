@@ -38,7 +38,7 @@ export function speed(text: string): Speed {
   throw new InvalidArgumentError('Give a number such as 1, 10 or 60, or max.');
 }
 
-/** A server also holds time, at speed 0. */
+/** A server also has manual time, at speed 0. */
 export function serverSpeed(text: string): Speed {
   return text === '0' ? 0 : speed(text);
 }

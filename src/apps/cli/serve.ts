@@ -35,7 +35,7 @@ export interface ServeFlags extends Pick<CaveatOptions, 'strict' | 'failOn'> {
   readonly from?: string;
   readonly engine?: string;
   readonly seed: string;
-  /** 0 holds time. */
+  /** 0 is manual time. */
   readonly speed: Speed;
   readonly backToBack?: boolean;
   readonly property?: readonly string[];
@@ -174,6 +174,6 @@ function announce({ swarm }: Session, { main, machines }: Addresses, flags: Serv
   print(`\nTo inject a fault: curl -d 'crash ${other}' ${address}/lab/command`);
   print(`To follow events:  curl -N ${address}/lab/story`);
   const pace =
-    flags.speed === 0 ? 'Time is held' : `Speed: ${flags.speed === 'max' ? 'max' : `${flags.speed}x`}`;
+    flags.speed === 0 ? 'Time is manual' : `Speed: ${flags.speed === 'max' ? 'max' : `${flags.speed}x`}`;
   print(`\n${pace}. Press Ctrl-C to stop${flags.save === undefined ? '' : ` and save to ${flags.save}`}.`);
 }

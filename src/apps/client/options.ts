@@ -19,7 +19,7 @@ export function checkProgram(
   if (!command?.[0]) reject(`${nameOf('command')} is empty: name a program`);
   if (speed === 0 || backToBack === true)
     reject(
-      `time cannot be held for a program, which waits with real timers: give a ${nameOf('speed')} above 0`,
+      `time cannot be manual for a program, which waits with real timers: give a ${nameOf('speed')} above 0`,
     );
   for (const text of onSuccess) {
     try {

@@ -127,7 +127,7 @@ async function runClient(client: ClientRun, server: SwarmServer): Promise<Worklo
 
 export function clientWorkload(setup: Workload, client: Client, options: ClientOptions): Workload {
   const { speed = 0, timeout = defaultTimeout } = options;
-  const remedy = speed === 0 ? ' Time is held: let it wait with swarm.sleep(), or give a `speed`.' : '';
+  const remedy = speed === 0 ? ' Time is manual: let it wait with swarm.sleep(), or give a `speed`.' : '';
   return servedWorkload(setup, options, () => {
     const name = 'the client';
     const timers = new AbortController();

@@ -1,4 +1,4 @@
-// In held time, a client's requests would follow each other with no pause at all, which no real client manages. The
+// In manual time, a client's requests would follow each other with no pause at all, which no real client manages. The
 // leader would then still be writing what follows from one request, such as a new service's ports, during the next.
 
 import { countReachedMembers } from '../../lab/observe/blockers.ts';

@@ -1,4 +1,4 @@
-// Notices a client that waits in real time for a swarm whose time is held. It only reads, so it cannot change a run.
+// Notices a client that waits in real time for a swarm whose time is manual. It only reads, so it cannot change a run.
 
 import type { Session } from '../../lab/session/session.ts';
 import type { Endpoint, Request, Stream } from '../../simulation/engine/http.ts';

@@ -20,8 +20,8 @@ import { readScenarioFile } from '../../tools/io/scenario-files.ts';
 import type { EngineAddress, LineOptions, LineResult, ServedSwarm } from '../../tools/run/client.ts';
 import { afterFollowUps } from './follow-ups.ts';
 import { trustedConnections } from './guard.ts';
-import { HeldTime } from './held-time.ts';
 import { LabRoutes } from './lab-routes.ts';
+import { ManualTime } from './manual-time.ts';
 import { Pacer, realWall, type Speed, type WallClock } from './pacer.ts';
 import { RequestLog } from './request-log.ts';
 import { createEngineServer } from './server.ts';
@@ -29,11 +29,11 @@ import { ShellLines } from './shell-lines.ts';
 import { StallWatch } from './stall-watch.ts';
 
 export interface ServerOptions {
-  /** Default: 0, which holds time. */
+  /** Default: 0, which is manual time. */
   readonly speed?: Speed | undefined;
-  /** In held time, a request does not wait for the leader's follow-up writes. Default: false. */
+  /** In manual time, a request does not wait for the leader's follow-up writes. Default: false. */
   readonly backToBack?: boolean | undefined;
-  /** What to tell the user of a client that waits while time is held. */
+  /** What to tell the user of a client that waits while time is manual. */
   readonly stallRemedy?: string;
   /** Default: the real one. */
   readonly wall?: WallClock;
@@ -57,10 +57,10 @@ export class SwarmServer {
   readonly #hasMachinePorts: boolean;
   readonly #shell: ShellLines;
   /** With a pacer, it only skips time for lines and sleeps. */
-  readonly #held: HeldTime;
+  readonly #manualTime: ManualTime;
   readonly #pacer: Pacer | undefined;
   readonly #awaitsFollowUps: boolean;
-  /** Only in held time. */
+  /** Only in manual time. */
   readonly #stalls: StallWatch | undefined;
   readonly #labRoutes: LabRoutes;
   readonly #lab: Lab;
@@ -109,16 +109,16 @@ export class SwarmServer {
       this.#stop(error);
       this.#onFailure({ error });
     };
-    this.#held = new HeldTime(session, step, fail, () => this.#shell.isReady);
+    this.#manualTime = new ManualTime(session, step, fail, () => this.#shell.isReady);
     this.#pacer = speed === 0 ? undefined : new Pacer(session, speed, wall, step);
     this.#pacer?.run().catch(fail);
     this.#awaitsFollowUps = speed === 0 && !backToBack;
     const onStall = (activity: string): void =>
       printError(
-        `swarmlab: a client ${activity}, but time is held, so the swarm stands still. ${stallRemedy}`,
+        `swarmlab: a client ${activity}, but time is manual, so the swarm stands still. ${stallRemedy}`,
       );
     this.#stalls = speed === 0 ? new StallWatch(session, wall, onStall) : undefined;
-    this.#labRoutes = new LabRoutes(session, this.#pacer ?? this.#held, {
+    this.#labRoutes = new LabRoutes(session, this.#pacer ?? this.#manualTime, {
       run: (line, signal) => this.#run(line, {}, signal),
       hosts: () => this.hosts(),
     });
@@ -156,7 +156,7 @@ export class SwarmServer {
    * @param machine the machine of paths without a machine name. Default: the first one
    */
   async listen(port: number, machine?: string): Promise<EngineAddress> {
-    const server = createEngineServer(this.#session, this.#pacer ?? this.#held, {
+    const server = createEngineServer(this.#session, this.#pacer ?? this.#manualTime, {
       machine,
       labRoutes: this.#labRoutes,
       engineOf: (name, view) =>
@@ -180,7 +180,7 @@ export class SwarmServer {
   /** Skips virtual time until the fiber has ended. */
   async skip(fiber: Fiber<void>): Promise<void> {
     const running = this.#session.fibers.start(fiber);
-    await this.#held.passUntil(() => running.end !== undefined).finally(() => running.cancel());
+    await this.#manualTime.passUntil(() => running.end !== undefined).finally(() => running.cancel());
     this.#pacer?.calendar.mark();
   }
 
@@ -205,7 +205,7 @@ export class SwarmServer {
 
   /** Ends the requests, lines, background jobs and sleeps that are pending. The ports stay open. */
   abort(reason: Error): void {
-    this.#held.abort(reason);
+    this.#manualTime.abort(reason);
     this.#shell.stopAll(reason.message);
   }
 
@@ -225,7 +225,7 @@ export class SwarmServer {
     await setImmediate();
   }
 
-  /** Adds what held time does around a request. */
+  /** Adds what manual time does around a request. */
   #timed(engine: Endpoint): Endpoint {
     const delayed = this.#awaitsFollowUps ? afterFollowUps(this.#session, engine) : engine;
     return this.#stalls?.watching(delayed) ?? delayed;
@@ -234,7 +234,7 @@ export class SwarmServer {
   #stop(reason: unknown): void {
     this.#stalls?.stop();
     this.#pacer?.stop();
-    this.#held.stop(reason);
+    this.#manualTime.stop(reason);
   }
 
   async #run(line: string, given: LineOptions = {}, signal?: AbortSignal): Promise<LineResult> {
@@ -244,7 +244,7 @@ export class SwarmServer {
     this.#stalls?.noteRead(`with \`${line.trim().split('\n')[0]}\``);
     const running = this.#shell.start(line, given.input);
     signal?.addEventListener('abort', running.kill);
-    await this.#held.passUntil(running.isOver);
+    await this.#manualTime.passUntil(running.isOver);
     this.#pacer?.calendar.mark();
     const result = running.result();
     // The line may have added machines.

@@ -32,11 +32,11 @@ export interface Program {
 
 /** How a client or a program is served. */
 export interface ClientOptions {
-  /** Virtual seconds per real second. Default: 1 for a program, and 0 for a function, which holds time. */
+  /** Virtual seconds per real second. Default: 1 for a program, and 0 for a function, which is manual time. */
   readonly speed?: number | 'max';
   /** The real time that it may take in one run. Default: `1m` for a function; `2m` after the last fault for a program. */
   readonly timeout?: string;
-  /** In held time, a request does not wait for the leader's follow-up writes. Default: false. */
+  /** In manual time, a request does not wait for the leader's follow-up writes. Default: false. */
   readonly backToBack?: boolean;
 }
 

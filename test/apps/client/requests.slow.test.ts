@@ -1,4 +1,4 @@
-// Faults at the requests of a client in held time.
+// Faults at the requests of a client in manual time.
 
 import Docker from 'dockerode';
 import { type Client, holds, type PlanOptions, plans } from 'swarmlab/testing';
@@ -139,7 +139,7 @@ test('a client that never returns is stopped in real time, and is not run again'
   let calls = 0;
   const client: Client = () => new Promise(() => calls++);
   const report = await replayed('none', { client, timeout: '50ms' });
-  expect(report).toContain('it has not returned after 50ms of real time. Time is held');
+  expect(report).toContain('it has not returned after 50ms of real time. Time is manual');
   expect(calls).toBe(1);
 });
 
@@ -148,7 +148,7 @@ test.each<[PlanOptions, string]>([
   [{ client: updates, timeout: '0s' }, 'plans.timeout must be more than 0s'],
   [{ client: updates, program: { command: ['true'] } }, 'remove one of them'],
   [{ program: { command: [] } }, '`command` is empty'],
-  [{ program: { command: ['true'] }, speed: 0 }, 'time cannot be held for a program'],
+  [{ program: { command: ['true'] }, speed: 0 }, 'time cannot be manual for a program'],
   [{ program: { command: ['true'], restart: true } }, 'give it a `duration`'],
   [
     { program: { command: ['true'], onSuccess: ['eventually has quorum'] } },

@@ -24,7 +24,7 @@ describe.runIf(hasDocker)('beside a program', { timeout: 60_000 }, () => {
   });
 });
 
-test('the jobs of typed lines go on beside a function, in held time', async () => {
+test('the jobs of typed lines go on beside a function, in manual time', async () => {
   const seen: string[] = [];
   const client = async (swarm: ServedSwarm): Promise<void> => {
     for (const time of ['1s', '10m']) {

@@ -97,7 +97,7 @@ test.skipIf(!hasDocker)('a script under real bash prints what it prints in the l
   expect(real.out).toBe(inside);
 });
 
-test.runIf(hasDocker)('the real client deploys a stack twice in held time', async () => {
+test.runIf(hasDocker)('the real client deploys a stack twice in manual time', async () => {
   const { swarm } = await serve(0, {}, { managers: 3, workers: 1 });
   const file = join(folder, 'shop.yml');
   writeFileSync(file, 'services:\n  web:\n    image: nginx\n');

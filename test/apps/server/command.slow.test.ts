@@ -15,7 +15,7 @@ import { isInstalled, needs } from '../../installed.ts';
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('it prints its addresses, runs lines in held time, and ends with the verdicts', async () => {
+test('it prints its addresses, runs lines in manual time, and ends with the verdicts', async () => {
   needs('posix');
   const saved = join(folder, 'saved.json');
   const flags = [

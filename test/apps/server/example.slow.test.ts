@@ -11,6 +11,14 @@ async function scale(docker: Docker, name: string, replicas: number): Promise<vo
   await service.update({ _query: { version: Version.Index }, _body: { ...Spec, Mode } });
 }
 
+test('the tool scales a service', async () => {
+  await using swarm = await startSwarm({ managers: 3, workers: 2, seed: '5' });
+  await swarm.run('docker service create --name web nginx');
+  await scale(new Docker(swarm.address()), 'web', 4);
+  await swarm.sleep('30s');
+  expect((await swarm.run("docker service ls --format '{{.Replicas}}'")).output).toBe('4/4\n');
+});
+
 /** The corrected tool reads the service again, from the next manager. */
 async function scaleWithRetries(
   managers: readonly Docker[],
@@ -29,14 +37,6 @@ async function scaleWithRetries(
   }
   throw new Error(`no manager could scale ${name}`);
 }
-
-test('the tool scales a service', async () => {
-  await using swarm = await startSwarm({ managers: 3, workers: 2, seed: '5' });
-  await swarm.run('docker service create --name web nginx');
-  await scale(new Docker(swarm.address()), 'web', 4);
-  await swarm.sleep('30s');
-  expect((await swarm.run("docker service ls --format '{{.Replicas}}'")).output).toBe('4/4\n');
-});
 
 function underFaults(client: (swarm: ServedSwarm) => Promise<void>): Promise<void> {
   const swarms = plans({

@@ -1,4 +1,4 @@
-// `startSwarm`: ports, held time, the shell, reset and verdicts.
+// `startSwarm`: ports, manual time, the shell, reset and verdicts.
 
 import { once } from 'node:events';
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -112,7 +112,7 @@ describe('the shell', () => {
   });
 });
 
-describe('held time', () => {
+describe('manual time', () => {
   test('passes for a sleep, a line and a command in a container, but not for a stream of events', async () => {
     await using swarm = await startSwarm(small);
     const docker = new Docker(swarm.address());

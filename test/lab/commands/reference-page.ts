@@ -8,7 +8,7 @@ const head = `# The lab command
 
 \`lab\` sets up the simulated machines, injects faults, advances time and inspects the results. It works in
 [scripts](../guides/scripts.md), the [shell](../guides/shell.md), the playground and the [server](../guides/server.md).
-\`npm run docs\` generates this page from \`lab COMMAND --help\`.
+This page has the \`--help\` of each of its commands.
 `;
 
 /** The content of docs/reference/commands.md. */

@@ -1,5 +1,6 @@
 // Over generated runs: what an explanation predicts comes true, and it names the fault that was injected.
 // RUNS sets their number, and prints the totals.
+// The figure in docs/guides/explain.md is from `RUNS=40 PROPERTY_SEED=7705519`.
 
 import process from 'node:process';
 import fc from 'fast-check';

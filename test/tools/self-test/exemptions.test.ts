@@ -76,11 +76,8 @@ describe.each(exemptions)('$name', ({ name, rule, reason }) => {
   const run = (property: string) =>
     runAndCheck(withProperties(readPlan(readFileSync(new URL(`${name}.json`, folder), 'utf8')), [property]));
 
-  test('its rule exists, and the docs list it', () => {
+  test('its rule exists', () => {
     expect(rules.some((page) => page.includes(`**${rule}**`))).toBe(true);
-    expect(readFileSync('docs/dev/self-test.md', 'utf8')).toMatch(
-      new RegExp(`^\\| \`${name}\` .* ${rule} \\|$`, 'm'),
-    );
   });
 
   test('the self-test needs it for its plan', async () => {

@@ -1,6 +1,6 @@
 // The states in which SwarmKit itself stays short of the desired state. The self-test accepts them. They never
 // make a user's `all settled` hold: they only give the reason why it was not tested.
-// Each has a plan that needs it, `test/tools/self-test/exemptions/NAME.json`, and a row in docs/dev/self-test.md.
+// Each has a plan that needs it, `test/tools/self-test/exemptions/NAME.json`. See docs/dev/self-test.md.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Difference, LedSwarm, Managers } from '../../../simulation/invariants/harness/convergence.ts';

@@ -1,4 +1,4 @@
-// Holds a session's virtual time, and lets it pass only while something needs it, as fast as the simulation goes.
+// Manual time: a session's virtual time passes only while something needs it, as fast as the simulation goes.
 // Nothing here reads the wall clock, so the same needs in the same order give the same run.
 
 import { setImmediate } from 'node:timers';
@@ -28,7 +28,7 @@ interface RequestNeed extends Need {
   remaining: number;
 }
 
-export class HeldTime implements FiberRunner {
+export class ManualTime implements FiberRunner {
   readonly #session: Session;
   readonly #step: (limit: number) => void;
   readonly #isStepLong: () => boolean;

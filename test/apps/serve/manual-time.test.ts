@@ -1,4 +1,4 @@
-// What held time does between requests: the leader's follow-up writes, and the notice for a client that waits.
+// What manual time does between requests: the leader's follow-up writes, and the notice for a client that waits.
 
 import process from 'node:process';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -86,7 +86,7 @@ describe('a client that waits in real time', () => {
     const { get, notices, repeat } = await watched();
     await repeat(() => get('/tasks?filters={}'));
     expect(notices).toEqual([
-      'swarmlab: a client polls GET /tasks, but time is held, so the swarm stands still. Let it pass with swarm.sleep().\n',
+      'swarmlab: a client polls GET /tasks, but time is manual, so the swarm stands still. Let it pass with swarm.sleep().\n',
     ]);
   });
 
