@@ -1,7 +1,6 @@
 // The messages between the page and its worker. The worker runs the world; the page draws it.
 
 import type { Language } from '../../lab/base/language.ts';
-import type { Diagnosis } from '../../lab/explain/diagnosis.ts';
 import type { Explanation } from '../../lab/explain/explanation.ts';
 import type { ContainerChange } from '../../lab/observe/plain-containers.ts';
 import type { DiscardedEntries } from '../../lab/observe/raft/entry-summary.ts';
@@ -199,7 +198,7 @@ export type ToPage =
   | {
       readonly kind: 'answer';
       readonly id: number;
-      readonly answer: Answers[keyof Answers] | { readonly refused: string };
+      readonly answer: Answers[keyof Answers] | Refusal;
     }
   /** The progress of a what-if branch, from 0 to 1. */
   | { readonly kind: 'what-if-progress'; readonly part: number }
@@ -449,7 +448,10 @@ export type Notice =
   /** A bug in swarmlab. */
   | { readonly what: 'broken'; readonly text: string };
 
-/** An explanation in English, with the messages from which other languages are rendered. */
-export interface PageExplanation extends Explanation {
-  readonly diagnosis?: Diagnosis;
+/** The worker renders every language, so that the page needs no catalogue of explanations. */
+export type PageExplanation = Readonly<Record<Language, Explanation>>;
+
+/** A question that the worker does not answer. A string is an error of the lab, which is not translated. */
+export interface Refusal {
+  readonly refused: string | { readonly id: 'branch gone' | 'begun elsewhere' };
 }

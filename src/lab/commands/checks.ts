@@ -6,7 +6,7 @@ import { endProperty, expectCondition, giveVerdicts, stateProperty } from '../op
 import { conditionHelp } from '../properties/conditions/parse.ts';
 import type { LabCommand } from './command.ts';
 
-export const expect: LabCommand = {
+export const expect = {
   name: 'expect',
   usage: 'CONDITION',
   short: 'Fail unless a condition is true now',
@@ -31,9 +31,9 @@ ${conditionHelp}`,
     // Inside `lab wait until`, it is only the condition of the wait.
     if (terminal.rejectWrite === undefined) session.addStoryLine('kept', '', description);
   },
-};
+} as const satisfies LabCommand;
 
-export const property: LabCommand = {
+export const property = {
   name: 'property',
   aliases: ['promise'],
   usage: "'[always | never | eventually | sometimes] CONDITION [within DURATION]'",
@@ -62,9 +62,9 @@ ${conditionHelp}`,
     if (flags.on('end')) yield* endProperty(session, args, terminal);
     else stateProperty(session, args, flags.on('persistent'));
   },
-};
+} as const satisfies LabCommand;
 
-export const verdicts: LabCommand = {
+export const verdicts = {
   name: 'verdicts',
   usage: '',
   short: 'Give all properties their verdicts, as the end of a run does',
@@ -75,4 +75,4 @@ export const verdicts: LabCommand = {
     for (const text of yield* giveVerdicts(session, flags.on('no-repair'), terminal))
       terminal.out(`${text}: held\n`);
   },
-};
+} as const satisfies LabCommand;

@@ -14,12 +14,12 @@ import type { LabCall, LabCommand } from './command.ts';
 import { argument } from './command.ts';
 import { oneOf } from './flag-types.ts';
 
-const flags: readonly Flag[] = [
+const flags = [
   { name: 'json', kind: bool, usage: 'Print JSON, with virtual times in microseconds' },
   { name: 'lang', kind: oneOf('en', 'zh'), usage: 'Language: en or zh (default: zh if LANG starts with zh)' },
-];
+] as const satisfies readonly Flag[];
 
-export const explainCommand: LabCommand = {
+export const explainCommand = {
   name: 'explain',
   usage: '[SUBJECT...]',
   short: 'Explain a state, back to the command, fault or image behaviour that caused it',
@@ -46,9 +46,9 @@ The rule at the end is described in full in docs/rules/, in a checkout of swarml
   arity: atLeast(0),
   flags,
   run: (call) => printExplanation(call, call.args.join(' ')),
-};
+} as const satisfies LabCommand;
 
-export const whyNot: LabCommand = {
+export const whyNot = {
   name: 'why-not',
   usage: '[NODE] SUBJECT',
   short: 'Explain why a task or service is not on a node, and what would have to change',
@@ -56,7 +56,7 @@ export const whyNot: LabCommand = {
   arity: between(1, 2),
   flags,
   run: (call) => printExplanation(call, whyNotSubject(call.session, argument(call, 0), call.args[1])),
-};
+} as const satisfies LabCommand;
 
 function printExplanation(call: LabCall, subject: string): void {
   const { session, terminal } = call;

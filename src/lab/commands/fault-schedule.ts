@@ -4,7 +4,7 @@ import { noArguments } from '../../simulation/docker/command-line/command.ts';
 import { outlast } from '../operations/wait.ts';
 import type { LabCommand } from './command.ts';
 
-export const faultSchedule: LabCommand = {
+export const faultSchedule = {
   name: 'faults',
   usage: '',
   short: 'Control when the faults of a test begin and how long they last',
@@ -27,4 +27,4 @@ In a run without a fault schedule, it does nothing.`,
       run: ({ session, terminal }) => outlast(session, terminal),
     },
   ],
-};
+} as const satisfies LabCommand;

@@ -12,7 +12,7 @@ const onMachines = { usage: 'NODE [NODE...]', arity: atLeast(1) };
 
 // A command tells a user who has picked a machine or link on which it has no effect. Its method skips those, because
 // released scenarios pick their targets at random, and call `restart` and `resume` on all machines to undo faults.
-export const faults: readonly LabCommand[] = [
+export const faults = [
   {
     name: 'crash',
     ...onMachines,
@@ -176,7 +176,7 @@ export const faults: readonly LabCommand[] = [
     flags: [{ name: 'timeout', kind: time, usage: 'Maximum virtual time to wait', defaultValue: '1m' }],
     run: (call) => machine.tearWrite(call.session, argument(call, 0), limitOf(call)),
   },
-];
+] as const satisfies readonly LabCommand[];
 
 function linkOptions({ flags }: LabCall): LinkOptions {
   const latency = flags.ifGiven('latency', flags.text);

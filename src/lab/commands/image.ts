@@ -9,7 +9,7 @@ import { type ImageScript, listenAddresses } from '../setup/image.ts';
 import { argument, type LabCall, type LabCommand } from './command.ts';
 import { cpuPercent, integerRange, oneOf, percent, stopTime, time } from './flag-types.ts';
 
-export const image: LabCommand = {
+export const image = {
   name: 'image',
   usage: 'IMAGE',
   short: 'Configure how an image behaves in containers started from now on',
@@ -89,7 +89,7 @@ export const image: LabCommand = {
     checkConflicts(flags);
     defineImage(session, argument(call, 0), imageScript(call), flags.ifGiven('on', flags.text));
   },
-};
+} as const satisfies LabCommand;
 
 /** Sets of mutually exclusive flags. */
 const exclusiveFlags: readonly (readonly string[])[] = [

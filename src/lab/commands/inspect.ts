@@ -12,7 +12,7 @@ import { explainCommand, whyNot } from './explain.ts';
 import { integerRange } from './flag-types.ts';
 import { messages } from './raft.ts';
 
-const status: LabCommand = {
+const status = {
   name: 'status',
   usage: '',
   short: 'Show the time, the leader, the nodes and the services',
@@ -44,13 +44,13 @@ const status: LabCommand = {
     ]);
     terminal.out(`\n${table([['SERVICE', 'RUNNING', 'CONVERGED', 'UPDATE'], ...rows])}`);
   },
-};
+} as const satisfies LabCommand;
 
 function table(rows: readonly (readonly string[])[]): string {
   return alignColumns(rows.map((cells) => `${cells.join('\t')}\n`).join(''), listStyle);
 }
 
-const story: LabCommand = {
+const story = {
   name: 'story',
   usage: '',
   short: 'Show the story: a timeline of what has happened',
@@ -75,9 +75,9 @@ const story: LabCommand = {
       terminal.out(lines.map((line) => `${tell(line)}\n`).join(''));
     }
   },
-};
+} as const satisfies LabCommand;
 
-const log: LabCommand = {
+const log = {
   name: 'log',
   usage: '[MANAGER]',
   short: 'Show the Raft log of a manager',
@@ -118,12 +118,12 @@ const log: LabCommand = {
     });
     terminal.out(table([['INDEX', 'TERM', 'STATE', 'HELD BY', 'CHANGES'], ...rows]));
   },
-};
+} as const satisfies LabCommand;
 
 /** The maximum number of lines per entry. A transaction can have hundreds of changes. */
 const maxChangeLines = 6;
 
-export const readOnlyCommands: readonly LabCommand[] = [
+export const readOnlyCommands = [
   status,
   story,
   log,
@@ -131,4 +131,4 @@ export const readOnlyCommands: readonly LabCommand[] = [
   explainCommand,
   whyNot,
   expect,
-];
+] as const satisfies readonly LabCommand[];

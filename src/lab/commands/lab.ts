@@ -27,8 +27,7 @@ import { setupCommands } from './setup.ts';
 import { wait } from './wait.ts';
 import { worlds } from './worlds.ts';
 
-/** All commands, sorted by name. */
-export const labCommands: readonly LabCommand[] = [
+const definitions = [
   ...setupCommands,
   image,
   program,
@@ -42,7 +41,13 @@ export const labCommands: readonly LabCommand[] = [
   faultSchedule,
   ...readOnlyCommands,
   ...worlds,
-].sort((a, b) => (a.name < b.name ? -1 : 1));
+];
+
+/** Any command, with the names of its flags and subcommands as literal types. The translated help needs them. */
+export type LabDefinition = (typeof definitions)[number];
+
+/** All commands, sorted by name. */
+export const labCommands: readonly LabCommand[] = definitions.toSorted((a, b) => (a.name < b.name ? -1 : 1));
 
 const summary = 'Set up the simulated machines, inject faults, advance time and inspect the results';
 
@@ -98,7 +103,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
   }
   try {
     const { args, given } = parsed;
-    if (terminal.rejectWrite && !readOnlyCommands.includes(command)) {
+    if (terminal.rejectWrite && !readOnlyCommands.some((each) => each === command)) {
       terminal.rejectWrite(`a condition must be read-only, and \`${path}\` is not`);
       return 1;
     }

@@ -10,7 +10,7 @@ import { checkPort } from '../operations/network-faults.ts';
 import type { LabCall, LabCommand } from './command.ts';
 import { integerRange, positiveDuration } from './flag-types.ts';
 
-export const load: LabCommand = {
+export const load = {
   name: 'load',
   usage: 'TARGET [TARGET...]',
   short: 'Send requests to services and count the results',
@@ -40,7 +40,7 @@ export const load: LabCommand = {
     },
   ],
   run: (call) => sendLoad(call),
-};
+} as const satisfies LabCommand;
 
 function* sendLoad(call: LabCall): Fiber<void> {
   const { args, flags, session, terminal } = call;

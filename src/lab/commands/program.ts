@@ -7,7 +7,7 @@ import { defineProgram } from '../operations/setup.ts';
 import { argument, type LabCommand } from './command.ts';
 import { integerRange, oneOf, stopTime, time } from './flag-types.ts';
 
-export const program: LabCommand = {
+export const program = {
   name: 'program',
   usage: 'SERVICE',
   short: 'Describe the program of a service, whatever image it runs',
@@ -85,4 +85,4 @@ export const program: LabCommand = {
       peers: flags.list('peers'),
     });
   },
-};
+} as const satisfies LabCommand;

@@ -9,14 +9,14 @@ import * as raft from '../operations/raft.ts';
 import { argument, type LabCall, type LabCommand, type LabFlag, limitOf } from './command.ts';
 import { integerRange, oneOf, positiveDuration, time } from './flag-types.ts';
 
-const timeoutFlag: LabFlag = {
+const timeoutFlag = {
   name: 'timeout',
   kind: time,
   usage: 'Maximum virtual time to wait',
   defaultValue: '1m',
-};
+} as const satisfies LabFlag;
 
-const targetFlags: readonly LabFlag[] = [
+const targetFlags = [
   {
     name: 'type',
     kind: oneOf(...raft.raftMessageTypes),
@@ -29,12 +29,12 @@ const targetFlags: readonly LabFlag[] = [
     defaultValue: '0',
   },
   timeoutFlag,
-];
+] as const satisfies readonly LabFlag[];
 
 const targetHelp =
   'It is the first one in flight from FROM to TO. If there is none, the command waits for the next.';
 
-export const messages: LabCommand = {
+export const messages = {
   name: 'messages',
   usage: '',
   short: 'List the Raft messages in flight',
@@ -48,9 +48,9 @@ export const messages: LabCommand = {
     });
     terminal.out(alignColumns(`FROM\tTO\tTYPE\tARRIVES IN\tCONTENT\n${rows.join('')}`, listStyle));
   },
-};
+} as const satisfies LabCommand;
 
-export const raftCommands: readonly LabCommand[] = [
+export const raftCommands = [
   {
     name: 'timeout',
     usage: 'MANAGER [MANAGER...]',
@@ -98,7 +98,7 @@ export const raftCommands: readonly LabCommand[] = [
     run: ({ args: [from = '', to = ''], flags, session, terminal }) =>
       raft.delay(session, [from, to], { ...messageOptions(flags), by: flags.text('by') }, terminal),
   },
-];
+] as const satisfies readonly LabCommand[];
 
 const verbs = { sent: 'is sent', arrived: 'arrives', lost: 'is lost' };
 

@@ -4,20 +4,25 @@ import { atLeast, exactly } from '../../simulation/docker/command-line/command.t
 import { kill, leaveVxlan, restartGracefully } from '../operations/machine-faults.ts';
 import { argument, type LabCommand } from './command.ts';
 
-function restartCommand(name: string, what: 'machine' | 'daemon', short: string): LabCommand {
-  return {
-    name,
-    usage: 'NODE [NODE...]',
-    short,
-    long: 'Containers get their stop signal first. The command returns without waiting.',
-    arity: atLeast(1),
-    run: ({ args, session }) => restartGracefully(session, args, what),
-  };
-}
+const inGoodOrder = {
+  usage: 'NODE [NODE...]',
+  long: 'Containers get their stop signal first. The command returns without waiting.',
+  arity: atLeast(1),
+};
 
-export const restartCommands: readonly LabCommand[] = [
-  restartCommand('reboot', 'machine', 'Reboot machines in good order, as `reboot` does'),
-  restartCommand('daemon-restart', 'daemon', 'Restart Docker Engines, as `systemctl restart docker` does'),
+export const restartCommands = [
+  {
+    name: 'reboot',
+    ...inGoodOrder,
+    short: 'Reboot machines in good order, as `reboot` does',
+    run: ({ args, session }) => restartGracefully(session, args, 'machine'),
+  },
+  {
+    name: 'daemon-restart',
+    ...inGoodOrder,
+    short: 'Restart Docker Engines, as `systemctl restart docker` does',
+    run: ({ args, session }) => restartGracefully(session, args, 'daemon'),
+  },
   {
     name: 'leave-vxlan',
     usage: 'NODE NETWORK',
@@ -33,4 +38,4 @@ export const restartCommands: readonly LabCommand[] = [
     arity: exactly(2),
     run: (call) => kill(call.session, argument(call, 0), argument(call, 1)),
   },
-];
+] as const satisfies readonly LabCommand[];

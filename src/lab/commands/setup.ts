@@ -24,7 +24,7 @@ import { argument, type LabCall, type LabCommand } from './command.ts';
 import { readFrom } from './files.ts';
 import { integerRange, oneOf, positiveDuration, seedText } from './flag-types.ts';
 
-const cluster: LabCommand = {
+const cluster = {
   name: 'cluster',
   usage: '',
   short: 'Start over with a new set of machines',
@@ -80,7 +80,7 @@ const cluster: LabCommand = {
     });
     for (const note of notes) terminal.err(`note: ${note}\n`);
   },
-};
+} as const satisfies LabCommand;
 
 /** The flags that can be combined with `--from`. */
 const allowedWithFrom = ['from', 'seed', 'fresh', 'engine'];
@@ -165,7 +165,7 @@ function pair(flag: string, text: string, example: string): readonly [machine: s
   throw new ScenarioFailure(`${flag} must be like ${example}, not ${JSON.stringify(text)}`);
 }
 
-const node: LabCommand = {
+const node = {
   name: 'node',
   usage: '',
   short: 'Add and remove machines',
@@ -195,7 +195,7 @@ const node: LabCommand = {
       run: (call) => removeMachine(call.session, argument(call, 0)),
     },
   ],
-};
+} as const satisfies LabCommand;
 
 function addNode({ args: [name = ''], flags, session, terminal }: LabCall): Fiber<void> {
   const role = joinRoles.find((each) => each === flags.text('role'));
@@ -208,15 +208,15 @@ function addNode({ args: [name = ''], flags, session, terminal }: LabCall): Fibe
   return addMachine(session, name, settings, terminal);
 }
 
-const registry: LabCommand = {
+const registry = {
   name: 'registry',
   usage: 'up | down',
   short: 'Bring the registry up, or take it down so that every pull fails',
   arity: exactly(1),
   run: (call) => setRegistry(call.session, argument(call, 0)),
-};
+} as const satisfies LabCommand;
 
-const volume: LabCommand = {
+const volume = {
   name: 'volume',
   usage: 'NODE VOLUME [KEY [VALUE]]',
   short: "Read from a machine's volume, or write to it as a program would",
@@ -239,9 +239,9 @@ const volume: LabCommand = {
     if (text === undefined) throw new ScenarioFailure(`nothing was written to ${key} of ${name} on ${host}`);
     call.terminal.out(`${text}\n`);
   },
-};
+} as const satisfies LabCommand;
 
-const seed: LabCommand = {
+const seed = {
   name: 'seed',
   usage: '[SEED]',
   short: 'Print the seed, or start over with the same machines and a new seed',
@@ -252,9 +252,9 @@ const seed: LabCommand = {
     else if (newSeed === '') throw new ScenarioFailure('the seed must not be empty');
     else session.reset({ ...session.beginning, seed: newSeed });
   },
-};
+} as const satisfies LabCommand;
 
-const balancer: LabCommand = {
+const balancer = {
   name: 'balancer',
   usage: 'NAME NODE:PORT [NODE:PORT...]',
   short: 'Add an external load balancer in front of published ports',
@@ -314,9 +314,9 @@ const balancer: LabCommand = {
       retries: retryPolicies.find((policy) => policy === flags.text('retries')) ?? 'same',
     });
   },
-};
+} as const satisfies LabCommand;
 
-const random: LabCommand = {
+const random = {
   name: 'random',
   aliases: ['draw'],
   usage: 'BOUND',
@@ -328,6 +328,14 @@ const random: LabCommand = {
     if (bound < 1) throw new ScenarioFailure(`BOUND must be a positive integer, not ${JSON.stringify(text)}`);
     call.terminal.out(`${call.session.random('script', bound)}\n`);
   },
-};
+} as const satisfies LabCommand;
 
-export const setupCommands: readonly LabCommand[] = [cluster, node, registry, volume, balancer, seed, random];
+export const setupCommands = [
+  cluster,
+  node,
+  registry,
+  volume,
+  balancer,
+  seed,
+  random,
+] as const satisfies readonly LabCommand[];

@@ -11,7 +11,7 @@ import type { LabCall, LabCommand } from './command.ts';
 import { limitOf } from './command.ts';
 import { time } from './flag-types.ts';
 
-export const wait: LabCommand = {
+export const wait = {
   name: 'wait',
   usage: "DURATION | to TIME | until 'COMMAND' | CONDITION",
   short: 'Advance virtual time by a duration, or until a condition is true',
@@ -25,7 +25,7 @@ ${conditionHelp}`,
   arity: atLeast(1),
   flags: [{ name: 'timeout', kind: time, usage: 'Maximum virtual time to wait', defaultValue: '5m' }],
   run: (call) => waitFor(call),
-};
+} as const satisfies LabCommand;
 
 function* waitFor(call: LabCall): Fiber<void> {
   const [what = '', ...rest] = call.args;

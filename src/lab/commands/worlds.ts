@@ -9,7 +9,7 @@ import { planText } from '../session/plan/read.ts';
 import { argument, type LabCommand } from './command.ts';
 import { readFrom, withFileErrors } from './files.ts';
 
-export const worlds: readonly LabCommand[] = [
+export const worlds = [
   {
     name: 'plan',
     usage: '[FILE]',
@@ -47,4 +47,4 @@ export const worlds: readonly LabCommand[] = [
     arity: exactly(1),
     run: (call) => fork(call.session, argument(call, 0)),
   },
-];
+] as const satisfies readonly LabCommand[];

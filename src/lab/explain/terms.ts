@@ -1,15 +1,15 @@
 // Defines the terms of the course.
 
-import { chinese } from './catalogue/chinese.ts';
 import { type CourseTerm, courseTerms } from './catalogue/en/terms.ts';
 import { english } from './catalogue/english.ts';
 import { msg } from './catalogue/message.ts';
+import { chineseNamesOf } from './catalogue/zh/term-names.ts';
 import type { Diagnosis } from './diagnosis.ts';
 
-/** The lesson that introduces each term, and its other names. */
+/** The lesson that introduces each term, and its other English names. */
 const index: Readonly<Record<CourseTerm, readonly [lesson: number, ...aliases: string[]]>> = {
   swarm: [1, 'cluster'],
-  machine: [2, 'node', '节点', 'node ID', '节点 ID'],
+  machine: [2, 'node', 'node ID'],
   manager: [2],
   worker: [2],
   service: [1],
@@ -18,52 +18,52 @@ const index: Readonly<Record<CourseTerm, readonly [lesson: number, ...aliases: s
   orchestrator: [1],
   token: [2, 'token'],
   oldEntry: [2],
-  container: [3, 'container', '容器'],
-  slot: [3, 'task history', '任务历史'],
+  container: [3, 'container'],
+  slot: [3, 'task history'],
   restartPolicy: [3],
-  mode: [4, 'mode', 'global', 'global service', '模式'],
+  mode: [4, 'mode', 'global', 'global service'],
   job: [4, 'replicated job', 'global job'],
   scheduler: [5],
   pending: [5],
-  constraint: [5, 'label', '标签'],
+  constraint: [5, 'label'],
   preference: [5, 'preference'],
   reservation: [5],
   limit: [5],
   heartbeat: [6],
-  availability: [7, 'drain', '排空', '可用性'],
-  port: [8, 'target port', 'port', '目标端口'],
-  mesh: [8, 'mesh', 'ingress', 'ingress mode', 'ingress 模式'],
+  availability: [7, 'drain'],
+  port: [8, 'target port', 'port'],
+  mesh: [8, 'mesh', 'ingress', 'ingress mode'],
   hostMode: [8],
-  balancer: [8, 'external load balancer', '外部负载均衡器'],
-  network: [9, 'overlay', 'network', '覆盖网络'],
+  balancer: [8, 'external load balancer'],
+  network: [9, 'overlay', 'network'],
   vxlan: [9],
   vip: [9, 'VIP'],
-  dns: [9, 'service discovery', '服务发现'],
-  proxy: [24, 'proxy', '代理'],
-  staleEndpoint: [24, 'endpoint', '端点'],
+  dns: [9, 'service discovery'],
+  proxy: [24, 'proxy'],
+  staleEndpoint: [24, 'endpoint'],
   volume: [10, 'NFS'],
   bindMount: [10],
   config: [11],
-  secret: [11, 'rotating', '轮换'],
+  secret: [11, 'rotating'],
   registry: [12],
   digest: [12, 'tag'],
   update: [13, 'update'],
-  healthCheck: [14, 'start period', '启动期'],
+  healthCheck: [14, 'start period'],
   rollback: [15],
   stack: [16],
   raft: [17],
   leader: [17],
   follower: [17],
   term: [17],
-  election: [17, 'election timeout', 'vote', '选举超时'],
+  election: [17, 'election timeout', 'vote'],
   log: [17, 'log'],
   quorum: [18, 'majority'],
   property: [20],
   campaign: [20],
-  counterexample: [20, 'shrink', '收缩'],
+  counterexample: [20, 'shrink'],
   seed: [20],
   splitVote: [21],
-  uncommitted: [22, 'not committed', '未提交的'],
+  uncommitted: [22, 'not committed'],
   conflict: [22],
   committed: [17, 'commit'],
 };
@@ -78,10 +78,9 @@ export function explainTerm(subject: string): Diagnosis | undefined {
   return term && { subject, line: msg('definition', term, index[term][0]), chain: [] };
 }
 
-/** A Chinese name has the English one in brackets. */
 function namesOf(term: CourseTerm): readonly string[] {
   const [, ...aliases] = index[term];
-  return [english.termName(term), chinese.termName(term).replace(/（.*/, ''), ...aliases];
+  return [english.termName(term), ...aliases, ...chineseNamesOf(term)];
 }
 
 function normalized(name: string): string {

@@ -1,6 +1,7 @@
 // Draws the subject of a step in text, for a terminal. Only requests and networks have such a picture.
 
-import { labelsIn } from '../../lab/observe/view-model/network/labels.ts';
+import { networkLabels as en } from '../../lab/observe/catalogue/en/network.ts';
+import { networkLabels as zh } from '../../lab/observe/catalogue/zh/network.ts';
 import { networkMap } from '../../lab/observe/view-model/network/network-map.ts';
 import { RequestTraces } from '../../lab/observe/view-model/network/request-traces.ts';
 import { requestsSince } from '../../lab/observe/view-model/network/summary.ts';
@@ -11,7 +12,7 @@ import type { LessonPlayer } from './player.ts';
 /** It knows the requests that were sent since the first call of `RequestTraces.of` for this swarm. */
 export function pictureRows({ section, state, lesson }: LessonPlayer, swarm: Swarm): readonly string[] {
   const [subject] = section.subjects;
-  const labels = labelsIn[lesson.language];
+  const labels = { en, zh }[lesson.language];
   if (subject?.kind === 'request' || subject?.kind === 'packet') {
     const requests = requestsSince(RequestTraces.of(swarm).between(0, swarm.world.now), state.startedAt);
     return requestRows(requests, subject.kind === 'packet', labels);

@@ -2,6 +2,7 @@
 // an unknown machine. A test whose setup failed has tested nothing. A command that an injected fault made
 // fail is part of the test.
 
+import type { LabCommand } from '../../lab/commands/command.ts';
 import { faults } from '../../lab/commands/faults.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
@@ -31,7 +32,7 @@ export async function firstUnexplained(
 }
 
 const faultCommands: ReadonlySet<string | undefined> = new Set([
-  ...faults.flatMap(({ name, aliases = [] }) => [name, ...aliases]),
+  ...faults.flatMap(({ name, aliases = [] }: LabCommand) => [name, ...aliases]),
   'registry',
 ]);
 const checks: ReadonlySet<string | undefined> = new Set(['expect', 'property', 'promise']);

@@ -5,7 +5,8 @@ import { focusedMap } from '../../../src/apps/web/page/diagram/network/focus.ts'
 import { bandsOf, layOut } from '../../../src/apps/web/page/diagram/network/layout.ts';
 import { Run } from '../../../src/apps/web/worker/run.ts';
 import { widthOf } from '../../../src/lab/base/wrap.ts';
-import { en, zh } from '../../../src/lab/observe/view-model/network/labels.ts';
+import { networkLabels as en } from '../../../src/lab/observe/catalogue/en/network.ts';
+import { networkLabels as zh } from '../../../src/lab/observe/catalogue/zh/network.ts';
 import { networkMap } from '../../../src/lab/observe/view-model/network/network-map.ts';
 import { RequestTraces } from '../../../src/lab/observe/view-model/network/request-traces.ts';
 import { mainRequest, requestsSince } from '../../../src/lab/observe/view-model/network/summary.ts';

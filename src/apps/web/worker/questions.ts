@@ -4,11 +4,11 @@ import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { typedCommands } from '../../../lab/explain/typed-commands.ts';
 import { complete } from '../../../lab/shell/completion.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
-import type { Answers, Question, ToPage } from '../protocol.ts';
+import type { Answers, Question, Refusal, ToPage } from '../protocol.ts';
 import type { Branches } from './branches.ts';
 import { compare } from './compare.ts';
 import type { Run } from './run.ts';
-import { type PreparedRun, prepareVariation } from './what-if.ts';
+import { canVary, type PreparedRun, prepareVariation } from './what-if.ts';
 import type { Why } from './why.ts';
 import { saveWorld } from './worlds.ts';
 
@@ -21,7 +21,7 @@ interface PendingWhatIf {
   /** The virtual time at which it is complete. */
   readonly until: number;
   readonly slices: ReturnType<Run['play']>;
-  readonly answer: (answer: Answers['what-if'] | { readonly refused: string }) => void;
+  readonly answer: (answer: Answers['what-if'] | Refusal) => void;
 }
 
 export class Questions {
@@ -70,7 +70,7 @@ export class Questions {
     this.#whatIf = undefined;
   }
 
-  async answer(question: Question): Promise<Answers[keyof Answers] | { readonly refused: string }> {
+  async answer(question: Question): Promise<Answers[keyof Answers] | Refusal> {
     const run = this.#branches.run;
     try {
       switch (question.about) {
@@ -87,11 +87,12 @@ export class Questions {
         }
         case 'compare': {
           const [a, b] = [this.#branches.all[question.a], this.#branches.all[question.b]];
-          if (a === undefined || b === undefined) return { refused: 'one of these branches is gone' };
+          if (a === undefined || b === undefined) return { refused: { id: 'branch gone' } };
           return compare(a.run, b.run, this.#branches.now);
         }
         case 'what-if': {
           this.cancelWhatIf();
+          if (!canVary(run, question.variation)) return { refused: { id: 'begun elsewhere' } };
           const until = this.#branches.now;
           const other = prepareVariation(run, until, this.#branches.swarm, question.variation);
           const slices = other.run.play(other.lines, until, () => this.#clock() < this.#sliceEnd);

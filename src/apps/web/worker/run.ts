@@ -52,7 +52,9 @@ let translation: Translation | undefined;
 /** Sets the language of what commands print from now on. If its texts cannot be downloaded, that is English. */
 export async function printIn(language: Language): Promise<void> {
   const loaded =
-    language === 'zh' ? await import('./chinese/translation.ts').catch(() => undefined) : undefined;
+    language === 'zh'
+      ? await import('../../../lab/shell/catalogue/zh/help.ts').catch(() => undefined)
+      : undefined;
   translation = loaded?.chinese;
 }
 

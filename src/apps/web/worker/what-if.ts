@@ -1,6 +1,5 @@
 // Derives a run from an existing one: the same up to a moment, or with a variation.
 
-import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { resized } from '../../../lab/setup/cluster.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Variation } from '../protocol.ts';
@@ -44,9 +43,6 @@ export function prepareVariation(run: Run, now: number, swarm: Swarm, variation:
     const own = { at: now, machine, text, clicked: true };
     return { run: beginSame(run, now, swarm), lines: [...lines, own], at: now, line: text };
   }
-  if (run.served !== undefined || (variation.kind === 'managers' && run.base.kind === 'session')) {
-    throw new ScenarioFailure('this swarm did not begin in this page, so its past can only be looked at');
-  }
   if (variation.kind === 'managers') {
     return { run: new Run(withManagers(run.base, variation.managers)), lines: [...run.lines], at: 0 };
   }
@@ -68,4 +64,10 @@ function withManagers(base: Base, managers: number): Base {
     kind: 'cluster',
     beginning: { ...beginning, cluster: resized(cluster, managers, cluster.workers ?? 0) },
   };
+}
+
+/** The past of a run that has begun on a server cannot change, nor can the managers of a saved world. */
+export function canVary({ served, base }: Run, { kind }: Variation): boolean {
+  if (kind === 'line') return true;
+  return served === undefined && (kind !== 'managers' || base.kind !== 'session');
 }

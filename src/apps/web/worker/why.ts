@@ -2,6 +2,7 @@
 // simulation continues.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { chinese } from '../../../lab/explain/catalogue/chinese.ts';
 import { english } from '../../../lab/explain/catalogue/english.ts';
 import { localize } from '../../../lab/explain/diagnosis.ts';
 import { diagnose } from '../../../lab/explain/explain.ts';
@@ -44,7 +45,7 @@ export async function whyHere(
 
 function answerFrom(record: RunRecord, subject: string): PageExplanation {
   const diagnosis = diagnose(record, subject);
-  return { ...localize(diagnosis, english), diagnosis };
+  return { en: localize(diagnosis, english), zh: localize(diagnosis, chinese) };
 }
 
 /** The sending side of the explainer thread. */

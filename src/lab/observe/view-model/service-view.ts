@@ -4,6 +4,7 @@ import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { isIngress } from '../../../simulation/manager/allocator/ports.ts';
 import { isDirty } from '../../../simulation/manager/orchestrator/dirty.ts';
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
+import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import { countTasks } from '../../../simulation/model/service-counts.ts';
@@ -110,10 +111,14 @@ function pendingOf(state: Reader, service: Service, active: readonly Task[]): Se
   if (first === undefined) return undefined;
   const remedy = remedyFor(state, service, first, active.length - pending.length);
   const reason = first.status.err;
+  const rejections = rejectionsIn(reason);
+  const isConstrained = rejections.some(({ filter }) => filter === 'constraints');
   return {
     count: pending.length,
     reason,
-    ...(reason.includes('constraints') && { constraints: first.spec.placement.constraints }),
+    rejections,
+    hasNode: first.nodeId !== '',
+    ...(isConstrained && { constraints: first.spec.placement.constraints }),
     ...(remedy && { remedy }),
   };
 }

@@ -1,6 +1,8 @@
 // The view model of the playground: facts to draw, in no language. Built by build-view-model.ts.
 // All times are virtual, in microseconds.
 
+import type { Rejection } from '../../../simulation/manager/scheduler/filter.ts';
+
 /** The whole world. The inherited fields describe the swarm with the most machines, and are empty if there is none. */
 export interface ViewModel extends SwarmView {
   readonly now: number;
@@ -392,7 +394,11 @@ export interface ServiceViewModel {
   /** Tasks for which the scheduler finds no node. */
   readonly pending?: {
     readonly count: number;
+    /** The scheduler's error, such as `no suitable node (insufficient resources on 6 nodes)`. */
     readonly reason: string;
+    readonly rejections: readonly Rejection[];
+    /** Whether the task can run on one node only, as that of a global service. */
+    readonly hasNode: boolean;
     /** Absent unless the reason names them. */
     readonly constraints?: readonly string[];
     readonly remedy?: Remedy;

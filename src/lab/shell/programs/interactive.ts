@@ -11,6 +11,7 @@ import { createShell } from '../../bash/programs.ts';
 import type { Call, Program, Shell } from '../../bash/shell.ts';
 import { runWords } from '../../bash/simple-command.ts';
 import { shellProgram } from '../../bash/tools/launchers.ts';
+import { promptTimeText } from '../catalogue/en/prompt.ts';
 import type { Typing } from '../program-context.ts';
 
 /** Common tasks, each with an example command. The commands work as written, in this order. */
@@ -76,12 +77,6 @@ function clockProgram(name: 'pause' | 'resume', { promptClock }: Typing): Progra
     yield* output.write(`${promptTimeText(promptClock.isPaused)}\n`);
     return 0;
   };
-}
-
-export function promptTimeText(isPaused: boolean): string {
-  return isPaused
-    ? 'Time is paused at the prompt; `resume` lets it run.'
-    : 'Time runs at real speed at the prompt; `pause` stops it.';
 }
 
 /** Prompts for commands in a new shell on a machine, until `exit`. */

@@ -142,6 +142,22 @@ export function explain(tally: Tally): string {
     .join('; ');
 }
 
+export interface Rejection {
+  readonly filter: FilterName;
+  /** 0 for `max replicas`, whose text has no number. */
+  readonly nodes: number;
+}
+
+/** Reads back the text of `explain` in a task's `Status.Err`, which is all that SwarmKit stores of a tally. */
+export function rejectionsIn(error: string): readonly Rejection[] {
+  return error.split(/[()]|; /).flatMap((part) => {
+    const nodes = Number(/\d+/.exec(part)?.[0] ?? 0);
+    return filterNames
+      .filter((filter) => describe(filter, nodes) === part)
+      .map((filter) => ({ filter, nodes }));
+  });
+}
+
 function describe(filter: FilterName, nodes: number): string {
   const onNodes = nodes === 1 ? 'on 1 node' : `on ${nodes} nodes`;
   switch (filter) {

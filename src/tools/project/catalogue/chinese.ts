@@ -3,7 +3,7 @@
 import { common } from '../../../lab/explain/catalogue/zh/common.ts';
 import { zh } from '../../../lab/explain/catalogue/zh/spacing.ts';
 import type { Catalogue } from './english.ts';
-import { loading } from './loading-chinese.ts';
+import { loading } from './zh/loading.ts';
 
 export const chinese: Catalogue = {
   ...loading,

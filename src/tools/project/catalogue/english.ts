@@ -2,7 +2,7 @@
 
 import { count } from '../../../lab/base/wording.ts';
 import { common } from '../../../lab/explain/catalogue/en/common.ts';
-import { loading } from './loading-english.ts';
+import { loading } from './en/loading.ts';
 
 export const english = {
   ...loading,

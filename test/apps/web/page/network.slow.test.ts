@@ -3,8 +3,9 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { lessonTexts as lessonEn } from '../../../../src/apps/web/page/texts/en/lessons.ts';
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
-import { en as lessonEn, zh as lessonZh } from '../../../../src/apps/web/page/texts/lessons.ts';
+import { lessonTexts as lessonZh } from '../../../../src/apps/web/page/texts/zh/lessons.ts';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
 import { barriers, describePage } from './in-browser.ts';
 

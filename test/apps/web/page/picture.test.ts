@@ -272,3 +272,17 @@ test('a rollback names what it changes, and an anonymous volume is marked', asyn
   expect(volumes.length).toBeGreaterThan(1);
   expect(volumes.filter(({ isAnonymous }) => !isAnonymous).map(({ name }) => name)).toEqual(['data']);
 });
+
+test.each([
+  ['--constraint node.labels.disk==ssd', '没有合适的节点（2 个节点不满足约束；1 个节点不接受新任务）'],
+  [
+    '--replicas 3 --replicas-max-per-node 1',
+    '没有合适的节点（已达到每个节点的副本上限；1 个节点不接受新任务）',
+  ],
+  ['--mode global --reserve-cpu 99', '1 个节点资源不足'],
+])('the Chinese page says why the tasks of %s are pending', async (flags, reason) => {
+  const { type, picture } = start();
+  await type(`docker node update --availability drain worker2; docker service create -d ${flags} nginx`, 5);
+  const pending = picture().services[0]?.pending;
+  expect(pending && zh.pendingReason(pending)).toBe(reason);
+});

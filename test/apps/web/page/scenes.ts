@@ -8,6 +8,7 @@ import type {
   Marks,
   PageExplanation,
 } from '../../../../src/apps/web/protocol.ts';
+import { chinese } from '../../../../src/lab/explain/catalogue/chinese.ts';
 import { english } from '../../../../src/lab/explain/catalogue/english.ts';
 import { msg } from '../../../../src/lab/explain/catalogue/message.ts';
 import { type Diagnosis, localize } from '../../../../src/lab/explain/diagnosis.ts';
@@ -738,5 +739,5 @@ export const map = crowd(7, 4_993, (i) => i >= 2_600 && i < 2_700);
 export const scenes = { rest, requests, election, update, cut, compare, many, map };
 
 function explained(diagnosis: Diagnosis): PageExplanation {
-  return { ...localize(diagnosis, english), diagnosis };
+  return { en: localize(diagnosis, english), zh: localize(diagnosis, chinese) };
 }

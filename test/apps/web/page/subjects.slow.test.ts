@@ -5,8 +5,9 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { course, readLesson } from '../../../../src/apps/cli/learn/lesson-files.ts';
+import { lessonTexts as en } from '../../../../src/apps/web/page/texts/en/lessons.ts';
 import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
-import { en, zh } from '../../../../src/apps/web/page/texts/lessons.ts';
+import { lessonTexts as zh } from '../../../../src/apps/web/page/texts/zh/lessons.ts';
 import {
   type Language,
   type Lesson,

@@ -1,14 +1,14 @@
 // The terminal of the Chinese page, and the terms of all Chinese texts.
 
-import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { ToPage, ToWorker } from '../../../../src/apps/web/protocol.ts';
-import { chinese } from '../../../../src/apps/web/worker/chinese/translation.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
 import { widthOf } from '../../../../src/lab/base/wrap.ts';
 import type { LabCommand } from '../../../../src/lab/commands/command.ts';
 import { labCommands, labHelp } from '../../../../src/lab/commands/lab.ts';
 import { chinese as catalogue } from '../../../../src/lab/explain/catalogue/chinese.ts';
+import { chinese } from '../../../../src/lab/shell/catalogue/zh/help.ts';
+import { readSources } from '../../../architecture/source.ts';
 
 async function openPage() {
   let heard: ToPage[] = [];
@@ -114,18 +114,11 @@ const variants = [
 ] as const;
 
 test('Chinese texts have one term for each concept', () => {
-  const folders = [
-    'src/apps/web/page/texts/zh',
-    'src/apps/web/worker/chinese',
-    'src/lab/explain/catalogue/zh',
-    'src/tools/stack-check/catalogue/zh',
-  ];
-  const files = folders.flatMap((folder) => readdirSync(folder).map((name) => `${folder}/${name}`));
-  const found = files.flatMap((file) => {
-    const text = readFileSync(file, 'utf8');
-    return variants.flatMap(([variant, term]) =>
-      text.includes(variant) ? `${file}: write ${term} for ${variant}` : [],
-    );
-  });
+  const files = readSources('src').filter(({ path }) => /\/(?:zh\/(?!term-names)|chinese\.ts)/.test(path));
+  const found = files.flatMap(({ path, text }) =>
+    variants.flatMap(([variant, term]) =>
+      text.includes(variant) ? `${path}: write ${term} for ${variant}` : [],
+    ),
+  );
   expect(found).toEqual([]);
 });

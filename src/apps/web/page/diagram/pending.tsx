@@ -59,7 +59,7 @@ function Row({
         <p>
           {/* The tasks of a global service wait on the cards of their machines. */}
           {tasks.length === 0 && <b>{service.name} </b>}
-          {t.pendingReason(service.pending.reason)}
+          {t.pendingReason(service.pending)}
         </p>
       )}
       {service.pending?.constraints !== undefined && (

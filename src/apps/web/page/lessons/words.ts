@@ -1,7 +1,6 @@
 // The lesson panel's own words.
 
 import { computed } from '@preact/signals';
-import { language } from '../state/preferences.ts';
-import { en, zh } from '../texts/lessons.ts';
+import { texts } from '../texts/texts.ts';
 
-export const words = computed(() => (language.value === 'zh' ? zh : en));
+export const words = computed(() => texts.value.lessonPanel);

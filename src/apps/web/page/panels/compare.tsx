@@ -13,6 +13,7 @@ import { Pending } from '../diagram/pending.tsx';
 import { Requests } from '../diagram/requests.tsx';
 import { other as compared, comparison, reasons } from '../state/comparison.ts';
 import { BranchBeside } from '../state/explanation.ts';
+import { language } from '../state/preferences.ts';
 import { typeLine } from '../state/typing.ts';
 import { beside, branches, machines, marks, now, shown, swarm } from '../state/world.ts';
 import { plain } from '../texts/sentence.tsx';
@@ -194,11 +195,11 @@ export function ComparisonPanel(): JSX.Element {
         <div class="stack">
           <h3 class="label">{t.whyTheyDiffer}</h3>
           {reasons.value.map(({ branch, explanation }) => (
-            <BranchBeside.Provider key={`${branch} ${explanation.subject}`} value={branch}>
+            <BranchBeside.Provider key={`${branch} ${explanation.en.subject}`} value={branch}>
               <details>
                 <summary>
                   <Disc letter={branch === undefined ? 'A' : 'B'} />
-                  <span>{t.localize(explanation).line}</span>
+                  <span>{explanation[language.value].line}</span>
                 </summary>
                 <ExplanationView explanation={explanation} isHeaded={false} />
               </details>

@@ -5,6 +5,7 @@ import type { ExplanationLink, NodeRow } from '../../../../lab/explain/explanati
 import type { PageExplanation } from '../../protocol.ts';
 import { MessagesInFlight } from '../diagram/messages.tsx';
 import { BranchBeside, chosen, explain, explanation } from '../state/explanation.ts';
+import { language } from '../state/preferences.ts';
 import { seek } from '../state/seek.ts';
 import { branches, now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
@@ -33,7 +34,7 @@ export function Why(): JSX.Element {
         <h2>{chosen.value.name}</h2>
         <p>{t.cannotExplain}</p>
         <p class="soft" lang="en">
-          {answer.refused}
+          {t.refusal(answer.refused)}
         </p>
       </div>
     );
@@ -55,7 +56,7 @@ export function Why(): JSX.Element {
         </p>
       )}
       <ExplanationView explanation={answer} />
-      {task !== undefined && answer.nodes === undefined && (
+      {task !== undefined && answer.en.nodes === undefined && (
         <button type="button" class="quiet" onClick={() => void explain(subject, `placement ${task}`)}>
           {t.whereElse}
         </button>
@@ -67,7 +68,7 @@ export function Why(): JSX.Element {
           ))}
         </div>
       )}
-      {branch === undefined && <WhatIfs whatIfs={whatIfsOf(answer, task)} />}
+      {branch === undefined && <WhatIfs whatIfs={whatIfsOf(answer.en, task)} />}
     </BranchBeside.Provider>
   );
 }
@@ -81,7 +82,7 @@ export function ExplanationView({
   readonly isHeaded?: boolean;
 }): JSX.Element {
   const t = texts.value;
-  const { line, chain, faults, rule, next, ifOnly, suggestions, nodes } = t.localize(explained);
+  const { line, chain, faults, rule, next, ifOnly, suggestions, nodes } = explained[language.value];
   return (
     <div class="stack wide">
       {isHeaded && <h2>{line}</h2>}

@@ -1,9 +1,9 @@
 // The comparison of the branch that is shown with the one beside it.
 
 import { computed, effect, signal } from '@preact/signals';
-import type { Comparison, PageExplanation } from '../../protocol.ts';
+import type { Comparison, PageExplanation, Refusal } from '../../protocol.ts';
 import { tab } from './preferences.ts';
-import { askComparison, askWhy, type Refusal, tell } from './worker-link.ts';
+import { askComparison, askWhy, tell } from './worker-link.ts';
 import { beside, marks, shown } from './world.ts';
 
 /** The branch that is shown beside the other. */
@@ -46,8 +46,8 @@ async function compare(a: number, b: number): Promise<void> {
   ]);
   if (!isCurrent()) return;
   reasons.value = [
-    ...(inA !== undefined && 'chain' in inA ? [{ branch: undefined, explanation: inA }] : []),
-    ...(inB !== undefined && 'chain' in inB ? [{ branch: b, explanation: inB }] : []),
+    ...(inA !== undefined && 'en' in inA ? [{ branch: undefined, explanation: inA }] : []),
+    ...(inB !== undefined && 'en' in inB ? [{ branch: b, explanation: inB }] : []),
   ];
 }
 

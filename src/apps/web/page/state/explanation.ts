@@ -3,9 +3,9 @@
 import { signal } from '@preact/signals';
 import { createContext } from 'preact';
 import type { Flight, RequestLeg } from '../../../../lab/observe/view-model/view-model.ts';
-import type { PageExplanation, TimelineEvent } from '../../protocol.ts';
+import type { PageExplanation, Refusal, TimelineEvent } from '../../protocol.ts';
 import { part, phone, tab } from './preferences.ts';
-import { askWhy, type Refusal } from './worker-link.ts';
+import { askWhy } from './worker-link.ts';
 
 /** The subject of an explanation: its display name and, for a task card, the task's ID. */
 export interface Subject {

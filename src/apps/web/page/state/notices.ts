@@ -1,7 +1,7 @@
 // The notices that are currently shown.
 
 import { signal } from '@preact/signals';
-import type { Notice } from '../../protocol.ts';
+import type { Notice, Refusal } from '../../protocol.ts';
 
 export type PageNotice =
   | Notice
@@ -9,7 +9,7 @@ export type PageNotice =
   | { readonly what: 'copied'; readonly isLesson: boolean }
   | { readonly what: 'no lessons' }
   | { readonly what: 'not saved' }
-  | { readonly what: 'refused'; readonly why: string };
+  | { readonly what: 'refused'; readonly why: Refusal['refused'] };
 
 export const notices = signal<readonly PageNotice[]>([]);
 /** How long a confirmation is shown, in milliseconds. */

@@ -5,6 +5,7 @@ import type {
   Comparison,
   PageExplanation,
   Question,
+  Refusal,
   ToPage,
   ToWorker,
   Variation,
@@ -13,10 +14,6 @@ import type {
 /** A worker, or a test double. */
 export interface WorkerPort {
   postMessage(message: ToWorker): void;
-}
-
-export interface Refusal {
-  readonly refused: string;
 }
 
 type Answer = Extract<ToPage, { kind: 'answer' }>['answer'];
@@ -55,7 +52,7 @@ export async function askWhy(
   where: { readonly branch?: number; readonly at?: number } = {},
 ): Promise<PageExplanation | Refusal> {
   const answer = await ask({ about: 'why', subject, ...where });
-  return 'chain' in answer || 'refused' in answer ? answer : noAnswer;
+  return 'en' in answer || 'refused' in answer ? answer : noAnswer;
 }
 
 export async function askCompletion(machine: string, line: string): Promise<Answers['completion']> {

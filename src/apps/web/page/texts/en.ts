@@ -1,12 +1,14 @@
 // The English texts of the page. Each value is a string or a function that builds one.
 
 import { glossary } from '../../../../lab/explain/catalogue/en/glossary.ts';
+import { networkLabels } from '../../../../lab/observe/catalogue/en/network.ts';
 import { actionsTexts } from './en/actions.ts';
 import { checkTexts } from './en/check.ts';
 import { compareTexts } from './en/compare.ts';
 import { diagramTexts } from './en/diagram.ts';
 import { editorTexts } from './en/editor.ts';
 import { headlineTexts } from './en/headline.ts';
+import { lessonTexts } from './en/lessons.ts';
 import { network } from './en/network.ts';
 import { pageTexts } from './en/page.ts';
 import { propertyTexts } from './en/properties.ts';
@@ -28,6 +30,7 @@ export const en = {
   ...raftTexts,
   ...updateTexts,
   network,
+  networkLabels,
   ...timelineTexts,
   ...storyTexts,
   ...propertyTexts,
@@ -36,4 +39,5 @@ export const en = {
   ...whyTexts,
   ...whatIfTexts,
   ...terminalTexts,
+  lessonPanel: lessonTexts,
 };

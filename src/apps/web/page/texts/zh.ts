@@ -1,6 +1,7 @@
 // The Chinese texts of the page. The output of docker and `lab` stays in English.
 
 import { glossary } from '../../../../lab/explain/catalogue/zh/glossary.ts';
+import { networkLabels } from '../../../../lab/observe/catalogue/zh/network.ts';
 import type { Texts } from './texts.ts';
 import { actionsTexts } from './zh/actions.ts';
 import { checkTexts } from './zh/check.ts';
@@ -8,6 +9,7 @@ import { compareTexts } from './zh/compare.ts';
 import { diagramTexts } from './zh/diagram.ts';
 import { editorTexts } from './zh/editor.ts';
 import { headlineTexts } from './zh/headline.ts';
+import { lessonTexts } from './zh/lessons.ts';
 import { network } from './zh/network.ts';
 import { pageTexts } from './zh/page.ts';
 import { propertyTexts } from './zh/properties.ts';
@@ -29,6 +31,7 @@ export const zh: Texts = {
   ...raftTexts,
   ...updateTexts,
   network,
+  networkLabels,
   ...timelineTexts,
   ...storyTexts,
   ...propertyTexts,
@@ -37,4 +40,5 @@ export const zh: Texts = {
   ...whyTexts,
   ...whatIfTexts,
   ...terminalTexts,
+  lessonPanel: lessonTexts,
 };

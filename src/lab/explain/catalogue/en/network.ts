@@ -1,12 +1,12 @@
 // English messages for requests, DNS and network faults.
 
+import { networkLabels } from '../../../observe/catalogue/en/network.ts';
 import { hopText } from '../../../observe/hops.ts';
-import { en } from '../../../observe/view-model/network/labels.ts';
 import type { RequestTrace } from '../../../observe/view-model/network/network-view.ts';
 import { pathRows } from '../../../observe/view-model/network/text-picture.ts';
 
 export const network = {
-  pathPicture: (trace: RequestTrace) => pathRows(trace, true, en).join('\n'),
+  pathPicture: (trace: RequestTrace) => pathRows(trace, true, networkLabels).join('\n'),
   notOnNetwork: (client: string, network: string) => `${client} is not on the network ${network}`,
   ruleOverlayAddress: () =>
     "The machines' network does not know the addresses of an overlay. Only containers on that overlay reach them.",

@@ -1,12 +1,12 @@
 // Chinese messages for requests, DNS and network faults.
 
-import { zh as labels } from '../../../observe/view-model/network/labels.ts';
+import { networkLabels } from '../../../observe/catalogue/zh/network.ts';
 import { pathRows } from '../../../observe/view-model/network/text-picture.ts';
 import type { network as english } from '../en/network.ts';
 import { zh } from './spacing.ts';
 
 export const network: typeof english = {
-  pathPicture: (trace) => pathRows(trace, true, labels).join('\n'),
+  pathPicture: (trace) => pathRows(trace, true, networkLabels).join('\n'),
   notOnNetwork: (client, name) => zh`${client} 不在网络 ${name} 中`,
   ruleOverlayAddress: () =>
     '机器网络不认识 overlay 网络中的地址，只有同一个 overlay 网络中的容器才能访问它们。',

@@ -1,6 +1,6 @@
 // Chinese messages for elections and quorum.
 
-import { refusalReason } from '../../../observe/raft/chinese-text.ts';
+import { refusalReason } from '../../../observe/catalogue/zh/raft.ts';
 import { isIgnored } from '../../../observe/raft/text.ts';
 import type { raft as english } from '../en/raft.ts';
 import { zh } from './spacing.ts';

@@ -1,7 +1,7 @@
 // The network view in text, for a terminal. Each function returns rows of at most 80 columns.
 
 import { widthOf } from '../../../base/wrap.ts';
-import type { Labels } from './labels.ts';
+import type { Labels } from '../../catalogue/en/network.ts';
 import type { NetworkMap, OverlayViewModel, PathStop, RequestTrace, TraceStep } from './network-view.ts';
 import { mainRequest, outboundSteps, outcomeLines, packetAddresses } from './summary.ts';
 

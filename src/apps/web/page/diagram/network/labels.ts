@@ -1,7 +1,6 @@
 // The labels of the map in the chosen language.
 
 import { computed } from '@preact/signals';
-import { labelsIn } from '../../../../../lab/observe/view-model/network/labels.ts';
-import { language } from '../../state/preferences.ts';
+import { texts } from '../../texts/texts.ts';
 
-export const labels = computed(() => labelsIn[language.value]);
+export const labels = computed(() => texts.value.networkLabels);

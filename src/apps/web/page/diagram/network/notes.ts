@@ -1,6 +1,6 @@
 // The few words that the map has beside the places of a request.
 
-import type { Labels } from '../../../../../lab/observe/view-model/network/labels.ts';
+import type { Labels } from '../../../../../lab/observe/catalogue/en/network.ts';
 import { isOnLink, type TraceStep } from '../../../../../lab/observe/view-model/network/network-view.ts';
 import type { Focus } from './focus.ts';
 import { hostKey, placeKey, wireKey } from './route.ts';

@@ -1,6 +1,10 @@
 // English texts of the diagram.
 
-import type { MachineViewModel, TaskStateWord } from '../../../../../lab/observe/view-model/view-model.ts';
+import type {
+  MachineViewModel,
+  ServiceViewModel,
+  TaskStateWord,
+} from '../../../../../lab/observe/view-model/view-model.ts';
 import { list, seconds } from './format.ts';
 
 const taskStates: Readonly<Record<TaskStateWord, string>> = {
@@ -159,8 +163,7 @@ export const diagramTexts = {
   endedTasks: (failed: number, others: number) =>
     failed === 0 ? `${others} ended` : `${failed} failed${others === 0 ? '' : ` +${others}`}`,
   moreTasks: (n: number) => `and ${n} more`,
-  /** The scheduler's error, such as `no suitable node (insufficient resources on 6 nodes)`. */
-  pendingReason: (reason: string) => reason,
+  pendingReason: ({ reason }: NonNullable<ServiceViewModel['pending']>) => reason,
   constraints: 'Constraints:',
   noTasks: 'no tasks',
   tasksOf: (machine: string, tasks: number) =>

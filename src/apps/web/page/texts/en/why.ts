@@ -1,17 +1,18 @@
 // English texts of the Why panel.
 
-import type { Explanation } from '../../../../../lab/explain/explanation.ts';
-import type { PageExplanation } from '../../../protocol.ts';
+import type { Refusal } from '../../../protocol.ts';
 import { moment } from '../../timeline/format-time.ts';
+
+const refusals = {
+  'begun elsewhere': 'this swarm did not begin in this page, so its past can only be looked at',
+  'branch gone': 'one of these branches is gone',
+};
 
 export const whyTexts = {
   nothingChosen: 'Click a task, a message or a line of the story to see what caused it.',
   underWay: 'In flight',
   asOf: (at: number) => `At ${moment(at, 1)}`,
-  /** An explanation in this language. */
-  localize: (explanation: PageExplanation): Explanation => explanation,
-  /** The worker's reason for rejecting a request, in this language if a translation exists. */
-  refusal: (reason: string) => reason,
+  refusal: (reason: Refusal['refused']) => (typeof reason === 'string' ? reason : refusals[reason.id]),
   cannotExplain: 'There is no explanation for this at this time.',
   thinking: 'Looking for the causes …',
   roots: { command: 'you', fault: 'a fault', image: 'the image', timer: 'a timer', draw: 'chance' },

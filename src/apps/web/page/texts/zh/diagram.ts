@@ -1,25 +1,19 @@
 // Chinese texts of the diagram.
 
+import type { FilterName } from '../../../../../simulation/manager/scheduler/filter.ts';
 import type { diagramTexts as english } from '../en/diagram.ts';
 import { list, seconds } from './format.ts';
 
-const filters: readonly (readonly [pattern: RegExp, translation: string])[] = [
-  [/^no suitable node/, '没有合适的节点'],
-  [/scheduling constraints not satisfied on (\d+) nodes?/, '$1 个节点不满足约束'],
-  [/insufficient resources on (\d+) nodes?/, '$1 个节点资源不足'],
-  [/(\d+) nodes? not available for new tasks/, '$1 个节点不接受新任务'],
-  [/host-mode port already in use on (\d+) nodes?/, '$1 个节点的主机端口已被占用'],
-  [/unsupported platform on (\d+) nodes?/, '$1 个节点的平台不受支持'],
-  [/missing plugin on (\d+) nodes?/, '$1 个节点缺少插件'],
-  [/cannot fulfill requested CSI volume mounts on (\d+) nodes?/, '$1 个节点无法挂载所需的 CSI 卷'],
-  [/max replicas per node limit exceed/, '已达到每个节点的副本上限'],
-  [/ \((.*)\)$/, '（$1）'],
-  [/; /g, '；'],
-];
-
-function pendingReason(reason: string): string {
-  return filters.reduce((text, [pattern, translation]) => text.replace(pattern, translation), reason);
-}
+const rejectedBy: Readonly<Record<FilterName, (nodes: number) => string>> = {
+  ready: (nodes) => `${nodes} 个节点不接受新任务`,
+  resources: (nodes) => `${nodes} 个节点资源不足`,
+  plugins: (nodes) => `${nodes} 个节点缺少插件`,
+  constraints: (nodes) => `${nodes} 个节点不满足约束`,
+  platform: (nodes) => `${nodes} 个节点的平台不受支持`,
+  'host ports': (nodes) => `${nodes} 个节点的主机端口已被占用`,
+  'max replicas': () => '已达到每个节点的副本上限',
+  volumes: (nodes) => `${nodes} 个节点无法挂载所需的 CSI 卷`,
+};
 
 const beliefs = { ready: '就绪', down: '已下线', unknown: '未知', disconnected: '已断开' };
 
@@ -162,7 +156,11 @@ export const diagramTexts: typeof english = {
   endedTasks: (failed, others) =>
     failed === 0 ? `${others} 个已结束` : `${failed} 个失败${others === 0 ? '' : ` +${others}`}`,
   moreTasks: (n) => `还有 ${n} 个`,
-  pendingReason,
+  pendingReason: ({ rejections, hasNode }) => {
+    const reasons = rejections.map(({ filter, nodes }) => rejectedBy[filter](nodes)).join('；');
+    if (reasons === '') return '没有合适的节点';
+    return hasNode ? reasons : `没有合适的节点（${reasons}）`;
+  },
   constraints: '约束：',
   noTasks: '没有任务',
   tasksOf: (machine, tasks) => `${machine === '' ? '' : `${machine}，`}${tasks} 个任务`,

@@ -1,6 +1,6 @@
 // Chinese texts of the Raft view.
 
-import { refusalReason } from '../../../../../lab/observe/raft/chinese-text.ts';
+import { refusalReason } from '../../../../../lab/observe/catalogue/zh/raft.ts';
 import { isIgnored } from '../../../../../lab/observe/raft/text.ts';
 import type { RaftMessageFields, SplitVote } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { raftTexts as english } from '../en/raft.ts';

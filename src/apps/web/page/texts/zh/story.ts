@@ -1,8 +1,8 @@
 // Chinese texts of the Story panel.
 
 import { faultText } from '../../../../../lab/explain/catalogue/zh/faults.ts';
+import { refusalReason } from '../../../../../lab/observe/catalogue/zh/raft.ts';
 import type { ContainerChange } from '../../../../../lab/observe/plain-containers.ts';
-import { refusalReason } from '../../../../../lab/observe/raft/chinese-text.ts';
 import type { storyTexts as english } from '../en/story.ts';
 import { b, type Sentence, say } from '../sentence.tsx';
 import { list, restoredText } from './format.ts';

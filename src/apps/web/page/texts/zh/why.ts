@@ -1,25 +1,20 @@
 // Chinese texts of the Why panel.
 
-import { chinese } from '../../../../../lab/explain/catalogue/chinese.ts';
+import { common } from '../../../../../lab/explain/catalogue/zh/common.ts';
 import { zh } from '../../../../../lab/explain/catalogue/zh/spacing.ts';
-import { localize } from '../../../../../lab/explain/diagnosis.ts';
 import { moment } from '../../timeline/format-time.ts';
 import type { whyTexts as english } from '../en/why.ts';
 
-const refusals: ReadonlyMap<string, string> = new Map([
-  [
-    'this swarm did not begin in this page, so its past can only be looked at',
-    '这个集群不是在本页面创建的，所以它的过去只能查看',
-  ],
-  ['one of these branches is gone', '其中一个分支已不存在'],
-]);
+const refusals = {
+  'begun elsewhere': '这个集群不是在本页面创建的，所以它的过去只能查看',
+  'branch gone': '其中一个分支已不存在',
+};
 
 export const whyTexts: typeof english = {
   nothingChosen: '点击一个任务、一条消息或“经过”中的一行，查看它的起因。',
   underWay: '正在途中',
   asOf: (at) => `${moment(at, 1)} 时`,
-  localize: (explanation) => (explanation.diagnosis ? localize(explanation.diagnosis, chinese) : explanation),
-  refusal: (reason) => refusals.get(reason) ?? reason,
+  refusal: (reason) => (typeof reason === 'string' ? reason : refusals[reason.id]),
   cannotExplain: '此刻无法解释它。',
   thinking: '正在寻找原因……',
   roots: { command: '你', fault: '故障', image: '镜像', timer: '定时器', draw: '随机' },
@@ -33,7 +28,7 @@ export const whyTexts: typeof english = {
   chosenNode: '选中',
   fits: '符合条件',
   would: {
-    qualifies: (changes) => zh`只要${chinese.changes(changes)}，就符合条件`,
-    'comes first': (changes) => zh`只要${chinese.changes(changes)}，就排在最前`,
+    qualifies: (changes) => zh`只要${common.allOf(changes)}，就符合条件`,
+    'comes first': (changes) => zh`只要${common.allOf(changes)}，就排在最前`,
   },
 };

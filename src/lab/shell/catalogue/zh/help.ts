@@ -1,12 +1,14 @@
 // The help of the Chinese page's terminal. It is downloaded when that language is chosen.
 
-import type { Translation } from '../../../../lab/base/translation.ts';
-import { wrapped } from '../../../../lab/base/wrap.ts';
-import type { helpExamples } from '../../../../lab/shell/programs/interactive.ts';
 import type { Command } from '../../../../simulation/docker/command-line/command.ts';
 import type { Flag } from '../../../../simulation/docker/command-line/flag.ts';
 import { flagHead, usageLine } from '../../../../simulation/docker/command-line/help.ts';
-import { labTexts } from './lab-texts.ts';
+import { assert } from '../../../../simulation/sim/assert.ts';
+import type { Translation } from '../../../base/translation.ts';
+import { wrapped } from '../../../base/wrap.ts';
+import type { CommandHelp } from '../../../commands/catalogue/help.ts';
+import { commandHelp } from '../../../commands/catalogue/zh/help.ts';
+import type { helpExamples } from '../../programs/interactive.ts';
 
 const helpTasks: Readonly<Record<(typeof helpExamples)[number][1], string>> = {
   'docker node ls': '列出节点',
@@ -39,13 +41,21 @@ function table(rows: readonly (readonly [string, string])[]): string {
   return wrapped(rows.map(([head, text]) => head.padEnd(width) + text).join('\n'), columns);
 }
 
+const byPath: ReadonlyMap<string, CommandHelp> = new Map(Object.entries(commandHelp));
+
+function helpOf(path: string): CommandHelp {
+  const help = byPath.get(path);
+  assert(help !== undefined, `${path} has Chinese help`);
+  return help;
+}
+
 function labHelp(path: string, command: Command): string {
   const { commands, flags = [] } = command;
-  const texts = labTexts(path, command);
+  const texts = helpOf(path);
   const option = (flag: Flag) =>
     [
       flagHead(flag),
-      `${texts.flags?.[flag.name] ?? flag.usage}${flag.defaultValue === undefined ? '' : `（默认 ${flag.defaultValue}）`}`,
+      `${texts.flags?.[flag.name]}${flag.defaultValue === undefined ? '' : `（默认 ${flag.defaultValue}）`}`,
     ] as const;
   const blocks = [
     `用法：${commands ? `${path} COMMAND` : usageLine(path, command).trim()}`,
@@ -53,7 +63,7 @@ function labHelp(path: string, command: Command): string {
     texts.long,
     flags.length > 0 && `选项：\n${table(flags.map(option))}`,
     commands &&
-      `命令：\n${table(commands.map((each) => [`  ${each.name}`, labTexts(`${path} ${each.name}`, each).short]))}`,
+      `命令：\n${table(commands.map((each) => [`  ${each.name}`, helpOf(`${path} ${each.name}`).short]))}`,
     commands && `运行“${path} COMMAND --help”查看某条命令的详细说明。`,
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;

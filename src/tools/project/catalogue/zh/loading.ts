@@ -1,7 +1,7 @@
 // Chinese messages about the files of a folder.
 
-import { zh } from '../../../lab/explain/catalogue/zh/spacing.ts';
-import type { loading as english } from './loading-english.ts';
+import { zh } from '../../../../lab/explain/catalogue/zh/spacing.ts';
+import type { loading as english } from '../en/loading.ts';
 
 export const loading: typeof english = {
   notDeployed: (paths) =>

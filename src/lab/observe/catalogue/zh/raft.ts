@@ -1,6 +1,6 @@
 // Raft's decisions in Chinese.
 
-import type { LogEnd, VoteRefusal } from '../../../simulation/manager/context.ts';
+import type { LogEnd, VoteRefusal } from '../../../../simulation/manager/context.ts';
 
 export function refusalReason(voter: string, refusal: VoteRefusal): string {
   const end = ({ index, term }: LogEnd): string => `条目 ${index}（任期 ${term}）`;

@@ -1,13 +1,6 @@
-// The help of each `lab` command in Chinese. test/apps/web/worker/chinese.test.ts compares it with the definitions.
+// The help of each `lab` command in Chinese.
 
-import type { Command } from '../../../../simulation/docker/command-line/command.ts';
-
-interface CommandTexts {
-  readonly short: string;
-  readonly long?: string;
-  /** By the name of the flag. */
-  readonly flags?: Readonly<Record<string, string>>;
-}
+import type { LabHelp } from '../help.ts';
 
 const conditions = `条件：
   SERVICE.running >= N     有 N 个容器在运行且健康；也可以用 <=、>、< 和 =
@@ -68,7 +61,7 @@ const explainFlags = {
   lang: '语言：en 或 zh（默认跟随 LANG，没有设置时跟随页面）',
 };
 
-const byPath: Readonly<Record<string, CommandTexts>> = {
+export const commandHelp: LabHelp = {
   lab: { short: '设置模拟的机器、注入故障、推进时间并查看结果' },
   'lab balancer': {
     short: '在发布端口前面添加一个外部负载均衡器',
@@ -346,8 +339,3 @@ const byPath: Readonly<Record<string, CommandTexts>> = {
   },
   'lab wipe': { short: '清空已关机的机器的磁盘' },
 };
-
-/** The English texts of a command that has no translation. */
-export function labTexts(path: string, { short, long }: Command): CommandTexts {
-  return byPath[path] ?? { short: long ?? short };
-}
