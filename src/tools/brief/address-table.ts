@@ -1,5 +1,6 @@
 // The table of addresses in a brief.
 
+import { groupsOf } from '../../lab/base/groups.ts';
 import { isWebAddress } from '../../simulation/model/networking/web-address.ts';
 import { type Catalogue, english } from '../project/catalogue/english.ts';
 import { type AddressAnswer, addressRows } from '../project/routes/answers.ts';
@@ -9,6 +10,7 @@ const maxAddresses = 10;
 
 /**
  * Of many addresses, it keeps the sites before the plain ports, and of each those that go down or lose data.
+ * Aliases come last: the further addresses of a service, if they have the same results.
  * @param faults the heading of that column
  */
 export function addressTable(
@@ -19,7 +21,14 @@ export function addressTable(
 ): Table {
   if (answers.length === 0) return [];
   if (answers.length <= maxAddresses) return addressRows(answers, faults, catalogue);
-  const shown = answers.toSorted(byImportance).slice(0, maxAddresses - 1);
+  const sites = groupsOf(answers.toSorted(byImportance), ({ entry, service, faults, dataLost }) => [
+    entry,
+    service,
+    faults.state,
+    dataLost,
+  ]);
+  const aliases = sites.flatMap((alike) => alike.slice(1));
+  const shown = [...sites.map(([first]) => first), ...aliases].slice(0, maxAddresses - 1);
   return [...addressRows(shown, faults, catalogue), [more(answers.length - shown.length)]];
 }
 

@@ -95,6 +95,10 @@ function tableLines(table: Table, { paint, columns }: Layout): readonly string[]
   const widths = columnWidths(table, columns);
   return table.flatMap((row, index) => {
     const cells = widths.map((width, i) => ({ width, lines: proseLines(row[i] ?? '', width) }));
+    const [first, ...others] = cells;
+    // A first cell that is too wide for its column gets a line of its own.
+    if (first?.lines.some((line) => widthOf(line) > first.width))
+      for (const cell of others) cell.lines = [...first.lines.map(() => ''), ...cell.lines];
     const height = Math.max(...cells.map(({ lines }) => lines.length));
     return Array.from({ length: height }, (_, i) => {
       const line = cells.map(({ width, lines }) => gap + padded(lines[i] ?? '', width)).join('');
@@ -103,18 +107,21 @@ function tableLines(table: Table, { paint, columns }: Layout): readonly string[]
   });
 }
 
-/** Narrows the widest columns until the table fits, but none below its longest word. */
+/** Narrows the widest columns until the table fits, but only the first below its longest word. */
 function columnWidths(table: Table, available: number): readonly number[] {
   const columns = (table[0] ?? []).map((_, i) => {
     const texts = table.map((row) => printable(row[i] ?? ''));
     const narrowed = texts.flatMap((text) => proseLines(text, minCellWidth));
     return { width: Math.max(...texts.map(widthOf)), least: Math.max(...narrowed.map(widthOf)) };
   });
-  while (columns.reduce((sum, { width }) => sum + gap.length + width, 0) > available) {
+  const excess = (): number => columns.reduce((sum, { width }) => sum + gap.length + width, -available);
+  while (excess() > 0) {
     const [widest] = columns.filter(({ width, least }) => width > least).sort((a, b) => b.width - a.width);
     if (widest === undefined) break;
     widest.width -= 1;
   }
+  const [first] = columns;
+  if (first !== undefined && excess() > 0 && first.width - excess() >= minCellWidth) first.width -= excess();
   return columns.map(({ width }) => width);
 }
 

@@ -18,7 +18,7 @@ import { caveatRows, footerOf } from '../brief/caveat-rows.ts';
 import { causeKey, failureEntry, faultRows, propertyRows, type RunFailure } from '../brief/failure-entry.ts';
 import { isSaved, type SeedOutcome, violationsOf } from '../campaign/outcome.ts';
 import type { CampaignSummary } from '../campaign/summary.ts';
-import { timeNotes } from '../project/routes/answers.ts';
+import { tableNotes } from '../project/routes/answers.ts';
 import { remedies } from '../run/diagnosis/diagnosis.ts';
 import { marginOf, rounded } from '../sweep/evidence-text.ts';
 import type { PropertyEvidence } from '../sweep/judge.ts';
@@ -54,7 +54,7 @@ export function campaignBrief(
     notes: [
       ...(hasFailed ? otherViolations(properties, failures) : heldRows(properties)),
       ...(hasFailed ? [] : ignoredCommandRows(outcomes)),
-      ...listRows('note', timeNotes(items)),
+      ...listRows('note', tableNotes(items)),
       ...caveatRows(caveats, hasFailed),
     ],
     footer: footerOf(triedText(summary, wall), caveats, '--verbose, --html FILE'),

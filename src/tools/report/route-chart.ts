@@ -1,7 +1,7 @@
 // The table of addresses as HTML, and the route of each with the hops that broke.
 
 import { count } from '../../lab/base/wording.ts';
-import { type AddressAnswer, addressRows, timeNotes } from '../project/routes/answers.ts';
+import { type AddressAnswer, addressRows, tableNotes } from '../project/routes/answers.ts';
 import { serviceCalled } from '../project/services/names.ts';
 import { type Content, html } from './html.ts';
 import { folded, table } from './page.ts';
@@ -23,7 +23,7 @@ export function addressesHtml(
       columns,
       rows.map(([address, ...cells]) => [html`<code>${address}</code>`, ...cells]),
     ),
-    timeNotes(answers).map((note) => html`<p>${note}</p>`),
+    tableNotes(answers).map((note) => html`<p>${note}</p>`),
     routes.slice(0, maxOpen),
     routes.length > maxOpen && folded(count(routes.length - maxOpen, 'more route'), routes.slice(maxOpen)),
   ];

@@ -1,7 +1,7 @@
 // The sections of a report, for a terminal.
 
 import { aligned } from '../../lab/base/wording.ts';
-import { addressRows, timeNotes } from '../project/routes/answers.ts';
+import { addressRows, tableNotes } from '../project/routes/answers.ts';
 import { printable } from '../stack-check/report/format.ts';
 import type { Section } from './content.ts';
 
@@ -24,7 +24,7 @@ function bodyLines(section: Section): readonly string[] {
         ...indented(lines.concat(command ?? [])),
       ]);
     case 'addresses':
-      return [...aligned(addressRows(section.items, section.faults), 2), ...timeNotes(section.items)];
+      return [...aligned(addressRows(section.items, section.faults), 2), ...tableNotes(section.items)];
     case 'table':
     case 'counts':
       return aligned([section.columns, ...section.items], 2);

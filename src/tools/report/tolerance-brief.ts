@@ -22,7 +22,7 @@ import { caveatRows, footerOf } from '../brief/caveat-rows.ts';
 import { failureEntry, faultRows, type RunFailure } from '../brief/failure-entry.ts';
 import { shortReplay } from '../brief/repeat.ts';
 import { briefText, type Layout } from '../brief/text.ts';
-import { timeNotes } from '../project/routes/answers.ts';
+import { tableNotes } from '../project/routes/answers.ts';
 import { causeKinds } from '../run/cause.ts';
 import { findCulprit } from '../run/diagnosis/culprit.ts';
 import { remedies } from '../run/diagnosis/diagnosis.ts';
@@ -84,7 +84,7 @@ export function toleranceBrief(file: FileTolerance, context: SearchContext): Bri
       ...heldRows(file),
       // A note may end with a command, so it is not wrapped.
       ...(complete ? [] : codeRow('incomplete', atMost(maxListed, notes).join('\n'))),
-      ...listRows('note', timeNotes(items)),
+      ...listRows('note', tableNotes(items)),
       ...caveatRows(caveats, tolerates < 1 && causes.length > 0),
     ],
     footer: footerOf(scopeText(search).slice(0, -1), caveats, context.more ?? `${more}, --html FILE`),

@@ -123,9 +123,9 @@ test.each([
     edge('image: traefik:1.7'),
     web("'traefik.a.frontend.rule=Host:$SHOP', 'traefik.b.frontend.rule=PathPrefixStrip: /b'"),
     [
-      'https://shop edge web',
-      'https://*/b edge web',
-      unknown('https://shop and https://*/b', 'it is not one of the simulated proxies'),
+      'http://shop edge web',
+      'http://*/b edge web',
+      unknown('http://shop and http://*/b', 'its settings are in a file'),
     ],
   ],
   [edge('image: me/traefik-dns'), web(), ['edge:80 edge', otherProxy]],
@@ -303,7 +303,7 @@ test.each([
 });
 
 test('an address that fails for any other reason is a finding', async () => {
-  const twin = web(`${rule('Host(`b.test`)')}, ${port}`).replace('web', 'twin');
+  const twin = web(`${rule('Host(`b.test`)')}, ${port.replace('.w.', '.t.')}`).replace('web', 'twin');
   expect(graded(await check(stack(traefik, web(), twin)))).toEqual([
     'warning address-fails web',
     'warning address-fails twin',

@@ -5,28 +5,23 @@ import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { toleranceText } from '../../../src/apps/testing/tolerance.ts';
 import { tolerance } from '../../../src/testing.ts';
-import { loadProject } from '../../../src/tools/project/load/load-project.ts';
-import { memoryTree } from '../../../src/tools/project/load/memory-tree.ts';
-import { stackFilesOf } from '../../../src/tools/project/project.ts';
-import { addressRows, timeNotes } from '../../../src/tools/project/routes/answers.ts';
+import { briefText } from '../../../src/tools/brief/text.ts';
+import { tableNotes } from '../../../src/tools/project/routes/answers.ts';
 import { english } from '../../../src/tools/stack-check/catalogue/english.ts';
-import { type CheckSettings, checkStack } from '../../../src/tools/stack-check/check.ts';
+import { fixesFor } from '../../../src/tools/stack-check/fixes/candidates.ts';
 import { GridBuilder } from '../../../src/tools/stack-check/grid/grid.ts';
 import { stackBrief } from '../../../src/tools/stack-check/report/brief.ts';
-import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
 import { isFullRun } from '../../full-run.ts';
 import { checkAndFix, graded } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
+import { check, load, oneMachine, onManagers, rowOf, socket } from './sites.ts';
 
-type Files = Readonly<Record<string, string>>;
-
-const socket = '/var/run/docker.sock:/var/run/docker.sock';
 const edge = {
   image: 'traefik:v3.7',
   command: ['--providers.swarm'],
   ports: ['80:80'],
   volumes: [socket],
-  deploy: { mode: 'global', placement: { constraints: ['node.role == manager'] } },
+  deploy: onManagers,
 };
 const http = (...labels: string[]) => labels.map((label) => `traefik.http.${label}`);
 const site = (...labels: string[]) => ({
@@ -51,18 +46,6 @@ const nginx = front('nginx', '/etc/nginx/conf.d/a.conf');
 const nginxText = (line = '') =>
   `server {\n${line}\nserver_name a.test; location / { proxy_pass http://web; } }`;
 const uses = 'routers.w.middlewares=m';
-const oneMachine = { managers: 1, workers: 0 };
-
-function load(services: object, files: Files = {}) {
-  const texts = new Map(Object.entries({ 'shop.yml': stringify({ services }), ...files }));
-  return stackFilesOf(
-    loadProject(memoryTree(texts, 'shop'), ['shop.yml'], { name: 'shop' }, { onChoice: () => {} }),
-  );
-}
-
-const check = (stacks: ReturnType<typeof load>, group: TrialGroup, settings: CheckSettings = {}) =>
-  checkStack(stacks, { ...oneMachine, groups: new Set([group]), ...settings });
-const rowOf = ({ addresses }: StackResult) => addressRows(addresses, '')[1]?.join(' | ');
 
 test.each([
   ['warning', 'valid middleware m', {}, site(uses)],
@@ -142,7 +125,7 @@ test('a missing settings file is unknown in the table, the caveats and the grid'
     managers: 3,
     onResult: (each, setting) => grid.add(each, setting),
   });
-  expect(rowOf(result)).toContain('edge:80 | unknown behind edge');
+  expect(rowOf(result)).toMatch(/^edge:80 \| unknown behind edge .*\| unknown$/);
   expect(result.caveats).toContainEqual(expect.objectContaining({ kind: 'condition', subject: 'edge' }));
   expect(grid.grid(result).byMachine.rows[0]?.cells[0]?.state).toBe('unknown');
 });
@@ -217,7 +200,7 @@ test('the lost machine may be the leader with the only replica, which took 52 s 
   const stacks = load({ edge, web: { ...site(), environment: ['API=http://api'] }, api: { image: 'api:1' } });
   const result = await check(stacks, 'machine lost', { managers: 3, workers: 2 });
   expect(Number(/back within (\d+)/.exec(rowOf(result) ?? '')?.[1])).toBeGreaterThanOrEqual(52);
-  expect(timeNotes(result.addresses)).toHaveLength(1);
+  expect(tableNotes(result.addresses)).toHaveLength(1);
 });
 
 test('two unset variables in a Caddyfile are two sites', async () => {
@@ -225,4 +208,102 @@ test('two unset variables in a Caddyfile are two sites', async () => {
   const settings = ['SHOP', 'WIKI'].map((name) => `http://{$${name}} {\nreverse_proxy web:80\n}\n`).join('');
   const { addresses } = await check(load({ proxy, web: { image: 'nginx' } }, { settings }), 'deploy');
   expect(addresses.map(({ address }) => address)).toEqual(['http://shop', 'http://wiki']);
+});
+
+test('a rule in single quotes is invalid, and not unknown', async () => {
+  const { addresses } = await check(withLabels("routers.w.rule=Host('a.test')"), 'deploy');
+  expect(addresses.map(({ unknown }) => unknown)).toEqual([undefined]);
+});
+
+test.each([
+  ['b.test', ['error proxy-ignores-labels other', 'error proxy-ignores-labels web']],
+  ['a.test', []],
+])('a second service for %s defines the same backend', async (host, findings) => {
+  const labels = http(`routers.o.rule=Host(\`${host}\`)`, 'services.w.loadbalancer.server.port=80');
+  const result = await check(
+    load({ edge, other: { image: 'app:2', deploy: { labels } }, web: site() }),
+    'deploy',
+  );
+  expect(graded(result).toSorted()).toEqual(findings);
+});
+
+test('nginx does not resolve an upstream with a published port on the ingress network', async () => {
+  const stacks = load({ edge: nginx, web: { image: 'app:1', ports: ['81:80'] } }, { settings: nginxText() });
+  expect(graded(await check(stacks, 'deploy'))).toEqual([]);
+});
+
+test('a site that nginx serves itself does not need the upstream of another', async () => {
+  const settings = `${nginxText()}
+    server { server_name b.test; location /api { proxy_pass http://web; } }
+    server { server_name c.test; root /srv; }
+    server { server_name d.test; root /srv; return 301 http://c.test; }`;
+  const { addresses } = await check(load({ edge: nginx, web: { image: 'app:1' } }, { settings }), 'deploy');
+  expect(addresses.map(({ address, route }) => `${address} ${route.map(({ name }) => name)}`)).toEqual([
+    'http://a.test edge,web',
+    'http://b.test edge',
+    'http://b.test/api edge,web',
+    'http://c.test edge',
+  ]);
+});
+
+const conf = '/etc/nginx/conf.d';
+
+test.each([
+  ['mounts', '', [`./gate/sites:${conf}:ro`], undefined],
+  ['copies', `COPY sites/a.conf ${conf}/default.conf`, [], undefined],
+  ['copies the folder of', `WORKDIR /etc/nginx\nCOPY --chown=1 ./sites conf.d/`, [], undefined],
+  ['copies into a folder', `COPY ["sites/a.conf", "${conf}/"]`, [], undefined],
+  ['builds', `COPY --from=tool sites/a.conf ${conf}/`, [], 'edge'],
+  ['rewrites', `COPY sites ${conf}\nRUN sed -i s/web/api/ ${conf}/a.conf`, [], 'edge'],
+])('an image that is built on nginx %s its settings', async (_, line, volumes, behind) => {
+  const proxy = { ...nginx, image: 'nginx-proxy', build: './gate', volumes };
+  const files = { 'gate/Dockerfile': `FROM nginx:stable\n${line}`, 'gate/sites/a.conf': nginxText() };
+  const [first] = (await check(load({ edge: proxy, web: { image: 'app:1' } }, files), 'deploy')).addresses;
+  expect([first?.service, first?.unknown?.behind]).toEqual([behind ?? 'web', behind]);
+});
+
+test.each([
+  ['worker1', 'down with worker1 (db)', 1],
+  ['nas.test', 'back within', 1],
+  ['fs-1.efs.eu-west-1.amazonaws.com', 'back within', 0],
+])('the file server %s: %s', async (server, cell, notes) => {
+  const db = { image: 'app:1', ports: ['81:80'], volumes: ['rows:/data'] };
+  const rows = { driver_opts: { type: 'nfs', o: `addr=${server}`, device: ':/rows' } };
+  const result = await check(load({ db }, {}, { rows }), 'machine lost', { managers: 3, workers: 1 });
+  expect(rowOf(result)).toContain(cell);
+  expect(tableNotes(result.addresses).filter((note) => note.includes(server))).toHaveLength(notes);
+});
+
+test('aliases leave room for other sites, and a long address keeps the table in its width', async () => {
+  const hosts = Array.from({ length: 11 }, (_, i) => `Host(\`${'a'.repeat(70)}${i}.test\`)`);
+  const wiki = pinned('routers.k.rule=Host(`wiki.test`)', 'services.k.loadbalancer.server.port=80');
+  const stacks = load({ edge, web: site(`routers.w.rule=${hosts.join(' || ')}`), wiki });
+  const brief = stackBrief(await check(stacks, 'deploy', { workers: 1 }), 'shop.yml');
+  expect(brief.table?.[2]?.[0]).toBe('http://wiki.test');
+  const widths = briefText(brief)
+    .split('\n')
+    .map(({ length }) => length);
+  expect(Math.max(...widths)).toBeLessThanOrEqual(100);
+});
+
+test('the pin for a proxy that asks its own engine keeps it on a manager', async () => {
+  const stacks = load({ edge: { ...edge, volumes: [socket, 'acme:/acme'], deploy: {} } }, {}, { acme: {} });
+  const { services } = await check(stacks, 'deploy');
+  const fixes = services.flatMap((service) =>
+    fixesFor({ name: 'data-left-behind', cause: [] }, { service, all: services, stack: undefined }),
+  );
+  expect(fixes[0]?.changes.map(({ value }) => value)).toContain('node.role == manager');
+});
+
+test.each([
+  ['caddy', 'no outage'],
+  ['haproxy', 'fails for'],
+])('%s in front of two tasks without a virtual IP, of which one refuses: %s', async (image, cell) => {
+  const web = {
+    image: 'app:1',
+    deploy: { replicas: 2, endpoint_mode: 'dnsrr', update_config: { delay: '10s' } },
+  };
+  const stacks = load({ edge: { image, ports: ['80:80'] }, web });
+  const result = await check(stacks, 'new image', { addresses: { 'http://a.test': 'web' } });
+  expect(rowOf(result)).toContain(cell);
 });

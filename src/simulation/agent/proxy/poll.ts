@@ -9,11 +9,10 @@ import { missingRules } from '../../model/proxy/wanted.ts';
 import { argvOf, type Container, ownerOf } from '../container.ts';
 import type { AgentContext } from '../context.ts';
 import { hostOf } from '../network/forward.ts';
-import { resolveName } from '../network/names.ts';
 import { type AgentState, nextCallId } from '../state.ts';
 import { startHealthChecks } from './health.ts';
 import type { ProxyState } from './state.ts';
-import { resolveUpstreams } from './upstreams.ts';
+import { resolveFor, resolveUpstreams } from './upstreams.ts';
 
 /** The daemon's timeout for a request that needs a manager (R-R207). */
 const pollTimeout = 20 * second;
@@ -111,7 +110,7 @@ export function isApiRefused(api: string | undefined, engineVersion: string): bo
 function engineOf(context: AgentContext, state: AgentState, container: Container): string | undefined {
   const apiHost = proxyStateOf(container).settings?.apiHost;
   if (apiHost === undefined) return context.runsManager() ? context.host : undefined;
-  const found = resolveName(state, container, `tasks.${apiHost.replace(/^tasks\./, '')}`);
+  const found = resolveFor(state, container, `tasks.${apiHost.replace(/^tasks\./, '')}`);
   if (found === undefined) return context.hostAt(apiHost);
   const address = found.addresses[context.random(`proxy/${context.host}`, found.addresses.length)];
   return hostOf(state, found.networkId, address ?? '');

@@ -16,6 +16,7 @@ import type { Query, Serving } from '../network/state.ts';
 import type { AgentState } from '../state.ts';
 import { healthyBackends, unavailable } from './health.ts';
 import { productOf, proxyStateOf } from './poll.ts';
+import { withCurrentAddresses } from './upstreams.ts';
 
 const badGateway = 502;
 /** That of nginx, for a proxy without a row. It also ends the wait for a backend that has accepted the connection. */
@@ -42,8 +43,9 @@ export function passToBackend(
   if (serving?.http?.site === undefined || container?.behaviour.proxy === undefined || isTooDeep(serving))
     return false;
   const { site, ...http } = serving.http;
-  const route = routeFor(state, container, serving.http);
-  if (route === 'own') return false;
+  const found = routeFor(state, container, serving.http);
+  if (found === 'own') return false;
+  const route = found && withCurrentAddresses(state, container, found);
   const { probe } = serving;
   const { authServices = [], attempts = 1 } = route ?? {};
   const place = previous === undefined ? 0 : previous.place + 1;

@@ -1,10 +1,17 @@
-// nginx looks the names of its upstreams up at its start, and keeps their addresses.
+// How a proxy turns the names of its upstreams into addresses. nginx does so at its start, and keeps them.
 
+import { tryParseImage } from '../../model/images/image.ts';
+import { kindOf } from '../../model/images/known-images.ts';
 import type { ProxyRoute } from '../../model/proxy/table.ts';
 import type { Container } from '../container.ts';
 import { isVirtualIp } from '../network/balancers.ts';
-import { resolveName } from '../network/names.ts';
+import { type Resolution, resolveName } from '../network/names.ts';
 import type { AgentState } from '../state.ts';
+
+/** Only its task tells which of its networks is ingress, where no name resolves. */
+export function resolveFor(state: AgentState, proxy: Container, name: string): Resolution | undefined {
+  return resolveName(state, state.tasks.get(proxy.taskId)?.task ?? proxy, name);
+}
 
 /** The routes with addresses in place of those names. Undefined if one does not resolve. */
 export function resolveUpstreams(
@@ -14,19 +21,37 @@ export function resolveUpstreams(
 ): readonly ProxyRoute[] | undefined {
   let resolved = routes;
   for (const name of proxy.behaviour.proxy?.resolvesOnce ?? []) {
-    const found = resolveName(state, proxy, name);
+    const found = resolveFor(state, proxy, name);
     if (found === undefined) return undefined;
     const service = name.replace(/^tasks\./, '');
-    const backends = found.addresses.map((to) => ({
-      service,
-      to,
-      port: 80,
-      isTask: !isVirtualIp(state.network, found.networkId, to),
-      isReachable: true,
-    }));
     resolved = resolved.map((route) =>
-      route.service === service ? { ...route, backends, attempts: backends.length } : route,
+      route.service === service ? withAddresses(state, route, found) : route,
     );
   }
   return resolved;
+}
+
+/** Caddy looks a name up for each connection, and tries its next address if one refuses (Go: net.Dialer). */
+export function withCurrentAddresses(state: AgentState, proxy: Container, route: ProxyRoute): ProxyRoute {
+  if (route.backends?.[0]?.to !== route.service) return route;
+  const found = resolveFor(state, proxy, route.service);
+  if (found === undefined || found.addresses.length === 1) return route;
+  const image = state.tasks.get(proxy.taskId)?.task.spec.container.image ?? '';
+  const isCaddy = kindOf(tryParseImage(image)?.path ?? '') === 'caddy';
+  return isCaddy ? withAddresses(state, route, found) : route;
+}
+
+function withAddresses(
+  state: AgentState,
+  route: ProxyRoute,
+  { addresses, networkId }: Resolution,
+): ProxyRoute {
+  const backends = addresses.map((to) => ({
+    service: route.service,
+    to,
+    port: 80,
+    isTask: !isVirtualIp(state.network, networkId, to),
+    isReachable: true,
+  }));
+  return { ...route, backends, attempts: backends.length };
 }

@@ -18,7 +18,13 @@ export type BaseImage = 'alpine' | 'old-alpine' | 'busybox';
 /** Settings with which a server exits at its start. */
 export interface RefusalRule {
   /** `also in a file`: it exits only if `NAME_FILE` is set too. */
-  readonly reason: 'removed' | 'root user' | 'also in a file' | 'unpaired' | 'old data directory';
+  readonly reason:
+    | 'removed'
+    | 'version 1'
+    | 'root user'
+    | 'also in a file'
+    | 'unpaired'
+    | 'old data directory';
   /** Space-separated, and one is enough: `NAME`, `NAME=VALUE`, `--flag`, or the target of a mount. */
   readonly settings: string;
   /** A variable with which it accepts them. */
@@ -149,16 +155,14 @@ export interface ImageKind {
     readonly by: RegExp;
     readonly unless?: RegExp;
     readonly port?: RegExp;
-    /** Matches each of several rules. Default: all labels are one rule. */
-    readonly rules?: RegExp;
-    /** The lists in a rule. */
+    /** Each matches a list. */
     readonly hosts?: RegExp;
     readonly paths?: RegExp;
   };
   /** Another image is a build of this proxy if its options match, or if its name does and it mounts the Docker socket. */
   readonly customBuild?: { readonly options: RegExp; readonly name: RegExp };
   /** Its row among the simulated proxies, by a pattern for the tag. The first match wins. */
-  readonly products?: readonly (readonly [tag: RegExp, product: ProductName | undefined])[];
+  readonly products?: readonly (readonly [tag: RegExp, product: ProductName])[];
   /** The tags that insist on one version of the Engine API. */
   readonly fixedApi?: readonly [tag: RegExp, version: string];
   /** A mount at such a path may replace its options. */

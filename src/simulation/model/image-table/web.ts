@@ -54,22 +54,19 @@ export const webServers: Rows = {
       by: /^traefik\./m,
       unless: /^traefik\.enable=false$/m,
       port: /^\S*\.port=(\d+)/m,
-      rules: /frontend\.rule=.*/g,
-      hosts: /[=;] ?Host: ?([^;]+)/,
-      paths: /[=;] ?Path(?:Prefix)?(?:Strip)?: ?([^;]+)/,
     },
     customBuild: {
-      options: /(?:--providers\.|TRAEFIK_PROVIDERS_)(?:docker|swarm)/i,
+      options: /(?:--providers\.|TRAEFIK_PROVIDERS_)(?:docker|swarm)|--docker\.swarmmode/i,
       name: /(?:^|[-_/])traefik$/,
     },
     products: [
-      [/^v?1\b/, undefined],
+      [/^v?1\b/, 'traefik-1'],
       [/^v?2\b/, 'traefik-2'],
       [/^v?3\.(?:[01]|2\.[01])\b/, 'traefik-3.0'],
       [/^/, 'traefik-3'],
     ],
     // Before 2.11.31 and 3.6.1. A tag such as `v3.6` stands for its last release.
-    fixedApi: [/^v?(?:2\.(?:\d|10|11\.(?:[12]?\d|30))|3\.(?:[0-5]|6\.0))\b/, '1.24'],
+    fixedApi: [/^v?(?:1|2\.(?:\d|10|11\.(?:[12]?\d|30))|3\.(?:[0-5]|6\.0))\b/, '1.24'],
     settingsFile: /^\/etc\/traefik\/?$|^(?:\/etc\/traefik)?\/?traefik\.(?:toml|ya?ml)$/,
     builds: {
       'library/traefik': {
@@ -77,6 +74,13 @@ export const webServers: Rows = {
         cmd: ['traefik'],
         ports: [80],
         healthTool: 'nc',
+        refuses: [
+          {
+            reason: 'version 1',
+            settings: '--docker --docker.swarmMode --docker.swarmmode --docker.watch --docker.domain --web',
+            tags: /^(?:v?[2-9]|latest$)/,
+          },
+        ],
         // Before version 2, the default image has no shell.
         variants: [
           [/^(?!v?[2-9]|latest$|$|.*alpine)/, { entrypoint: ['/traefik'], cmd: [], healthTool: undefined }],

@@ -32,6 +32,10 @@ export function isTrue(value: string | undefined, otherwise = false): boolean {
   return value === undefined ? otherwise : /^(?:1|t|true)$/i.test(value);
 }
 
+export function isBoolean(value: string): boolean {
+  return /^(?:[01tf]|true|false)$/i.test(value);
+}
+
 export function listIn(value = ''): readonly string[] {
   return value.split(',').flatMap((each) => each.trim() || []);
 }

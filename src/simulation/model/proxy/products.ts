@@ -4,8 +4,10 @@ import { second } from '../duration.ts';
 import type { Labels } from '../spec.ts';
 import { caddyExposure, caddySettings } from './caddy.ts';
 import { type TraefikVersion, traefikSettings } from './traefik.ts';
+import { traefik1Corrections, traefik1Exposure, traefik1Settings } from './traefik-1.ts';
 import { traefikCorrections } from './traefik-corrections.ts';
 import { traefikExposure } from './traefik-labels.ts';
+import { otherVersionExposure } from './traefik-versions.ts';
 import type { Correction, Exposure, ProductName, ProxyInput, ProxySettings } from './types.ts';
 
 export interface Product {
@@ -27,12 +29,16 @@ export interface Product {
   readonly noRoute?: number;
   /** For how many microseconds it tries to connect, and its status afterwards. */
   readonly dial: { readonly timeout: number; readonly status: number };
+  /** No recording shows how long its requests fail. */
+  readonly hasEstimatedTimes?: true;
 }
 
 function traefik(version: TraefikVersion): Product {
   return {
     settings: (input) => traefikSettings(version, input),
-    exposure: (settings, service, labels) => traefikExposure(version, settings, service, labels),
+    exposure: (settings, service, labels) =>
+      otherVersionExposure(version.major, settings, service, labels) ??
+      traefikExposure(version, settings, service, labels),
     corrections: traefikCorrections,
     readsContainers: false,
     watchesEvents: false,
@@ -45,6 +51,14 @@ function traefik(version: TraefikVersion): Product {
 }
 
 export const products: Readonly<Record<ProductName, Product>> = {
+  'traefik-1': {
+    ...traefik({ major: 2, prefixes: ['docker'] }),
+    settings: traefik1Settings,
+    exposure: (settings, service, labels) =>
+      otherVersionExposure(1, settings, service, labels) ?? traefik1Exposure(settings, service, labels),
+    corrections: traefik1Corrections,
+    hasEstimatedTimes: true,
+  },
   'traefik-2': traefik({ major: 2, prefixes: ['docker'] }),
   'traefik-3.0': traefik({ major: 3, prefixes: ['docker'] }),
   'traefik-3': traefik({ major: 3, prefixes: ['swarm', 'docker'] }),

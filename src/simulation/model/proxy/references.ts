@@ -1,7 +1,8 @@
 // Follows the references of a router to middlewares and pools, which the labels of other services may define.
 
+import { equalData } from '../equal.ts';
 import type { ServiceSpec } from '../spec.ts';
-import type { Exposure, Middleware, ProxySettings, Router, RouterMistake } from './types.ts';
+import type { Exposure, Match, Middleware, ProxySettings, Router, RouterMistake } from './types.ts';
 
 type Spec = Pick<ServiceSpec, 'name' | 'task'>;
 
@@ -26,11 +27,29 @@ export function serviceAtHost<S extends Spec>(host: string, services: readonly S
   );
 }
 
+/** A service whose tasks are in a pool. */
+interface PoolMember {
+  readonly name: string;
+  readonly service: string;
+  /** Those of all its routers. */
+  readonly matches: readonly Match[];
+}
+
+/**
+ * Traefik merges the pools of one name. That is meant if their services answer the same requests, as two releases do.
+ * Otherwise a part of the requests for one site reaches another.
+ */
+function mixesSites(members: readonly PoolMember[], wanted: readonly Match[]): boolean {
+  const isMeant = ({ matches }: PoolMember): boolean =>
+    matches.some((one) => wanted.some((other) => equalData(one, other)));
+  return members.some(isMeant) && members.some((each) => each.matches.length > 0 && !isMeant(each));
+}
+
 export class Definitions {
   readonly #settings: ProxySettings;
   readonly #services: readonly Spec[];
   readonly #middlewares: { readonly middleware: Middleware; readonly service?: string }[];
-  readonly #pools: { readonly name: string; readonly service: string }[] = [];
+  readonly #pools: PoolMember[] = [];
 
   /** @param networkIds those of the proxy */
   constructor(settings: ProxySettings, services: readonly Spec[], networkIds: readonly string[]) {
@@ -41,14 +60,18 @@ export class Definitions {
     this.#middlewares = (settings.middlewares ?? []).map((middleware) => ({ middleware }));
   }
 
-  add(service: string, { middlewares = [], pools }: Exposure): void {
+  add(service: string, { middlewares = [], pools, routers }: Exposure): void {
     for (const middleware of middlewares) this.#middlewares.push({ middleware, service });
-    for (const { name } of pools) this.#pools.push({ name, service });
+    const matches = routers.flatMap((router) => router.matches);
+    for (const { name } of pools) this.#pools.push({ name, service, matches });
   }
 
-  resolve({ mistake, unread, middlewares = [], pool }: Router): Resolution {
+  resolve({ mistake, unread, middlewares = [], pool, matches }: Router): Resolution {
     const found: Resolution = { mistake, unread, definers: [], authServices: [], attempts: 1 };
     if (pool !== undefined) this.#followPool(pool, found);
+    const members = this.#pools.filter(({ name }) => name === pool);
+    if (pool !== undefined && mixesSites(members, matches))
+      found.mistake ??= { kind: 'shared service', name: pool };
     for (const name of middlewares) this.#followMiddleware(name, found, []);
     return found;
   }

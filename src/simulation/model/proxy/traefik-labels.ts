@@ -102,6 +102,7 @@ function routerOf(name: string, own: Options, labelled: Labelled): Router | unde
     ...listIn(pools.get(pool)?.get('middlewares')),
   ];
   const isRuleRead = matches !== undefined && (own.has('rule') || !settings.hasDefaultRule);
+  const isInvalid = isInvalidRule(rule);
   const unread = isRuleRead ? unreadPart(own, pools.get(pool), labelled) : 'its rule';
   return {
     name,
@@ -113,9 +114,9 @@ function routerOf(name: string, own: Options, labelled: Labelled): Router | unde
     pool: isInternal ? undefined : pool,
     middlewares: middlewares.map((each) => withoutProvider(major, each)),
     ...((pool.includes('@') || pools.get(pool)?.has(urlKey)) && { isByName: true }),
-    ...(unread && { unread }),
+    ...(unread && !isInvalid && { unread }),
     ...(!own.get('service') && pools.size > 1 && { mistake: { kind: 'several services', name } }),
-    ...(isInvalidRule(rule) && { mistake: { kind: 'invalid rule', name } }),
+    ...(isInvalid && { mistake: { kind: 'invalid rule', name } }),
   };
 }
 

@@ -1,6 +1,7 @@
 // Parses the rule of a Traefik router, as far as it consists of hosts and paths (traefik: pkg/rules, pkg/muxer/http).
 
 import { anyHost } from '../networking/web-address.ts';
+import { listIn } from './options.ts';
 import type { Match } from './types.ts';
 
 /** Bounds the depth of the recursion, and the number of alternatives. */
@@ -59,6 +60,17 @@ export function hostsInRule(rule: string): readonly Match[] {
   return (rule.replaceAll("'", '`').match(token) ?? [])
     .flatMap((each) => matcher(each) ?? [])
     .filter(({ host }) => host !== anyHost);
+}
+
+/** A rule of Traefik 1, such as `Host:a,b;PathPrefixStrip:/x`, in the syntax of version 2. */
+export function newerRule(rule: string): string {
+  const matchers = rule.split(';').flatMap((part) => {
+    const [name = '', values = ''] = part.split(/:(.*)/s).map((each) => each.trim());
+    // These only change the path.
+    if (/^(?:|AddPrefix|ReplacePath(?:Regex)?)$/.test(name)) return [];
+    return `${name.replace(/Strip$/, '')}(${listIn(values).map((value) => `\`${value}\``)})`;
+  });
+  return matchers.join(' && ');
 }
 
 /** The same rule with one host or path in each matcher, as Traefik 3 requires. */

@@ -5,6 +5,7 @@ import {
   flagsIn,
   hasSection,
   intervalIn,
+  isBoolean,
   isTrue,
   listIn,
   type Options,
@@ -30,7 +31,7 @@ export function traefikOptions({ argv, env, settings = [] }: ProxyInput): Option
   return flags.size > 0 ? flags : variablesIn(env, 'TRAEFIK_', '.');
 }
 
-function optionsIn(settings: readonly string[]): Options {
+export function optionsIn(settings: readonly string[]): Options {
   return new Map(
     settings.map((setting) => {
       const [key = '', value = 'true'] = setting.split(/=(.*)/s);
@@ -52,11 +53,12 @@ export function traefikSettings({ major }: TraefikVersion, input: ProxyInput): P
   const provider = forServices ?? docker ?? swarm;
   const constraints = provider?.get('constraints') ?? '';
   const [, key, value = ''] = /^Label\([`"]([^`"]*)[`"], *[`"]([^`"]*)[`"]\)$/.exec(constraints) ?? [];
-  const [, apiHost] = /^(?:tcp|https?|ssh):\/\/([^:/]+)/.exec(provider?.get('endpoint') ?? '') ?? [];
+  const apiHost = apiHostOf(provider?.get('endpoint'));
+  const isForVersion1 = provider === undefined && hasSection(options, 'docker');
   const unread = [
     (options.size === 0 || options.has('configfile')) && 'its settings are in a file',
     [...options].some(isUnreadable) && 'the value of one of its options is not known',
-    provider === undefined && 'its options do not turn on a provider for Docker',
+    provider === undefined && !isForVersion1 && 'its options do not turn on a provider for Docker',
   ].find(Boolean);
   const doubt = [
     options.has('unread') && 'a line of its settings is not understood',
@@ -73,7 +75,7 @@ export function traefikSettings({ major }: TraefikVersion, input: ProxyInput): P
     networks: listIn(provider?.get('network')),
     usesVirtualIps: false,
     ...(docker !== undefined && docker !== forServices && { hasContainerProvider: true }),
-    ...(provider !== undefined && forServices === undefined && { ignoresServices: true }),
+    ...((provider !== undefined || isForVersion1) && forServices === undefined && { ignoresServices: true }),
     ...(major === 3 && { ruleSyntax: options.get('core.defaultrulesyntax') ?? 'v3' }),
     ...(key !== undefined && { constraint: [key, value] }),
     ...(apiHost !== undefined && { apiHost }),
@@ -83,6 +85,10 @@ export function traefikSettings({ major }: TraefikVersion, input: ProxyInput): P
     ...(!unread && { unreadProviders: [...providers.keys()].filter((name) => name !== providerOf(major)) }),
     ...(providers.has('file') && fileDefinitions(major, optionsIn(input.settings ?? []))),
   };
+}
+
+export function apiHostOf(endpoint = ''): string | undefined {
+  return /^(?:tcp|https?|ssh):\/\/([^:/]+)/.exec(endpoint)?.[1];
 }
 
 function providerOf(major: TraefikVersion['major']): string {
@@ -115,7 +121,7 @@ function fileDefinitions(
 function isUnreadable([name, value]: readonly [string, string]): boolean {
   if (/^entrypoints\.[^.]*\.address$/.test(name)) return !/:\d/.test(value);
   const isSwitch = /^providers\.(?:docker|swarm)(?:\.(?:swarmmode|exposedbydefault))?$/.test(name);
-  return isSwitch && !/^(?:[01tf]|true|false)$/i.test(value);
+  return isSwitch && !isBoolean(value);
 }
 
 function entryPointsOf(options: Options): readonly EntryPoint[] {

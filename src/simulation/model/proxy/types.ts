@@ -3,7 +3,13 @@
 import type { WebAddress } from '../networking/web-address.ts';
 
 /** `traefik-3.0` is Traefik 3 before 3.2.2, which lacks the labels `traefik.swarm.*`. */
-export const productNames = ['traefik-2', 'traefik-3.0', 'traefik-3', 'caddy-docker-proxy'] as const;
+export const productNames = [
+  'traefik-1',
+  'traefik-2',
+  'traefik-3.0',
+  'traefik-3',
+  'caddy-docker-proxy',
+] as const;
 export type ProductName = (typeof productNames)[number];
 
 /** The part of a service's program that makes it a proxy. */
@@ -57,6 +63,8 @@ export interface ProxySettings {
   readonly unread?: string;
   /** A setting that is not simulated and may take routes away, as a clause. The others still apply. */
   readonly doubt?: string;
+  /** Traefik 1 gives a service without a rule a host in this domain. */
+  readonly domain?: string;
   /** It has a rule of its own for routers without one. */
   readonly hasDefaultRule?: true;
   /** The providers whose definitions are not known, such as `file`. Absent: any. */
@@ -86,9 +94,15 @@ export interface Middleware {
   readonly outlivesTasks?: true;
 }
 
-/** Why a proxy disables a router. */
+/** Why a proxy disables a router, or sends some of its requests to the wrong service. */
 export interface RouterMistake {
-  readonly kind: 'invalid rule' | 'several services' | 'no middleware' | 'no service' | 'conflict';
+  readonly kind:
+    | 'invalid rule'
+    | 'several services'
+    | 'no middleware'
+    | 'no service'
+    | 'conflict'
+    | 'shared service';
   /** Of the router, or of what it refers to. */
   readonly name: string;
 }
@@ -142,7 +156,13 @@ export interface Exposure {
   readonly networks: readonly string[];
   readonly usesVirtualIp: boolean;
   /** Why the proxy skips the service. */
-  readonly mistake?: 'no port' | 'both prefixes' | 'no provider' | 'unknown label' | 'invalid template';
+  readonly mistake?:
+    | 'no port'
+    | 'both prefixes'
+    | 'no provider'
+    | 'unknown label'
+    | 'invalid template'
+    | 'other version';
   readonly unknownLabel?: string;
 }
 

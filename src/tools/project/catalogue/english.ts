@@ -86,10 +86,15 @@ export const english = {
   addressColumn: (name: 'address' | 'deploy' | 'data'): string => name,
   oneMachineLost: () => 'any 1 machine lost',
   dataKept: () => 'kept',
+  dataUnknown: () => 'unknown',
   dataLost: (names: string) => `lost (${names})`,
   notTested: () => 'not tested',
   outage: (time: number, isDeploy: boolean) =>
     time === 0 ? 'no outage' : `${isDeploy ? 'fails for' : 'back within'} ${time} s`,
+  estimatedOutage: (time: number, isDeploy: boolean) =>
+    `${isDeploy ? 'fails for' : 'back in'} about ${time} s`,
+  fileServer: (server: string, names: string) =>
+    `the file server ${server} is a single point of failure for ${names}`,
   onOtherMachines: (outage: string) => `${outage} on other machines`,
   taskOutage: (time: number) =>
     `${time === 0 ? 'a task always runs' : `a task runs within ${time} s`}; no requests sent`,

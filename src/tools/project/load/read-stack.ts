@@ -2,11 +2,11 @@
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
-import { buildSections, isComposeFileName } from './builds.ts';
+import { type BuildSection, buildSections, isComposeFileName } from './builds.ts';
 import { readDockerfile } from './dockerfile.ts';
 import { readEnvFile } from './env-file.ts';
 import { type FileTree, textIfFile } from './file-tree.ts';
-import { openStack, type StackFile, shellVariables } from './stack-file.ts';
+import { type OpenStack, openStack, type StackFile, shellVariables } from './stack-file.ts';
 import { defaultStackName, isStackName } from './stack-name.ts';
 import type { Source } from './written.ts';
 
@@ -48,8 +48,8 @@ export function variablesOf(tree: FileTree, envFiles: readonly string[]): Readon
   );
 }
 
-/** A Dockerfile that is not among the files, such as that of a git URL, says nothing. */
-function buildsOf(tree: FileTree, file: StackFile, folder: string): NonNullable<StackFile['builds']> {
+/** The `build:` of each image of a stack, in its own file or in a compose file of its folder. */
+export function buildsBeside(tree: FileTree, stack: OpenStack, folder: string): readonly BuildSection[] {
   // The shortest name is that of the main file.
   const names = tree
     .entries(folder)
@@ -57,7 +57,12 @@ function buildsOf(tree: FileTree, file: StackFile, folder: string): NonNullable<
     .filter(isComposeFileName)
     .sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
   const composeTexts = names.flatMap((name) => textIfFile(tree, tree.join(folder, name)) ?? []);
-  return buildSections(openStack(file), composeTexts).flatMap(({ image, context, dockerfile, target }) => {
+  return buildSections(stack, composeTexts);
+}
+
+/** A Dockerfile that is not among the files, such as that of a git URL, says nothing. */
+function buildsOf(tree: FileTree, file: StackFile, folder: string): NonNullable<StackFile['builds']> {
+  return buildsBeside(tree, openStack(file), folder).flatMap(({ image, context, dockerfile, target }) => {
     const text = textIfFile(tree, tree.join(tree.join(folder, context), dockerfile || 'Dockerfile'));
     const settings = text === undefined ? undefined : readDockerfile(text, target);
     return settings === undefined ? [] : [[image, settings] as const];

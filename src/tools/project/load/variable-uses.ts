@@ -72,7 +72,7 @@ export function settingBefore({ path, before }: Use): string {
 
 /** The labels and options by which a proxy routes. Its middlewares may hold passwords, and so may a rule for headers. */
 const routeSetting =
-  /^(?:traefik\.(?:enable|docker\.|swarm\.|constraint|(?:[\w-]+\.)?frontend\.rule|http\.(?:routers|services)\.)|caddy(?:_\d+|_ingress_network)?=|VIRTUAL_(?:HOST|PATH)=|com\.df\.service(?:Domain|Path)\b|--(?:providers\.(?:docker|swarm)\.(?:network|constraints|exposed)|entrypoints\.)(?!.* --))(?!.*(?:header|query))/i;
+  /^(?:traefik\.(?:enable|docker\.|swarm\.|constraint|tags|domain|backend=|(?:[\w-]+\.)?frontend\.(?:rule|entrypoints)|http\.(?:routers|services)\.)|caddy(?:_\d+|_ingress_network)?=|VIRTUAL_(?:HOST|PATH)=|com\.df\.service(?:Domain|Path)\b|--(?:(?:providers\.)?(?:docker|swarm)\.(?:network|constraints|exposed|domain)|constraints|entrypoints\.)(?!.* --))(?!.*(?:header|query))/i;
 
 export function isContainerOnly(use: Use): boolean {
   const { path } = use;

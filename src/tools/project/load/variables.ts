@@ -136,8 +136,10 @@ function standInFor(name: string, uses: readonly Use[], freePort: () => string, 
     const value = typedStandIn(name, word, use, freePort);
     if (value !== undefined) return value;
   }
-  // Routers of one name cancel each other, even in different stacks.
-  const namesRouter = uses.some((use) => /^traefik\.http\.routers\.$/i.test(settingBefore(use)));
+  // Routers and backends of one name conflict, even in different stacks.
+  const namesRouter = uses.some((use) =>
+    /^traefik\.(?:http\.(?:routers|services)\.|backend=)$/i.test(settingBefore(use)),
+  );
   return namesRouter && position > 0 ? `${word}-${position + 1}` : word;
 }
 

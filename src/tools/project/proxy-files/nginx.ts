@@ -33,8 +33,11 @@ export function readNginx(mounted: MountedTexts, env: ReadonlyMap<string, string
     );
     if (unreadDirective.test(each.name) || lacksSemicolon) reader.skip(each);
   }
+  const isProxy = all.some(({ name }) => passDirective.test(name));
   const routes = named(all, 'server').flatMap((server) => {
-    const locations = locationsOf(server, named(all, 'upstream'), reader);
+    const locations = [...locationsOf(server, named(all, 'upstream'), reader)];
+    if (isProxy && locations.length === 0 && servesFiles(server))
+      locations.push({ hosts: [], place: server.place, path: '/' });
     return sitesOf(server, reader).flatMap((site) =>
       locations.map(({ path = '/', place, ...upstream }) => ({ address: { ...site, path }, ...upstream })),
     );
@@ -71,6 +74,14 @@ function sitesOf(server: Directive, reader: DirectiveReader): readonly Omit<WebA
     .filter((name) => /^(?:\*\.)?[a-z\d][\w.-]*$/.test(name) && name !== 'localhost');
   const ports = listens.length > 0 ? listens : [{ port: 80, isTls: false }];
   return (names.length > 0 ? names : [anyHost]).flatMap((host) => ports.map((each) => ({ ...each, host })));
+}
+
+/** Whether it is a static site with a name. */
+function servesFiles({ block }: Directive): boolean {
+  const root = named(block, 'location').find(({ args }) => args.join() === '/');
+  const has = (name: string): boolean => named([...block, ...(root?.block ?? [])], name).length > 0;
+  const hasName = named(block, 'server_name').some(({ args }) => args.some((name) => name.includes('.')));
+  return hasName && has('root') && !has('return') && !has('rewrite');
 }
 
 /** Those that pass requests on, and the root. Empty if the server only serves files or redirects. */

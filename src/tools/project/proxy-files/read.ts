@@ -1,4 +1,4 @@
-// Reads the files that the proxies of a project mount.
+// Reads the files that the proxies of a project mount, or copy into their images.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
@@ -9,7 +9,9 @@ import type { FileTree } from '../load/file-tree.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 import { placeholder, wordOf } from '../load/variables.ts';
 import { profileOf } from '../services/images.ts';
+import { isIn } from '../services/storage.ts';
 import { readCaddyfile } from './caddyfile.ts';
+import { copiedFiles } from './copied.ts';
 import { type Format, formatOf, mayHaveRoutes } from './formats.ts';
 import type { MountedFile, MountedFiles } from './mounted.ts';
 import { readNginx } from './nginx.ts';
@@ -29,8 +31,12 @@ export function readProxyFiles(
     const format = formatOf(image, profileOf(image, new Map(stack.builds).get(image)));
     if (format === undefined) return [];
     const mounts = mountsOf(service, stack, mounted).filter(({ target }) => mayHaveRoutes(format, target));
-    if (mounts.length === 0) return [];
-    const texts = mounts.flatMap(({ file, target }): readonly Entry[] => {
+    const builtIn = builtInTexts(mounted.tree, stack, image, format).filter(([path]) =>
+      mounts.every(({ target }) => !isIn(path, target)),
+    );
+    if (mounts.length + builtIn.length === 0) return [];
+    const texts = mounts.flatMap(({ source, file, target }): readonly Entry[] => {
+      if (source === '/dev/null') return [[target, '']];
       const found = file === undefined ? [] : textsAt(mounted.tree, file.path, target, format);
       return found.length > 0 ? found : [[target, undefined]];
     });
@@ -40,7 +46,10 @@ export function readProxyFiles(
     return [
       [
         key,
-        { ...parse(format, new Map(texts), service, all), ...(copies.length > 0 && { copies }) },
+        {
+          ...parse(format, new Map([...builtIn, ...texts]), service, all),
+          ...(copies.length > 0 && { copies }),
+        },
       ] as const,
     ];
   });
@@ -77,6 +86,15 @@ function mountsOf(service: Mapping, { config }: OpenStack, mounted: MountedFiles
 }
 
 type Entry = readonly [target: string, text: string | undefined];
+
+/** Those of a web server count only if they pass requests on. */
+function builtInTexts(tree: FileTree, stack: OpenStack, image: string, format: Format): readonly Entry[] {
+  const files = copiedFiles(tree, stack, image);
+  const texts = files.flatMap(({ path, target }) => textsAt(tree, path, target, format));
+  const passes = texts.some(([, text = '']) => /^[^#\n]*(?:_pass|reverse_proxy|php_fastcgi)\s/m.test(text));
+  if (!passes && format !== 'traefik') return [];
+  return files.some(({ isEdited }) => isEdited) ? texts.map(([path]) => [path, undefined]) : texts;
+}
 
 function textsAt(
   tree: FileTree,

@@ -23,6 +23,10 @@ const mainParts = [
   /^entrypoints\.[^.]+\.http\.tls/,
   /^core\.defaultrulesyntax=.*/,
   /^unread/,
+  // Those of version 1.
+  /^docker(?:\.(?:swarmmode|swarmmoderefreshseconds|exposedbydefault|network|constraints|watch|endpoint|domain))?=.*/,
+  /^(?:defaultentrypoints|constraints|entrypoints\.[^.]+\.redirect\.entrypoint)=.*/,
+  /^(?:entrypoints\.[^.]+\.(?:tls|auth\.forward)|docker|consul|etcd|zookeeper)\b/,
 ];
 const providerParts = [
   /^http\.middlewares\.[^.]+\.(?:chain\.middlewares|retry\.attempts)=.*/,
@@ -32,9 +36,12 @@ const providerParts = [
 ];
 
 export function readTraefik(texts: MountedTexts, input: ProxyInput): ProxyFiles {
-  const given = flagsIn(input.argv)
-    .get('configfile')
-    ?.replace(/^(?:\.?\/)?/, '/');
+  const flags = flagsIn(input.argv);
+  // Version 1 also has `-c`.
+  const given = (flags.get('configfile') ?? flags.get('c')?.match(/.*\.toml$/)?.[0])?.replace(
+    /^(?:\.?\/)?/,
+    '/',
+  );
   const main = given ?? usualPaths.find((path) => [...texts.keys()].some((target) => isIn(path, target)));
   const found = main === undefined ? [] : settingsIn(main, texts.get(main));
   if (found === undefined) return { unread: 'its settings are in a file' };

@@ -2,6 +2,8 @@
 
 import type { RouteFacts } from '../../../lab/observe/addresses.ts';
 import { formatWebAddress, isWebAddress } from '../../../simulation/model/networking/web-address.ts';
+import { products } from '../../../simulation/model/proxy/products.ts';
+import { backingOf } from '../../../simulation/model/volume-options.ts';
 import type { NeedSetting } from '../load/route-settings.ts';
 import { isLongRunning, type StackService } from '../services/services.ts';
 import { withRequired } from './needs.ts';
@@ -16,6 +18,8 @@ export interface ProjectAddress {
   readonly service: string;
   /** The port is in host mode, so only the machines with a task of `entry` answer. */
   readonly isHostMode?: true;
+  /** No recording of its proxy supports its times. */
+  readonly hasEstimatedTimes?: true;
   /** All services that a request needs, in that order. */
   readonly route: readonly RouteStop[];
   /** Those of them that the proxy needs for it: to allow a request, or for the labels of a middleware. */
@@ -28,6 +32,8 @@ export interface RouteStop extends Pick<StackService, 'name' | 'key' | 'fullName
   readonly needs: readonly NeedSetting[];
   /** It is a proxy with a mount for data. It gets new certificates if it loses those. */
   readonly keepsCertificates?: true;
+  /** The single hosts from which it mounts its data over NFS or CIFS. */
+  readonly fileServers?: readonly string[];
 }
 
 export function addressesOf(all: readonly StackService[]): readonly ProjectAddress[] {
@@ -54,6 +60,7 @@ export function addressesOf(all: readonly StackService[]): readonly ProjectAddre
       entry,
       service,
       ...(isInHostMode(all, entry, port) && { isHostMode: true }),
+      ...(hasEstimatedTimes(all, entry) && { hasEstimatedTimes: true }),
       route,
       ...(helpers.length > 0 && { helpers }),
       ...(unknown && { unknown }),
@@ -74,7 +81,9 @@ export function addressesOf(all: readonly StackService[]): readonly ProjectAddre
   ];
 }
 
-function stopOf({ name, key, fullName, replicas, routing, role, storage }: StackService): RouteStop {
+function stopOf(service: StackService): RouteStop {
+  const { name, key, fullName, replicas, routing, role, storage } = service;
+  const fileServers = fileServersOf(service);
   const keepsCertificates = role === 'proxy' && storage.some(({ holdsData }) => holdsData);
   return {
     name,
@@ -83,7 +92,24 @@ function stopOf({ name, key, fullName, replicas, routing, role, storage }: Stack
     replicas,
     needs: routing?.needs ?? [],
     ...(keepsCertificates && { keepsCertificates }),
+    ...(fileServers.length > 0 && { fileServers }),
   };
+}
+
+/** The file services of clouds have one name for several hosts. */
+const managedFileService = /\.(?:amazonaws\.com|windows\.net|aliyuncs\.com)$/;
+
+function fileServersOf({ spec, storage }: StackService): readonly string[] {
+  const servers = spec.task.container.mounts
+    .filter((mount) => storage.some(({ target, holdsData }) => holdsData && target === mount.target))
+    .map(backingOf)
+    .flatMap((backing) => (backing.kind === 'share' ? backing.server : []));
+  return [...new Set(servers)].filter((server) => server !== '' && !managedFileService.test(server));
+}
+
+function hasEstimatedTimes(all: readonly StackService[], entry: string): boolean {
+  const product = all.find(({ name }) => name === entry)?.routing?.product;
+  return product !== undefined && products[product].hasEstimatedTimes === true;
 }
 
 /** The services whose data is that of the address. */
@@ -104,6 +130,15 @@ export function isPlainPort({ address, service, port, route }: ProjectAddress): 
 /** The end of a condition that swarmlab states about it. An unknown route fails only what the user has stated. */
 export function ifRouted({ address, unknown }: ProjectAddress): string {
   return unknown !== undefined && isWebAddress(address) ? ' if routed' : '';
+}
+
+/** The file servers without which it is down, each with the service that needs it. */
+export function fileServersOn(
+  address: ProjectAddress,
+): readonly { readonly server: string; readonly hop: string }[] {
+  return dataStops(address)
+    .filter(({ name }) => indispensable(address).includes(name))
+    .flatMap(({ name: hop, fileServers = [] }) => fileServers.map((server) => ({ server, hop })));
 }
 
 /** The services on its route for which no other can stand in. */

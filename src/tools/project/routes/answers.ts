@@ -3,7 +3,7 @@
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { serviceCalled } from '../services/names.ts';
-import type { ProjectAddress } from './addresses.ts';
+import { fileServersOn, type ProjectAddress } from './addresses.ts';
 
 /** An address in one run. */
 export interface Episode {
@@ -93,32 +93,35 @@ export function addressRows(
 }
 
 function addressRow(answer: AddressAnswer, catalogue: Catalogue): readonly string[] {
-  const { address, deploy, dataLost, unknown } = answer;
+  const { address, deploy } = answer;
   return [
     address,
     faultsText(answer, catalogue),
-    ...(deploy ? [deploy.state === 'broken' ? '-' : availabilityText(deploy, true, catalogue)] : []),
-    dataLost === undefined || (unknown !== undefined && dataLost.length === 0)
-      ? '-'
-      : dataLost.length === 0
-        ? catalogue.dataKept()
-        : catalogue.dataLost(catalogue.list(dataLost, 4)),
+    ...(deploy ? [deploy.state === 'broken' ? '-' : availabilityText(answer, deploy, true, catalogue)] : []),
+    dataText(answer, catalogue),
   ];
 }
 
+function dataText({ dataLost, unknown }: AddressAnswer, catalogue: Catalogue): string {
+  if (dataLost?.length) return catalogue.dataLost(catalogue.list(dataLost, 4));
+  if (unknown !== undefined) return catalogue.dataUnknown();
+  return dataLost === undefined ? '-' : catalogue.dataKept();
+}
+
 /** A client that uses a port in host mode of the lost machine gets no answer, and has to find another machine. */
-function faultsText({ faults, isHostMode, entry, service }: AddressAnswer, catalogue: Catalogue): string {
-  const text = availabilityText(faults, false, catalogue);
+function faultsText(answer: AddressAnswer, catalogue: Catalogue): string {
+  const { faults, isHostMode, entry, service } = answer;
+  const text = availabilityText(answer, faults, false, catalogue);
   if (!isHostMode || faults.state !== 'up' || faults.sentNoRequests) return text;
   // Behind a proxy, a time is that of the service which moves.
   return entry === service || faults.failsFor === 0 ? catalogue.onOtherMachines(text) : text;
 }
 
 /**
- * The line below the table, if a time is about a program that calls another.
+ * The lines below the table: its file servers, and whether a time is about a program that calls another.
  * @internal
  */
-export function timeNotes(
+export function tableNotes(
   answers: readonly AddressAnswer[],
   catalogue: Catalogue = english,
 ): readonly string[] {
@@ -126,10 +129,19 @@ export function timeNotes(
     ({ faults, route }) =>
       faults.state === 'up' && faults.failsFor > 0 && route.some(({ needs }) => needs.length > 0),
   );
-  return hasCaller ? [catalogue.swarmTimes()] : [];
+  const mounts = answers.flatMap(fileServersOn);
+  const servers = groupsOf(mounts, ({ server }) => server).map((alike) =>
+    catalogue.fileServer(alike[0].server, catalogue.list([...new Set(alike.map(({ hop }) => hop))], 3)),
+  );
+  return [...servers, ...(hasCaller ? [catalogue.swarmTimes()] : [])];
 }
 
-function availabilityText(availability: Availability, isDeploy: boolean, catalogue: Catalogue): string {
+function availabilityText(
+  { hasEstimatedTimes }: ProjectAddress,
+  availability: Availability,
+  isDeploy: boolean,
+  catalogue: Catalogue,
+): string {
   switch (availability.state) {
     case 'not tested':
       return catalogue.notTested();
@@ -139,8 +151,9 @@ function availabilityText(availability: Availability, isDeploy: boolean, catalog
         : catalogue.unknownBehind(availability.behind);
     case 'up':
       if (availability.neverEnds) return catalogue.deployStuck(availability.failsFor);
-      return availability.sentNoRequests
-        ? catalogue.taskOutage(availability.failsFor)
+      if (availability.sentNoRequests) return catalogue.taskOutage(availability.failsFor);
+      return hasEstimatedTimes && availability.failsFor > 0
+        ? catalogue.estimatedOutage(availability.failsFor, isDeploy)
         : catalogue.outage(availability.failsFor, isDeploy);
     case 'broken':
       return catalogue.brokenAt(

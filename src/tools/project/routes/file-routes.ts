@@ -59,7 +59,8 @@ function whyBuiltIn(
   { image, profile, spec }: StackService,
   all: readonly StackService[],
 ): string | undefined {
-  const isOwn = profile.isRebuilt && (profile.kind === 'nginx' || profile.kind === 'caddy');
+  const isBuilt = profile.isRebuilt || profile.stated.base !== undefined;
+  const isOwn = isBuilt && (profile.kind === 'nginx' || profile.kind === 'caddy');
   const mayPass = isOwn || isGateway(image) || spec.task.container.args.includes('reverse-proxy');
   const hasNeighbour = all.some((other) => other.spec !== spec && shareNetwork(spec, other.spec));
   return mayPass && hasNeighbour ? 'its routes are in no file of the project' : undefined;
@@ -108,10 +109,11 @@ function upstreamOf(route: FileRoute, proxy: StackService, all: readonly StackSe
   return { ...route, services: hosts.flatMap((host) => servicesAt(host, proxy, all)), unknown: undefined };
 }
 
-/** That of the root for any host, or else for the first. */
+/** That of the root for any host, or else for the first. A site that the proxy serves itself has its needs, so it goes before. */
 function defaultUpstream(upstreams: readonly Upstream[]): readonly Upstream[] {
   const roots = upstreams.filter(({ address }) => address.path === '/');
-  return [...roots.filter(({ address }) => address.host === anyHost), ...roots].slice(0, 1);
+  const forAnyHost = roots.filter(({ address }) => address.host === anyHost);
+  return [...forAnyHost, ...roots.filter(({ hosts }) => hosts.length === 0), ...roots].slice(0, 1);
 }
 
 function sitesOf(upstream: Upstream, proxy: StackService, unread: string | undefined): readonly Site[] {

@@ -33,7 +33,7 @@ import {
 } from '../../../simulation/model/proxy/wanted.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import type { OpenStack } from '../load/stack-file.ts';
-import { profileOf, rowOf, tagOf, untagged } from '../services/images.ts';
+import { hasSettingsFile, profileOf, rowOf, tagOf, untagged } from '../services/images.ts';
 import { isLongRunning, labelLines, type StackService } from '../services/services.ts';
 
 export interface ProjectProxy {
@@ -191,12 +191,10 @@ function whyUnread(
 ): string | undefined {
   const { spec, profile, hasEnvFile, proxyFiles } = service;
   const { unread, apiHost, ignoresServices } = settings;
-  const { mounts, configs, secrets } = spec.task.container;
-  const hasFile = [...mounts, ...configs, ...secrets].some(({ target }) =>
-    rowOf(profile).settingsFile?.test(target),
-  );
+  const { mounts } = spec.task.container;
   if (proxyFiles?.unread !== undefined) return proxyFiles.unread;
-  if (hasFile && proxyFiles === undefined) return 'its settings are in a file';
+  if (hasSettingsFile(profile, spec.task.container) && proxyFiles === undefined)
+    return 'its settings are in a file';
   if (ignoresServices && unread === undefined && (profile.isRebuilt || hasEnvFile))
     return 'its settings may be in a file';
   const isApiKnown =
@@ -318,17 +316,16 @@ function mayBeOwn(name: string, own: readonly string[], stacks: readonly OpenSta
 
 /** The hosts and paths in the labels or variables of a proxy without a row, such as `VIRTUAL_HOST`. */
 function plainAddresses(proxy: StackService, { spec }: StackService): ProxyLink['addresses'] {
-  const { rules = /.+/gs, hosts, paths, unless } = rowOf(proxy.profile).routes ?? {};
+  const { hosts, paths, unless } = rowOf(proxy.profile).routes ?? {};
   const ports = tcpPortsOf(proxy.spec);
   const secure = ports.find(({ targetPort }) => targetPort === 443);
   const port = secure ?? ports.find(({ targetPort }) => targetPort === 80);
-  if (port === undefined || unless?.test(labelLines(spec))) return [];
-  return (labelLines(spec).match(rules) ?? [])
-    .flatMap((rule) => hostsWithPaths(hosts?.exec(rule)?.[1], paths?.exec(rule)?.[1]))
-    .flatMap(([host, path]) => {
-      const address = parseWebAddress(`http${secure ? 's' : ''}://${host}:${port.publishedPort}${path}`);
-      return address === undefined ? [] : { address, isOwn: false, priority: 0 };
-    });
+  const lines = labelLines(spec);
+  if (port === undefined || unless?.test(lines)) return [];
+  return hostsWithPaths(hosts?.exec(lines)?.[1], paths?.exec(lines)?.[1]).flatMap(([host, path]) => {
+    const address = parseWebAddress(`http${secure ? 's' : ''}://${host}:${port.publishedPort}${path}`);
+    return address === undefined ? [] : { address, isOwn: false, priority: 0 };
+  });
 }
 
 /** The stand-in for an unset variable has no slash. */

@@ -14,7 +14,7 @@ import {
   upstreamPublishers,
   type Writer,
 } from '../../../simulation/model/images/known-images.ts';
-import type { HealthCheck } from '../../../simulation/model/spec.ts';
+import type { ContainerSpec, HealthCheck } from '../../../simulation/model/spec.ts';
 
 /** What the user's settings and repository say about an image. */
 export interface ImageSettings {
@@ -86,8 +86,10 @@ export const immediateStartup = '1s';
 
 /** @param ownKind its row in the table, if the name does not show it */
 export function profileOf(image: string, stated: ImageSettings = {}, ownKind?: string): ImageProfile {
-  const own = originOf(image, ownKind);
   const base = originOf(stated.base ?? image);
+  const named = originOf(image, ownKind);
+  // People call their own build of nginx `nginx-proxy`.
+  const own = named.kind === 'nginx-proxy' && base.kind === 'nginx' ? originOf(image, 'nginx') : named;
   // An image that is built on a server is that server. One that is built on a runtime can be anything.
   const origin =
     own.known === undefined && base.known?.writer !== undefined && !base.known.isProxy ? base : own;
@@ -139,6 +141,11 @@ export function isStore({ writer, embeddedDatabase }: ImageProfile): boolean {
 /** The row of a profile in the table. Empty for an unknown image. */
 export function rowOf({ kind = '' }: ImageProfile): Partial<ImageKind> {
   return knownImages.get(kind) ?? {};
+}
+
+/** Whether it mounts a file that may replace its options. */
+export function hasSettingsFile(profile: ImageProfile, { mounts, configs, secrets }: ContainerSpec): boolean {
+  return [...mounts, ...configs, ...secrets].some(({ target }) => rowOf(profile).settingsFile?.test(target));
 }
 
 /** The values of one column of the table, for what applies to any image. */

@@ -8,7 +8,7 @@ import {
 } from '../../../simulation/model/images/known-images.ts';
 import { hasSetting, namesVariable } from '../../../simulation/model/images/service-program.ts';
 import type { ContainerSpec } from '../../../simulation/model/spec.ts';
-import { type ImageProfile, tagOf } from './images.ts';
+import { hasSettingsFile, type ImageProfile, tagOf } from './images.ts';
 import { isIn, type Storage } from './storage.ts';
 
 export interface Refusal {
@@ -40,6 +40,7 @@ export function refusalOf(evidence: RefusalEvidence): Refusal | undefined {
   } = evidence;
   if (build === undefined || stated.base !== undefined || command.length > 0) return undefined;
   if (!checksSettings(build, args)) return undefined;
+  if (hasSettingsFile(evidence.profile, evidence.container)) return undefined;
   const rules = (build.refuses ?? []).filter(({ tags }) => tags?.test(versionOf(image)) ?? true);
   const all = [missingVariable(evidence), ...rules.map((rule) => brokenRule(rule, evidence))];
   const refusals = all.filter((each) => each !== undefined);

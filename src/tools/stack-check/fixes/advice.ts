@@ -68,12 +68,12 @@ export function adviceFor(
     case 'network-full':
       return cause[0] === 'ports' ? msg('largerIngress') : msg('largerNetwork');
     case 'proxy-ignores-labels':
-      return isExplained(service) ? undefined : msg('checkLabels');
+      return labelAdvice(service);
     case 'proxy-cannot-reach':
     case 'proxy-wrong-network':
       return msg('joinProxyNetwork');
     case 'address-fails':
-      return msg('checkRoute');
+      return msg('checkRoute', service.routing?.link?.labels !== undefined);
     case 'stale-addresses':
       return service.routing?.link === undefined
         ? msg('nameVirtualIp')
@@ -91,10 +91,15 @@ export function adviceFor(
   }
 }
 
-/** The finding names what the proxy lacks, and general advice on labels would lead away from that. */
-function isExplained({ routing }: StackService): boolean {
+/** Where the finding names what the proxy lacks, general advice on labels would lead away from that. */
+function labelAdvice({ routing }: StackService): Message {
   const { refusal, routerMistake, exposure } = routing?.link?.labels ?? {};
-  return (refusal ?? routerMistake ?? exposure?.unknownLabel) !== undefined;
+  if (refusal !== undefined) return msg('reachEngine');
+  if (exposure?.isOnContainers) return msg('checkLabels');
+  if (exposure?.mistake === 'other version' || exposure?.mistake === 'no provider')
+    return msg('matchVersions');
+  if (routerMistake?.kind === 'shared service') return msg('renamePool');
+  return msg((routerMistake ?? exposure?.unknownLabel) === undefined ? 'checkLabels' : 'correctLabel');
 }
 
 /** Only files that no service writes can be copied: the copies of others would drift apart. */

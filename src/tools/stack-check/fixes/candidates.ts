@@ -23,6 +23,7 @@ import { isIn, isSettingsFile } from '../../project/services/storage.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
+import { unplacedSocket } from '../judge/start.ts';
 import type { Content } from './change.ts';
 import { combined, type Fix, priced } from './fixed-result.ts';
 import { healthTest } from './health-tests.ts';
@@ -219,14 +220,16 @@ function separateMembers(context: FixContext): Option {
 
 /** A service with files on its machine would lose them by moving. */
 function onManagers({ name, spec, storage }: StackService): Option {
-  const at = ['services', name, 'deploy', 'placement', 'constraints'];
   return (
     spec.mode.kind === 'replicated' &&
-    storage.every(({ scope }) => scope !== 'local') && {
-      changes: [{ at, value: 'node.role == manager', adds: true }],
-      commands: [],
-    }
+    storage.every(({ scope }) => scope !== 'local') &&
+    managerConstraint(name)
   );
+}
+
+function managerConstraint(name: string): Fix {
+  const at = ['services', name, 'deploy', 'placement', 'constraints'];
+  return { changes: [{ at, value: 'node.role == manager', adds: true }], commands: [] };
 }
 
 /** False if the number is only the stand-in for a variable. */
@@ -255,7 +258,11 @@ function pin(context: FixContext): Option {
     label: { key: fullName, machine: hosts[0] ?? '' },
     ...priced(msg('downWithPin', name)),
   };
-  return together(fix, exclusiveAccess(service));
+  const onManager = unplacedSocket(service) !== undefined && {
+    ...managerConstraint(name),
+    ...priced(msg('filesToManager')),
+  };
+  return together(fix, onManager, exclusiveAccess(service));
 }
 
 /** On one machine, start-first runs two containers on the same files. Only a single writer must avoid that. */

@@ -3,6 +3,7 @@
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { isMapping, isSequence, type Value } from '../../../simulation/docker/compose/value.ts';
+import { virtualIpLabel } from '../../../simulation/model/proxy/traefik-1.ts';
 import type { OpenStack } from '../../project/load/stack-file.ts';
 import { definitionsOf } from '../../project/load/written.ts';
 import type { ProxyLink } from '../../project/routes/proxies.ts';
@@ -65,7 +66,11 @@ function virtualIp(context: FixContext, link: ProxyLink): readonly Fix[] {
           );
           return byName === value ? [] : setLabel(context, key, byName);
         })
-      : setLabel(context, `${traefikPrefix(context, link)}.lbswarm`, 'true');
+      : setLabel(
+          context,
+          link.labels?.product === 'traefik-1' ? virtualIpLabel : `${traefikPrefix(context, link)}.lbswarm`,
+          'true',
+        );
   return [
     {
       changes,
@@ -81,6 +86,10 @@ function readableLabels(context: FixContext, { labels, isSeenLocally }: ProxyLin
   const { isOnContainers = isSeenLocally, mistake, pools = [], corrections = [] } = labels?.exposure ?? {};
   const own = stack === undefined ? service.spec.task.container.labels : pairsIn(written(context, 'labels'));
   const [port, another] = service.profile.build?.ports ?? [];
+  const portLabel = (pool: string): string =>
+    labels?.product === 'traefik-1'
+      ? 'traefik.port'
+      : `traefik.http.services.${pool}.loadbalancer.server.port`;
   const lacking = mistake === 'no port' && port !== undefined && another === undefined ? pools : [];
   return [
     ...own.flatMap(([key, value]) =>
@@ -89,9 +98,7 @@ function readableLabels(context: FixContext, { labels, isSeenLocally }: ProxyLin
         : [],
     ),
     ...corrections.flatMap(({ key, value }) => setLabel(context, key, value)),
-    ...lacking.flatMap(({ name }) =>
-      setLabel(context, `traefik.http.services.${name}.loadbalancer.server.port`, String(port)),
-    ),
+    ...lacking.flatMap(({ name }) => setLabel(context, portLabel(name), String(port))),
   ];
 }
 

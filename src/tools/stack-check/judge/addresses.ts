@@ -1,8 +1,10 @@
 // What the trials of the stack check say about each address.
 
+import { groupsOf } from '../../../lab/base/groups.ts';
 import {
   addressesOf,
   dataStops,
+  fileServersOn,
   indispensable,
   isPlainPort,
   type ProjectAddress,
@@ -57,7 +59,11 @@ export function addressAnswers(
     const lost = [...new Set(losses.map(({ service }) => service))];
     return {
       ...address,
-      faults: under([...episodes('machine lost'), ...lossOfOnlyMachine(results)]),
+      faults: under([
+        ...episodes('machine lost'),
+        ...lossOfOnlyMachine(results),
+        ...lossOfFileServers(address, results),
+      ]),
       deploy: under(episodes('new image')),
       ...((lost.length > 0 || (own.length > 0 && !own.some(endangersData))) && { dataLost: lost }),
     };
@@ -90,6 +96,19 @@ function lossOfOnlyMachine(results: readonly TrialResult[]): readonly Episode[] 
     group === 'power cut' && touched.length === 1 ? { machine: touched[0], isDown: true, seconds: 0 } : [],
   );
 }
+
+/** The simulated file servers never fail. One outside the swarm is only named below the table. */
+function lossOfFileServers(address: ProjectAddress, results: readonly TrialResult[]): readonly Episode[] {
+  if (results.every(({ trial }) => trial.group !== 'machine lost')) return [];
+  const machines = results.flatMap(({ trial }) => trial.touched);
+  return groupsOf(fileServersOn(address), ({ server }) => server)
+    .map(([first]) => first)
+    .filter(({ server }) => machines.includes(server) || swarmMachineName.test(server))
+    .map(({ server, hop }) => ({ machine: server, isDown: true, seconds: 0, hop }));
+}
+
+/** Generated machines have other names than the user's. */
+const swarmMachineName = /^[^.]*(?:manager|master|worker|swarm)/i;
 
 /** @param stuck the services whose update never ends */
 function episodeOf(

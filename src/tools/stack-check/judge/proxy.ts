@@ -4,6 +4,7 @@ import { second } from '../../../simulation/model/duration.ts';
 import type { Correction, RouterMistake } from '../../../simulation/model/proxy/types.ts';
 import { keepsTaskAddresses } from '../../project/routes/file-routes.ts';
 import type { ProxyLink } from '../../project/routes/proxies.ts';
+import { certainRefusal } from '../../project/services/refusals.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import type { AddressObservation } from '../trials/address-observer.ts';
@@ -16,7 +17,8 @@ const serviceLabels = ['deploy', 'labels'];
 
 export function ignoredLabels({ service, trial, all, swarm }: Subject): Violation | undefined {
   const { proxy = '', labels, isSeenLocally } = service.routing?.link ?? {};
-  if (trial.group !== 'deploy') return undefined;
+  const doesNotStart = all.some((each) => each.name === proxy && certainRefusal(each) !== undefined);
+  if (trial.group !== 'deploy' || doesNotStart) return undefined;
   const ignored = {
     name: 'proxy-ignores-labels',
     promise: 'answers',
@@ -42,7 +44,7 @@ function labelMistake(
   proxy: string,
   labels: NonNullable<ProxyLink['labels']>,
 ): Mistake | undefined {
-  const { refusal, routerMistake, exposure } = labels;
+  const { refusal, routerMistake, exposure, product } = labels;
   const {
     isOnContainers,
     mistake,
@@ -60,6 +62,14 @@ function labelMistake(
       guesses: guess(msg('noNewerTraefik'), 'Traefik knows it'),
     };
   if (mistake === 'invalid template') return { why: msg('invalidTemplate', unknownLabel) };
+  if (mistake === 'other version')
+    return {
+      why: msg('labelsOfOtherVersion', proxy, product === 'traefik-1'),
+      guesses: guess(msg('labelsMeantFor', proxy), 'another proxy serves it'),
+    };
+  if (mistake === 'no port' && product === 'traefik-1') return { why: msg('noPortLabel', 'traefik.port') };
+  if (mistake === 'no port')
+    return { why: msg('noPortLabel', 'traefik.http.services.NAME.loadbalancer.server.port') };
   if (mistake !== undefined) return { why: msg(mistakes[mistake]) };
   if (correction?.reason === 'list in a rule') return { why: lackText(correction) };
   if (correction !== undefined)
@@ -82,6 +92,7 @@ const routerMistakes = {
   'no middleware': 'noMiddleware',
   'no service': 'noPool',
   conflict: 'middlewareConflict',
+  'shared service': 'sharedPool',
 } as const satisfies Record<RouterMistake['kind'], string>;
 
 function lackText({ key, value, reason }: Correction): Message {
@@ -98,7 +109,6 @@ function lackText({ key, value, reason }: Correction): Message {
 }
 
 const mistakes = {
-  'no port': 'noPortLabel',
   'both prefixes': 'bothPrefixes',
   'no provider': 'noProvider',
 } as const;
@@ -126,6 +136,7 @@ export function proxyNetwork({ service, trial }: Subject): Violation | undefined
       guesses: guessed(unreachable.name),
     };
   if (labels === undefined || labels.exposure.routers.every(({ isByName }) => isByName)) return undefined;
+  if (labels.exposure.mistake === 'other version') return undefined;
   const { candidates, exposure } = labels;
   const wrong = candidates.filter((each) => !sharedNetworks.includes(each));
   const named = list(exposure.networks);

@@ -15,6 +15,8 @@ function whyRefused(image: string, { reason, refuses, requires: [variable = ''] 
       return msg('needsVariable', image, variable);
     case 'removed':
       return msg('removedSetting', image, settings);
+    case 'version 1':
+      return msg('optionOfVersion1', image, settings);
     case 'root user':
       return msg('rootUser', image, settings);
     case 'also in a file':
@@ -39,6 +41,8 @@ export function refusalAdvice({ reason, refuses, requires }: Refusal): Message {
       return msg('setVariable', list(requires, 10));
     case 'removed':
       return msg('removeSetting', settings);
+    case 'version 1':
+      return msg('matchVersions');
     case 'root user':
       return msg('nameOtherUser', settings);
     case 'also in a file':

@@ -7,6 +7,7 @@ import { settingsOf } from '../../project/services/data-directory.ts';
 import { isStore, rowOf } from '../../project/services/images.ts';
 import { certainRefusal } from '../../project/services/refusals.ts';
 import { definesHealthCheck, type StackService } from '../../project/services/services.ts';
+import type { Storage } from '../../project/services/storage.ts';
 import { healthTimeout } from '../../project/services/timing.ts';
 import { msg } from '../catalogue/message.ts';
 import { acceptedGuess, ingressGuess, roomGuess, workersGuess } from './guesses.ts';
@@ -105,9 +106,18 @@ function isPlaced({ spec }: StackService): boolean {
   return spec.task.placement.constraints.some((each) => !each.includes('node.platform.'));
 }
 
+/** The Docker socket of a service that needs that of a manager, and may run anywhere. */
+export function unplacedSocket(service: StackService): Storage | undefined {
+  const { profile, spec, storage, proxyFiles } = service;
+  const settings = [settingsOf(spec.task.container), ...(proxyFiles?.settings ?? [])].join(' ');
+  const [options, unless] = rowOf(profile).needsManager ?? [];
+  if (isPlaced(service) || !options?.test(settings) || unless?.test(settings)) return undefined;
+  return storage.find(({ source }) => source.endsWith('/docker.sock'));
+}
+
 export function needsManager({ service, trial, swarm, all }: Subject): Violation | undefined {
   if (trial.group !== 'deploy' || swarm.workers === 0) return undefined;
-  const { name, profile, spec, storage, routing } = service;
+  const { name, routing } = service;
   const violation = { name: 'needs-manager', promise: 'answers', guesses: workersGuess(swarm) } as const;
   const socketProxy = all.find((each) => each.name === routing?.socketProxy);
   if (socketProxy !== undefined && !isPlaced(socketProxy))
@@ -117,11 +127,8 @@ export function needsManager({ service, trial, swarm, all }: Subject): Violation
       why: msg('asksSocketProxy', name, socketProxy.name),
       cause: [],
     };
-  const socket = storage.find(({ source }) => source.endsWith('/docker.sock'));
-  if (socket === undefined || isPlaced(service)) return undefined;
-  const settings = settingsOf(spec.task.container);
-  const [options, unless] = rowOf(profile).needsManager ?? [];
-  if (!options?.test(settings) || unless?.test(settings)) return undefined;
+  const socket = unplacedSocket(service);
+  if (socket === undefined) return undefined;
   return {
     ...violation,
     breaks: msg('blindOnWorker', name),

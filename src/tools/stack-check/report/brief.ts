@@ -15,7 +15,7 @@ import {
 } from '../../brief/brief.ts';
 import type { FindingName } from '../../project/load/finding-names.ts';
 import { placeText } from '../../project/load/locate.ts';
-import { timeNotes } from '../../project/routes/answers.ts';
+import { tableNotes } from '../../project/routes/answers.ts';
 import { caveatTexts } from '../../sweep/caveat-text.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { occurrences, servicesIn } from '../finding.ts';
@@ -163,7 +163,10 @@ function errorEntry(group: Group<FindingWithFix>, context: Context): Entry {
     tag: { text: nameOf(first, context), tone: 'bad' },
     title: titleOf(first, context),
     rows: [...cause, ...fixRows(alike, context)],
-    shorter: [[...cause, ...fixHint(first, context)], sameRows(alike, context)],
+    shorter: [
+      [...cause, ...fixHint(first, context)],
+      [...sameRows(alike, context), ...fixHint(first, context)],
+    ],
   };
 }
 
@@ -288,7 +291,7 @@ function noteRows(asked: readonly Question[], { result, t }: Context): readonly 
       caveatTexts(caveats, 'condition'),
     ),
     ...some(t.label('not tested'), untested),
-    ...listRows(t.label('note'), timeNotes(result.addresses, t)),
+    ...listRows(t.label('note'), tableNotes(result.addresses, t)),
   ];
   if (weaknesses.length > 0) return limits;
   const outages = facts.filter(({ name }) => lastingOutages.includes(name)).map(({ text }) => text);

@@ -5,7 +5,7 @@ import { widthOf, wrapped } from '../../../lab/base/wrap.ts';
 import { alignColumns } from '../../../simulation/docker/output/table.ts';
 import type { Row } from '../../brief/brief.ts';
 import { briefText, plainLayout } from '../../brief/text.ts';
-import { addressRows, timeNotes } from '../../project/routes/answers.ts';
+import { addressRows, tableNotes } from '../../project/routes/answers.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import type { Finding } from '../finding.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
@@ -79,7 +79,7 @@ function addressTable({ addresses }: StackResult, t: Catalogue): string {
   if (addresses.length === 0) return '';
   const rows = addressRows(addresses, t.oneMachineLost(), t).map((row) => row.map(printable).join('\t'));
   const table = alignColumns(rows.join('\n'), { minWidth: 0, padding: 3 }).trimEnd();
-  return [table, ...timeNotes(addresses, t)].join('\n');
+  return [table, ...tableNotes(addresses, t)].join('\n');
 }
 
 /** The verdict, and one line for each finding. */

@@ -14,8 +14,7 @@ export const addressProjects = ['shop', 'notes', 'api', 'pool', 'portal', 'store
 const knownDifferences = [
   // The table has the worst machine, which also runs a task whose address nginx keeps. The recorded one ran none.
   'notes, before, machine of redis: worker1 lost',
-  // With dnsrr, the real Caddy tries each address of a name and keeps its connections. Ours tries one.
-  'news, deploy',
+  // With dnsrr, the real Caddy keeps its connections, and gives a silent address only 2 s before it tries the next.
   'news, the leader: manager1 lost',
 ];
 

@@ -45,8 +45,13 @@ export const advice = {
     'check that the proxy reads swarm services, and put its labels under deploy: correctly spelled, with the port of the container, and with one of the prefixes traefik.docker and traefik.swarm',
   joinProxyNetwork: () =>
     'attach it to a network of the proxy, and give the full name of that network in its labels',
-  checkRoute: () =>
-    'check that the proxy runs on a manager, that no two services define a router of one name, and that each service shares a network with what it needs',
+  matchVersions: () =>
+    'give Traefik the tag of the version that its options and labels are written for, or convert them',
+  reachEngine: () => 'give the proxy the Docker socket of a manager, and a version that this engine accepts',
+  correctLabel: () => 'correct that label, and deploy the stack again',
+  renamePool: () => 'give the backend of each service a name of its own',
+  checkRoute: (hasLabels: boolean) =>
+    `check that ${hasLabels ? 'the proxy runs on a manager, that no two services define a router of one name, and that ' : ''}each service shares a network with what it needs`,
   keepServing: (image: string) =>
     `let the program keep serving after its stop signal, with a stop_grace_period beyond the next poll. State that in swarmlab.yml: images: { ${image}: { stops_in: ignores } }`,
   nameVirtualIp: () => 'give the service endpoint_mode: vip, and name it in the proxy without "tasks."',

@@ -21,6 +21,7 @@ export const fixes = {
   tryTheTest: (command: string) => `containers that fail the test are killed, so try it first: ${command}`,
   replacedLater: () => 'a container that hangs is replaced later',
   ownMachines: () => 'each replica needs a machine of its own',
+  filesToManager: () => 'if NODE is a worker, move the files to a manager and label that one',
   downWithPin: (name: string) => `${name} is down while that machine is`,
   sameFilesInUpdate: () => 'the old and the new container use the same files during an update',
   startsEmptyOnce: (name: string) =>

@@ -10,6 +10,8 @@ export const outages = {
   needsVariable: (image: string, variable: string) =>
     `${image} creates its data only if ${variable} or one of its alternatives is set`,
   removedSetting: (image: string, settings: string) => `${image} no longer accepts ${settings}`,
+  optionOfVersion1: (image: string, settings: string) =>
+    `${image} is version 2 or later, and exits with options of version 1: ${settings}`,
   rootUser: (image: string, setting: string) => `${image} does not create its data with ${setting}`,
   alsoInFile: (image: string, variable: string) =>
     `${image} accepts ${variable} or ${variable}_FILE, but not both`,

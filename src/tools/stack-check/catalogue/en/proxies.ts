@@ -15,11 +15,16 @@ export const proxies = {
   proxyConstraint: (label: string) => `the constraints of Traefik skip a service without the label ${label}`,
   noEntryPoint: (key: string) => `${key} names no entry point that Traefik has`,
   listInRule: (key: string) => `Traefik 3 rejects ${key}, which has several hosts or paths in one matcher`,
-  noPortLabel: () =>
-    'in a swarm, Traefik skips a service without the label traefik.http.services.NAME.loadbalancer.server.port',
+  noPortLabel: (key: string) => `in a swarm, Traefik skips a service without the label ${key}`,
+  labelsOfOtherVersion: (proxy: string, isVersion1: boolean) =>
+    isVersion1
+      ? `its labels are for Traefik 2 or 3, and ${proxy} is Traefik 1`
+      : `its labels are for Traefik 1, and ${proxy} is a later version`,
+  sharedPool: (name: string) =>
+    `a service with another site also defines the backend ${name}. Traefik merges the two, so some requests reach the wrong service`,
   bothPrefixes: () => 'Traefik skips a service that has both traefik.docker.* and traefik.swarm.* labels',
   noProvider: () =>
-    'Traefik reads the labels of services only with --providers.swarm, or in version 2 with --providers.docker.swarmMode. Version 3, which the tag latest is, does not start with that',
+    'Traefik reads the labels of services only with --providers.swarm, in version 2 with --providers.docker.swarmMode, and in version 1 with --docker.swarmMode. Version 3, which the tag latest is, does not start with those',
   noSocket: (proxy: string) =>
     `${proxy} cannot read labels: it mounts no Docker socket, and names no other endpoint`,
   oldApi: (proxy: string, api: string, engine: string) =>

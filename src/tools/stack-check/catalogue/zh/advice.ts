@@ -39,8 +39,12 @@ export const advice: typeof english = {
   checkLabels: () =>
     '确认代理会读取集群的服务，并把标签写在 deploy 下：拼写正确，写明容器的端口，前缀 traefik.docker 和 traefik.swarm 只用一种',
   joinProxyNetwork: () => '把它连接到代理所在的网络，并在标签中写出该网络的完整名称',
-  checkRoute: () =>
-    '确认代理运行在管理节点上，没有两个服务定义同名的 router，而且每个服务都和它依赖的服务有共同的网络',
+  matchVersions: () => '把 Traefik 的镜像标签改成其选项和标签所针对的版本，或者改写这些选项和标签',
+  reachEngine: () => '让代理使用管理节点的 Docker 套接字，并使用这个引擎接受的版本',
+  correctLabel: () => '改正这个标签，然后重新部署',
+  renamePool: () => '给每个服务的后端起不同的名字',
+  checkRoute: (hasLabels) =>
+    `确认${hasLabels ? '代理运行在管理节点上，没有两个服务定义同名的 router，而且' : ''}每个服务都和它依赖的服务有共同的网络`,
   keepServing: (image) =>
     `让程序在收到停止信号后继续服务，并让 stop_grace_period 长于轮询间隔。在 swarmlab.yml 中写明：images: { ${image}: { stops_in: ignores } }`,
   nameVirtualIp: () => '给服务设置 endpoint_mode: vip，并在代理中使用不带 tasks. 的名称',

@@ -22,6 +22,7 @@ export const fixes: typeof english = {
   tryTheTest: (command) => zh`通不过检查的容器会被终止，所以请先试运行：${command}`,
   replacedLater: () => '卡住的容器要更晚才被替换',
   ownMachines: () => '每个副本都需要单独的一台机器',
+  filesToManager: () => '如果 NODE 是工作节点，请把文件移到一个管理节点上，并改为给它加标签',
   downWithPin: (name) => zh`那台机器下线时，${name} 会中断`,
   sameFilesInUpdate: () => '更新期间新旧容器使用同一批文件',
   startsEmptyOnce: (name) => zh`${name} 会有一次以空数据启动：请在更改前备份数据，更改后恢复`,

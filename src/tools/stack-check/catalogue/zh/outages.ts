@@ -10,6 +10,8 @@ export const outages: typeof english = {
   exitsAtStartup: (name) => zh`${name} 一启动就退出`,
   needsVariable: (image, variable) => zh`只有设置了 ${variable} 或它的替代变量，${image} 才会初始化数据`,
   removedSetting: (image, settings) => zh`${image} 不再接受 ${settings}`,
+  optionOfVersion1: (image, settings) =>
+    zh`${image} 是版本 2 或更新的版本，带上版本 1 的选项就会退出：${settings}`,
   rootUser: (image, setting) => zh`设置了 ${setting} 时，${image} 不会初始化数据`,
   alsoInFile: (image, variable) => zh`${image} 只接受 ${variable} 和 ${`${variable}_FILE`} 中的一个`,
   unpairedVariable: (image, given, missing) => zh`${image} 要求 ${given} 与 ${missing} 同时设置`,

@@ -23,11 +23,16 @@ export const proxies: typeof english = {
   proxyConstraint: (label) => zh`Traefik 的 constraints 会跳过没有标签 ${label} 的服务`,
   noEntryPoint: (key) => zh`Traefik 没有 ${key} 所写的入口点`,
   listInRule: (key) => zh`Traefik 3 拒绝 ${key}：它在一个匹配器中写了多个主机或路径`,
-  noPortLabel: () =>
-    '在集群中，Traefik 会跳过没有标签 traefik.http.services.NAME.loadbalancer.server.port 的服务',
+  noPortLabel: (key) => zh`在集群中，Traefik 会跳过没有标签 ${key} 的服务`,
+  labelsOfOtherVersion: (proxy, isVersion1) =>
+    isVersion1
+      ? zh`它的标签是为 Traefik 2 或 3 写的，而 ${proxy} 是 Traefik 1`
+      : zh`它的标签是为 Traefik 1 写的，而 ${proxy} 是更新的版本`,
+  sharedPool: (name) =>
+    zh`另一个站点的服务也定义了后端 ${name}。Traefik 会把两者合并，所以部分请求会到达错误的服务`,
   bothPrefixes: () => 'Traefik 会跳过同时带有 traefik.docker.* 和 traefik.swarm.* 标签的服务',
   noProvider: () =>
-    '只有加上 --providers.swarm（版本 2 是 --providers.docker.swarmMode），Traefik 才读取服务的标签。latest 是版本 3，带上后一个选项就无法启动',
+    '只有加上 --providers.swarm（版本 2 是 --providers.docker.swarmMode，版本 1 是 --docker.swarmMode），Traefik 才读取服务的标签。latest 是版本 3，带上后两个选项就无法启动',
   noSocket: (proxy) => zh`${proxy} 读不到标签：它没有挂载 Docker 套接字，也没有指定其他端点`,
   oldApi: (proxy, api, engine) =>
     zh`${proxy} 请求 API ${api}，而 Docker Engine ${engine} 拒绝这个版本。Traefik 从 2.11.31 和 3.6.1 起才会协商版本`,
