@@ -21,15 +21,15 @@ export function addressTable(
 ): Table {
   if (answers.length === 0) return [];
   if (answers.length <= maxAddresses) return addressRows(answers, faults, catalogue);
-  const sites = groupsOf(answers.toSorted(byImportance), ({ entry, service, faults, dataLost }) => [
-    entry,
-    service,
-    faults.state,
-    dataLost,
-  ]);
+  const sites = groupsOf(answers.toSorted(byImportance), siteOf);
   const aliases = sites.flatMap((alike) => alike.slice(1));
   const shown = [...sites.map(([first]) => first), ...aliases].slice(0, maxAddresses - 1);
   return [...addressRows(shown, faults, catalogue), [more(answers.length - shown.length)]];
+}
+
+/** The sites that a web server answers itself differ only in their hosts. */
+function siteOf({ address, entry, service, faults, dataLost }: AddressAnswer): unknown {
+  return [entry, service === entry ? address.replace('//www.', '//') : service, faults.state, dataLost];
 }
 
 function byImportance(a: AddressAnswer, b: AddressAnswer): number {
