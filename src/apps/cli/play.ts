@@ -6,6 +6,7 @@ import { basename } from 'node:path';
 import process from 'node:process';
 import { UsageError } from '../../lab/base/failure.ts';
 import { print, printError } from '../../tools/io/output.ts';
+import type { Watched } from '../../tools/stack-check/grid/replay.ts';
 import { rejectionReason } from '../serve/guard.ts';
 import { checkPage, servePage } from '../serve/page-files.ts';
 import { defaultPagePort } from './options.ts';
@@ -27,6 +28,7 @@ interface World {
   readonly name: string;
   readonly text: string;
   readonly isPaused: boolean;
+  readonly watched?: Watched;
 }
 
 /** The URL path under which the page fetches the file from the command line. */
@@ -60,6 +62,7 @@ export async function servePlayground(
   const start = world && {
     open: `.${worldAddress}${encodeURIComponent(world.name)}`,
     isPaused: world.isPaused,
+    watched: world.watched,
   };
   const server = createServer((request, response) => {
     const rejection = rejectionReason(request.headers.host, request.headers.origin);

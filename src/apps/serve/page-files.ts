@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import type { ServerResponse } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import type { Watched } from '../../tools/stack-check/grid/replay.ts';
 
 const contentTypes: ReadonlyMap<string, string> = new Map([
   ['html', 'text/html; charset=utf-8'],
@@ -24,6 +25,8 @@ export interface PageStart {
   readonly open?: string;
   /** Whether time stands still once that file is open. */
   readonly isPaused?: boolean;
+  /** What the stage shows of it, if it replays a finding. */
+  readonly watched?: Watched | undefined;
   /** The URL of this server's run stream. */
   readonly live?: string;
 }
@@ -47,10 +50,11 @@ export function servePage(path: string, start: PageStart, response: ServerRespon
   return true;
 }
 
-function withStart(html: string, { open, isPaused, live }: PageStart): string {
+function withStart(html: string, { open, isPaused, watched, live }: PageStart): string {
   const attributes = [
     ...(open === undefined ? [] : [`data-open="${open}"`]),
     ...(isPaused === true ? ['data-paused'] : []),
+    ...(watched === undefined ? [] : [`data-watched="${encodeURIComponent(JSON.stringify(watched))}"`]),
     ...(live === undefined ? [] : [`data-live="${live}"`]),
   ];
   return html.replace('<div id="page"', `<div id="page" ${attributes.join(' ')}`);

@@ -20,7 +20,7 @@ import type { Fault } from '../../simulation/sim/fault.ts';
 import type { Inline, Lesson, Position } from '../../tools/lessons/lesson.ts';
 import type { PlayerState } from '../../tools/lessons/player.ts';
 import type { UnmetText } from '../../tools/lessons/unmet-text.ts';
-import type { Replay } from '../../tools/stack-check/grid/replay.ts';
+import type { Replay, Watched } from '../../tools/stack-check/grid/replay.ts';
 import type { PropertyEvent, PropertyView } from './property-view.ts';
 import type { TrialFocus } from './trial-focus.ts';
 
@@ -143,8 +143,8 @@ export type WorldSource =
   | { readonly kind: 'link'; readonly text: string }
   /** The live run of a server. */
   | { readonly kind: 'live'; readonly address: string }
-  /** A plan, a saved session, the output of `docker inspect`, or a stored page. */
-  | { readonly kind: 'file'; readonly name: string; readonly text: string };
+  /** A plan, a saved session, the output of `docker inspect`, or a stored page. `watched`: it replays a finding. */
+  | { readonly kind: 'file'; readonly name: string; readonly text: string; readonly watched?: Watched };
 
 export type Question =
   | { readonly about: 'completion'; readonly machine: string; readonly line: string }

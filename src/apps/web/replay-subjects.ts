@@ -8,6 +8,8 @@ export interface ReplayMoment {
   readonly now: number;
   readonly services: readonly ServiceViewModel[];
   readonly machines: readonly MachineViewModel[];
+  /** Whether the tasks that have ended are known, as they are in a small swarm. */
+  readonly hasHistory: boolean;
 }
 
 /** The first one is captioned, so that is a service that lacks tasks, if any does. */
@@ -31,9 +33,9 @@ export function isShort(service: string, { services }: ReplayMoment): boolean {
 function dataSubjects(
   service: string,
   { sources }: DataLoss,
-  { machines }: ReplayMoment,
+  { machines, hasHistory }: ReplayMoment,
 ): readonly Subject[] {
-  if (sources.length === 0) return [{ kind: 'task', name: service }];
+  if (sources.length === 0 && hasHistory) return [{ kind: 'task', name: service }];
   const existing = sources.filter((source) =>
     machines.some(({ volumes }) => volumes?.some(({ name }) => name === source)),
   );

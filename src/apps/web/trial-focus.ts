@@ -1,4 +1,4 @@
-// What the replay of a cell of the failure grid is about. A stored page of an earlier release has only the first two fields.
+// What the replay of a cell of the failure grid, or of a finding, is about. A stored page of an earlier release has only the first two fields.
 
 import type { Replay } from '../../tools/stack-check/grid/replay.ts';
 

@@ -28,6 +28,8 @@ export interface TerminalOptions {
   readonly print: (machine: string, text: string, isTyped: boolean) => void;
   /** The screen that shows the output. Default: none, and docker prints its progress line by line. */
   readonly screen?: Screen;
+  /** Formats the virtual time before the prompt of a line that is read. Default: with milliseconds. */
+  readonly formatTime?: (now: number) => string;
   /** Opens the user's editor, or returns undefined if it cannot be opened now. Default: editors fail. */
   readonly edit?: Typing['edit'];
   /** Receives each failure that a line does not handle itself. */
@@ -44,7 +46,7 @@ const gracePeriod = second;
 /** The most commands that a terminal may run while no virtual time passes. This stops busy-wait loops. */
 const maxCommandsPerInstant = 100_000;
 
-type Display = Pick<TerminalOptions, 'print' | 'screen' | 'edit'>;
+type Display = Pick<TerminalOptions, 'print' | 'screen' | 'edit' | 'formatTime'>;
 
 interface QueuedLine {
   readonly machine: string;
@@ -68,12 +70,12 @@ export class Terminals {
   /** Lines that are not read yet, for all machines, in the order they were typed. */
   #queue: QueuedLine[] = [];
 
-  constructor({ session, print, screen, edit, fill, onFailure, skipsLab, programs = {} }: TerminalOptions) {
+  constructor({ session, fill, onFailure, skipsLab, programs = {}, ...display }: TerminalOptions) {
     this.#asyncPrograms = new AsyncPrograms(programs);
     this.#onFailure = onFailure;
     this.#skipsLab = skipsLab;
     this.#session = session;
-    this.#display = { print, edit, ...(screen && { screen }) };
+    this.#display = display;
     this.#system = new LabSystem({
       session,
       tools: this.#tools,
@@ -238,6 +240,7 @@ class Terminal {
   readonly #session: Session;
   readonly #interrupt = new Interrupt();
   readonly #print: TerminalOptions['print'];
+  readonly #formatTime: (now: number) => string;
   readonly #printer: Printer;
   #login: Process | undefined;
   /** The grace period of the running command after Ctrl-C. */
@@ -248,12 +251,13 @@ class Terminal {
   constructor(
     machine: string,
     sibling: LabSystem,
-    { print, screen, edit }: Display,
+    { print, screen, edit, formatTime: format = formatTime }: Display,
     surroundings: Pick<ProgramContext, 'session' | 'tools' | 'onFailure' | 'skipsLab' | 'programs'>,
   ) {
     this.#machine = machine;
     this.#session = surroundings.session;
     this.#print = print;
+    this.#formatTime = format;
     this.#printer = new Printer((text) => print(machine, text, false), screen);
     const typing = { keyboard: this.keyboard, promptOf: this.#promptOf, edit };
     this.#system = new LabSystem(
@@ -305,7 +309,7 @@ class Terminal {
 
   #echo(text: string): void {
     const { prompt = promptAt({ host: this.#machine, cwd: scriptFolder }) } = this.keyboard;
-    const time = prompt.endsWith('$ ') ? `${formatTime(this.#session.swarm.world.now)} ` : '';
+    const time = prompt.endsWith('$ ') ? `${this.#formatTime(this.#session.swarm.world.now)} ` : '';
     // The program that reads a password ends the row itself.
     this.#print(this.#machine, this.keyboard.isSecret ? '' : `${time}${prompt}${text}\n`, true);
   }

@@ -37,9 +37,10 @@ import { WorkloadFiles } from '../run/workload-files.ts';
 import { type Catalogue, english } from '../stack-check/catalogue/english.ts';
 import { checkStack } from '../stack-check/check.ts';
 import { fixStack } from '../stack-check/fixes/check-with-fixes.ts';
+import type { Watched } from '../stack-check/grid/replay.ts';
 import { reportText } from '../stack-check/report/text.ts';
 import { verdictOf } from '../stack-check/result.ts';
-import { findingPlan, numberedFinding, showFinding } from '../stack-check/show.ts';
+import { findingReplay, numberedFinding, showFinding } from '../stack-check/show.ts';
 import { hasFailed } from '../sweep/outcome.ts';
 import { Sweep } from '../sweep/sweep.ts';
 import { type ReplayRequest, readRequest, runUsage, stackOf, testOf } from './replay-request.ts';
@@ -259,6 +260,8 @@ async function checkStackFile(
 export interface Replay {
   readonly name: string;
   readonly plan: Plan;
+  /** Only for a finding. */
+  readonly watched?: Watched;
 }
 
 /** The command in the playground, which also repeats runs. */
@@ -281,8 +284,8 @@ export async function* pageProgram(
     if (command === 'tolerance') throw new ScenarioFailure(t.noTolerance);
     const request = readRequest(args, call, t);
     yield;
-    const { plan, status } = await (playsFinding ? finding(request) : repeat(request, call, t));
-    onReplay({ name: `${command} ${request.file}`, plan });
+    const { status, ...replay } = await (playsFinding ? finding(request) : repeat(request, call, t));
+    onReplay({ name: `${command} ${request.file}`, ...replay });
     call.output.print(`${t.isOnBranch}\n`);
     return status;
   } catch (error) {
@@ -292,8 +295,7 @@ export async function* pageProgram(
   }
 }
 
-interface Repeated {
-  readonly plan: Plan;
+interface Repeated extends Omit<Replay, 'name'> {
   readonly status: number;
 }
 
@@ -329,5 +331,5 @@ async function stackTest({ file, text, flags }: ReplayRequest): Promise<Test> {
 async function finding({ file, text, flags }: ReplayRequest): Promise<Repeated> {
   const result = await checkStack({ ...stackOf(file, text), env: new Map() });
   const number = Number(flags.get('--play')?.at(-1));
-  return { plan: await findingPlan(numberedFinding(result, '--play', number), result), status: 0 };
+  return { ...(await findingReplay(numberedFinding(result, '--play', number), result)), status: 0 };
 }

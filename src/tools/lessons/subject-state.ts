@@ -15,6 +15,7 @@ import type {
 import type { Subject, SubjectKind } from './subject.ts';
 import { type NetworkState, networkState, type RequestState, requestState } from './subject-network.ts';
 import { type EntryState, entryState, type RaftEvent, type VoteState, voteState } from './subject-raft.ts';
+import { type SettingsState, settingsState } from './subject-settings.ts';
 
 export interface SubjectWorld {
   readonly picture: ViewModel;
@@ -70,6 +71,7 @@ export type SubjectState =
     }
   | { readonly kind: 'update'; readonly service: ServiceViewModel }
   | { readonly kind: 'message'; readonly messages: ViewModel['messages'] }
+  | SettingsState
   | VoteState
   | EntryState
   | NetworkState
@@ -113,6 +115,14 @@ const finders: Readonly<Record<SubjectKind, Finder>> = {
   update: (name, { picture }) => {
     const service = serviceNamed(name, picture);
     return service && { kind: 'update', service };
+  },
+  'update-settings': (name, { picture }) => {
+    const service = serviceNamed(name, picture);
+    return service && settingsState('update', service);
+  },
+  'rollback-settings': (name, { picture }) => {
+    const service = serviceNamed(name, picture);
+    return service && settingsState('rollback', service);
   },
   vote: (_name, { picture, raftEvents }) => voteState(picture, raftEvents),
   message: (_name, { picture: { managers, messages } }) =>

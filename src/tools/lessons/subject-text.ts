@@ -12,6 +12,7 @@ import { type Caption, counted, listed } from './caption.ts';
 import type { SubjectKind } from './subject.ts';
 import { networkCaption, packetCaption, requestCaption } from './subject-network.ts';
 import type { EntryState, VoteState } from './subject-raft.ts';
+import { settingsCaption } from './subject-settings.ts';
 import type { Placement, SubjectState, VolumeCopy } from './subject-state.ts';
 
 type State<Kind> = SubjectState & { readonly kind: Kind };
@@ -43,6 +44,8 @@ export function captionOf(state: SubjectState): Caption {
       return quorumCaption(state);
     case 'update':
       return updateCaption(state.service);
+    case 'settings':
+      return settingsCaption(state);
     case 'vote':
       return voteCaption(state);
     case 'message':
@@ -66,6 +69,8 @@ const nouns: Readonly<Record<SubjectKind, Caption>> = {
   service,
   image: service,
   update: service,
+  'update-settings': service,
+  'rollback-settings': service,
   stack: { en: 'stack', zh: '堆栈' },
   task: { en: 'task of', zh: '任务' },
   logs: { en: 'task of', zh: '任务' },

@@ -27,6 +27,9 @@ const kinds = {
   file: { name: 'FILE', view: 'machines' },
   quorum: { name: undefined, view: 'machines' },
   update: { name: 'SERVICE', view: 'update' },
+  /** Its `--update-` options. */
+  'update-settings': { name: 'SERVICE', view: 'machines' },
+  'rollback-settings': { name: 'SERVICE', view: 'machines' },
   /** The latest election. */
   vote: { name: undefined, view: 'raft' },
   /** The Raft messages in flight. */

@@ -15,6 +15,7 @@ import { planToVerdict, play } from '../run/plan.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
 import type { Finding } from './finding.ts';
 import { findingProperties } from './finding-properties.ts';
+import type { Watched } from './grid/replay.ts';
 import { localizeFinding } from './localize.ts';
 import { printable } from './report/format.ts';
 import type { StackResult } from './result.ts';
@@ -80,20 +81,33 @@ function serviceOf(event: StoreEvent): string | undefined {
   return undefined;
 }
 
-/** Its plan, with the first property that its trial violates. Some findings have none, such as two writers of one volume. */
-export async function findingPlan(finding: Finding, result: Pick<StackResult, 'services'>): Promise<Plan> {
+/** Its plan gets the first property that its trial violates. Some findings have none, such as two writers of one volume. */
+export async function findingReplay(
+  finding: Finding,
+  result: Pick<StackResult, 'services'>,
+): Promise<{ readonly plan: Plan; readonly watched: Watched }> {
   const { trialStart } = finding;
   const { fullName = '' } = result.services.find(({ name }) => name === finding.service) ?? {};
-  const { plan } =
-    finding.promise === 'data' ? await withSampleData(finding.plan, fullName, trialStart) : finding;
+  const sample =
+    finding.promise === 'data' ? await withSampleData(finding.plan, fullName, trialStart) : undefined;
+  const { plan } = sample ?? finding;
+  const watched: Watched = {
+    service: finding.promise === 'commands' ? '' : fullName,
+    route: [],
+    about: finding.promise === 'change' ? 'update' : 'tasks',
+  };
   const first = plan.lines.filter(({ at }) => parseDuration(at) < trialStart).length;
   const at = plan.lines[first]?.at ?? plan.until ?? '0s';
   for (const text of findingProperties(finding, result)) {
     const lines = plan.lines.toSpliced(first, 0, { at, type: propertyLine(text) });
     const judged = await planToVerdict({ ...plan, lines }, { skipsRepair: true });
-    if (judged.failure?.verdict === 'violated') return judged.plan;
+    if (judged.failure?.verdict !== 'violated') continue;
+    return {
+      plan: judged.plan,
+      watched: sample ? { ...watched, about: 'data', written: sample.places } : watched,
+    };
   }
-  return plan;
+  return { plan, watched };
 }
 
 /** Long enough to reach the disk before the trial's first fault. */

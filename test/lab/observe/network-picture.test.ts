@@ -88,7 +88,7 @@ test('a packet from container to container is wrapped, and has no DNS or virtual
     Overlay network shop  api.1 10.0.1.3 on worker2
     ✓ inner.1 → 10.0.1.3:80 → api.1: HTTP 200"
   `);
-  const names = { networks: [], services: [], machines: [] };
+  const names = { networks: [], owners: [], machines: [] };
   const steps = requests.flatMap((request) => request.steps);
   const map = focusedMap(networkMap(run.swarm), steps, { showsRequests: true, showsPacket: true, ...names });
   expect(map).toMatchObject({

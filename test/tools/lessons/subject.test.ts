@@ -44,6 +44,21 @@ test('a task that has moved is away from its data', async () => {
   ]);
 });
 
+test('a service has update settings and rollback settings', async () => {
+  const commands = [
+    'lab cluster --managers 1 --workers 0',
+    'docker service create -d --name a nginx',
+    'docker service create -d --name b --update-parallelism 0 --update-failure-action rollback --rollback-monitor 1m --rollback-max-failure-ratio .2 nginx',
+  ];
+  expect(await captions(commands, ['update-settings a', 'update-settings b', 'rollback-settings b'])).toEqual(
+    [
+      'An update of a replaces 1 task at a time, monitors each for 5 s, and pauses after a failure.',
+      'An update of b replaces all tasks at a time, monitors each for 5 s, and rolls back after a failure.',
+      'A rollback of b replaces 1 task at a time, monitors each for 60 s, and pauses after too many failures.',
+    ],
+  );
+});
+
 test('the entry of a leader that is cut off is not committed, and then conflicts', async () => {
   const commands = [
     'lab cluster --managers 3 --workers 0',

@@ -3,7 +3,7 @@
 import { planText } from '../../../lab/session/plan/read.ts';
 import type { PlaygroundLink } from '../../../tools/report/playground-link.ts';
 import type { StackResult } from '../../../tools/stack-check/result.ts';
-import { findingPlan, numberedFinding } from '../../../tools/stack-check/show.ts';
+import { findingReplay, numberedFinding } from '../../../tools/stack-check/show.ts';
 import { linkToPlan } from '../links.ts';
 import { type PageFlags, servePlayground } from '../play.ts';
 
@@ -12,9 +12,9 @@ import { type PageFlags, servePlayground } from '../play.ts';
  * @throws ScenarioFailure if there is no such finding
  */
 export async function playFinding(result: StackResult, number: number, flags: PageFlags): Promise<number> {
-  const plan = await findingPlan(numberedFinding(result, '--play', number), result);
+  const { plan, watched } = await findingReplay(numberedFinding(result, '--play', number), result);
   return await servePlayground(
-    { name: `finding-${number}.json`, text: planText(plan), isPaused: true },
+    { name: `finding-${number}.json`, text: planText(plan), isPaused: true, watched },
     flags,
   );
 }
@@ -22,7 +22,9 @@ export async function playFinding(result: StackResult, number: number, flags: Pa
 /** One for each finding. */
 export async function findingLinks(address: string, result: StackResult): Promise<readonly PlaygroundLink[]> {
   const links: PlaygroundLink[] = [];
-  for (const finding of result.weaknesses)
-    links.push(await linkToPlan(address, await findingPlan(finding, result), { skipsRepair: true }));
+  for (const finding of result.weaknesses) {
+    const { plan } = await findingReplay(finding, result);
+    links.push(await linkToPlan(address, plan, { skipsRepair: true }));
+  }
   return links;
 }

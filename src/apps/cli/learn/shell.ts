@@ -1,7 +1,6 @@
 // The shell in which a lesson is played: a player and its session, connected to a console.
 
 import { noColour } from '../../../lab/base/screen.ts';
-import { formatTime } from '../../../lab/base/time.ts';
 import type { Answer } from '../../../lab/bash/interact.ts';
 import { RequestTraces } from '../../../lab/observe/view-model/network/request-traces.ts';
 import { endLine, interruptLine } from '../../../lab/session/plan/command-history.ts';
@@ -13,6 +12,7 @@ import { type Lesson, matchesOutput, type Position, type SourceLine } from '../.
 import { clockTime } from '../../../tools/lessons/moments.ts';
 import { LessonPlayer } from '../../../tools/lessons/player.ts';
 import { pictureRows } from '../../../tools/lessons/subject-picture.ts';
+import { fittedTable } from '../../../tools/lessons/table.ts';
 
 /** Virtual microseconds per wall-clock millisecond: a minute per second, as in `swarmlab shell`. */
 const rate = 60_000;
@@ -39,6 +39,7 @@ export class LessonShell {
       print: (_machine, text, isTyped) => this.#print(text, isTyped),
       edit: (request) => (this.#isOpen ? console.edit?.(request) : undefined),
       onFailure: (_machine, failure) => this.player.onFailure(failure),
+      formatTime: clockTime,
       ...(screen && { screen }),
     });
     this.player = new LessonPlayer(lesson, {
@@ -136,14 +137,21 @@ export class LessonShell {
     if (isTyped) this.#isEchoed = false;
     if (!isTyped) this.#hiddenOutput?.push(text);
     if (!isShown || this.#hiddenOutput !== undefined) return;
-    const { paint = noColour } = this.#console.screen ?? {};
-    const highlighted = (line: string): string =>
-      !isTyped && this.highlights.some((each) => matchesOutput(each.text, line))
-        ? paint('yellow', line)
-        : line;
-    // The echo of a line has the time of the prompt in `ask`.
-    const shown = isTyped ? text.replace(formatTime(this.now), clockTime(this.now)) : text;
-    this.#console.out(shown.replace(/.+/g, highlighted));
+    this.#console.out(isTyped ? text : this.#formatted(text));
+  }
+
+  /** Fits a table to the screen, and highlights lines. */
+  #formatted(output: string): string {
+    const { screen } = this.#console;
+    if (screen === undefined) return output;
+    const lines = output.split('\n');
+    const fitted = fittedTable(lines, screen.columns());
+    return lines
+      .map((line, i) => {
+        const isHighlighted = line !== '' && this.highlights.some((each) => matchesOutput(each.text, line));
+        return isHighlighted ? screen.paint('yellow', fitted[i] ?? line) : fitted[i];
+      })
+      .join('\n');
   }
 
   /** Follows the wall clock while a command runs on a screen, and lets the console handle Ctrl-C. */

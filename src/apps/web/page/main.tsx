@@ -28,12 +28,13 @@ function followLessonLink(): void {
   if (isLessonLink(hash)) withLessons(({ openLink }) => openLink(hash));
 }
 
-async function firstOf({ open, live }: DOMStringMap): Promise<WorldSource> {
+async function firstOf({ open, watched, live }: DOMStringMap): Promise<WorldSource> {
   // A server names its own world in a data attribute.
   if (live !== undefined) return { kind: 'live', address: new URL(live, location.href).href };
   if (open !== undefined) {
     const name = decodeURIComponent(open.replace(/.*\//, ''));
-    return { kind: 'file', name, text: await (await fetch(open)).text() };
+    const text = await (await fetch(open)).text();
+    return { kind: 'file', name, text, watched: watched && JSON.parse(decodeURIComponent(watched)) };
   }
   const text = await lastWorld();
   return text === undefined ? firstWorld : { kind: 'file', name: 'page', text };

@@ -13,6 +13,7 @@ import {
   type Position,
   sectionAt,
 } from '../../../tools/lessons/lesson.ts';
+import { clockTime } from '../../../tools/lessons/moments.ts';
 import { LessonError, parseLesson } from '../../../tools/lessons/parse.ts';
 import { LessonPlayer, stepTimeout, type Unmet } from '../../../tools/lessons/player.ts';
 import { priceText } from '../../../tools/lessons/price-text.ts';
@@ -115,6 +116,7 @@ export class LessonRun {
     const run = new Run({ kind: 'cluster', beginning: lessonWorld(lesson, seed) });
     this.run = run;
     run.isEnglish = lesson.language === 'en';
+    run.formatTime = clockTime;
     this.#player = new LessonPlayer(lesson, {
       session: run.session,
       terminals: run.terminals,

@@ -1,7 +1,6 @@
 // The worker's side of the page: takes its messages, advances the branch that is shown, and sends frames. The
 // caller owns the clock and calls `turn` repeatedly.
 
-import { formatTime } from '../../../lab/base/time.ts';
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
 import type { UpdateViewModel } from '../../../lab/observe/view-model/update-view.ts';
 import type { ViewModel } from '../../../lab/observe/view-model/view-model.ts';
@@ -241,7 +240,9 @@ export class Playground {
     const { replay } = run;
     if (replay === undefined) return;
     run.replay = undefined;
-    this.#branches.all.push({ name: replay.name, run: await runOf(replay.plan, run.files) });
+    const { name, plan, watched } = replay;
+    const replayed = await runOf(plan, run.files);
+    this.#branches.all.push({ name, run: replayed, ...(watched && { trial: focusOf(watched, replayed) }) });
     this.#beside = undefined;
     this.#pace.speed = 0;
     this.#show(this.#branches.all.length - 1);
@@ -349,7 +350,7 @@ export class Playground {
     const index = found < 0 ? this.#branches.all.length : found;
     this.#questions.cancelWhatIf();
     const { run } = opened;
-    this.#branches.all[index] = { name, run, trial: focusOf(replay, run, sample?.places) };
+    this.#branches.all[index] = { name, run, trial: focusOf({ ...replay, written: sample?.places }, run) };
     this.#beside = undefined;
     this.#show(index);
     if (skipsWaits) {
@@ -386,7 +387,8 @@ export class Playground {
       await (lesson ?? run).advance(run.now, () => !run.terminals.isComputing);
       return;
     }
-    const echo = `${clicked ? clickMark : ''}${formatTime(run.now)} ${prompt ?? `${machine}:~$ `}${text}\n`;
+    const time = this.#branches.run.formatTime(run.now);
+    const echo = `${clicked ? clickMark : ''}${time} ${prompt ?? `${machine}:~$ `}${text}\n`;
     if (isPresent) run.print(machine, echo + output);
     else this.#terminals.showQuery(machine, echo + output);
   }

@@ -4,6 +4,7 @@ import type { Language } from '../../../lab/base/language.ts';
 import type { Screen } from '../../../lab/base/screen.ts';
 import { scriptFolder } from '../../../lab/base/script-folder.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
+import { formatTime } from '../../../lab/base/time.ts';
 import type { Translation } from '../../../lab/base/translation.ts';
 import type { CommandFailure } from '../../../lab/bash/shell.ts';
 import { RequestTraces } from '../../../lab/observe/view-model/network/request-traces.ts';
@@ -91,6 +92,8 @@ export class Run {
   };
   /** An English lesson expects English output, also on the Chinese page. */
   isEnglish = false;
+  /** Formats the time before a prompt. */
+  formatTime = formatTime;
   base: Base;
   lines: TypedLine[] = [];
   /** Set if this run only mirrors the run of a server. */
@@ -123,6 +126,7 @@ export class Run {
       },
       onFailure: (_machine, failure) => this.onFailure?.(failure),
       screen: this.screen,
+      formatTime: (now) => this.formatTime(now),
       programs: {
         swarmlab: swarmlab((replay) => {
           this.replay = replay;

@@ -1,6 +1,6 @@
 // What to watch in the replay of a trial of the stack check, and from when.
 
-import type { Replay } from '../../../tools/stack-check/grid/replay.ts';
+import type { Replay, Watched } from '../../../tools/stack-check/grid/replay.ts';
 import { type DataPlace, dataPlacesOf } from '../../../tools/stack-check/sample-data.ts';
 import { violationsIn } from '../property-view.ts';
 import type { DataLoss, TrialFocus } from '../trial-focus.ts';
@@ -14,12 +14,7 @@ export function startOf({ from, about }: Replay): number {
   return from - (about === 'data' ? 1 : leadIn);
 }
 
-/** @param written where the replay has written data; undefined if it is not about data */
-export function focusOf(
-  { service, route, about }: Replay,
-  run: Run,
-  written: readonly DataPlace[] | undefined,
-): TrialFocus {
+export function focusOf({ service, route, about, written }: Watched, run: Run): TrialFocus {
   const loss = written && lossIn(run, service, written);
   return { service, route, about, until: run.now, lines: run.lines.length, ...(loss && { loss }) };
 }

@@ -13,9 +13,11 @@ import { isInspectOutput } from '../../../lab/setup/real-swarm/read.ts';
 import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
 import { planToVerdict } from '../../../tools/run/plan.ts';
+import type { Watched } from '../../../tools/stack-check/grid/replay.ts';
 import type { Answers, Notice, Question, UserFile, WorldSource } from '../protocol.ts';
 import type { TrialFocus } from '../trial-focus.ts';
 import { type Base, Run, type TypedLine } from './run.ts';
+import { focusOf } from './trial.ts';
 
 /** A run with its name and origin. */
 export interface PageBranch {
@@ -25,7 +27,7 @@ export interface PageBranch {
   line?: string;
   /** Whether lessons are played on it. The next lesson replaces it. */
   readonly isLesson?: boolean;
-  /** Set if it replays a trial of the stack check. The next trial replaces it. */
+  /** Set if it replays a cell or a finding of the stack check. The next cell replaces it. */
   readonly trial?: TrialFocus;
   /** The journal length up to which the branch has changed nothing. Absent once it has its final name. */
   unchangedUntil?: number | undefined;
@@ -63,7 +65,7 @@ export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>):
         return isSame ? opened : { ...opened, notice: { what: 'differs', release: by } };
       }
       case 'file':
-        return await openFile(source.text);
+        return withFocus(await openFile(source.text), source.watched);
     }
   } catch (error) {
     if (error instanceof NewerLink) return { notice: { what: 'newer', release: error.release } };
@@ -72,6 +74,12 @@ export async function openWorld(source: Exclude<WorldSource, { kind: 'live' }>):
     const bug = error instanceof ScenarioFailure ? '' : 'replaying it failed with an internal error: ';
     return { notice: { what: 'damaged', reason: place + bug + error.message } };
   }
+}
+
+function withFocus(opened: OpenedWorld, watched: Watched | undefined): OpenedWorld {
+  const [branch] = opened.branches ?? [];
+  if (watched === undefined || branch === undefined) return opened;
+  return { branches: [{ ...branch, trial: focusOf(watched, branch.run) }] };
 }
 
 async function openFile(text: string): Promise<OpenedWorld> {

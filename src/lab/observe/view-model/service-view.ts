@@ -85,6 +85,8 @@ export function storedService(state: Reader, service: Service): StoredService {
       ...(isUpdating && formerImage !== undefined && formerImage !== image && { formerImage }),
       ports: (endpoint?.ports ?? []).map(({ publishedPort }) => publishedPort),
       ...(updateStatus && { update: updateStatus.state }),
+      ...(spec.update && { updateConfig: spec.update }),
+      ...(spec.rollback && { rollbackConfig: spec.rollback }),
       ...(unscheduled.length > maxUnscheduled && { unlisted: unscheduled.length - maxUnscheduled }),
       ...(pending && { pending }),
     },

@@ -2,6 +2,7 @@
 // All times are virtual, in microseconds.
 
 import type { Rejection } from '../../../simulation/manager/scheduler/filter.ts';
+import type { UpdateConfig } from '../../../simulation/model/spec.ts';
 
 /** The whole world. The inherited fields describe the swarm with the most machines, and are empty if there is none. */
 export interface ViewModel extends SwarmView {
@@ -387,6 +388,9 @@ export interface ServiceViewModel {
     | 'rollback_started'
     | 'rollback_paused'
     | 'rollback_completed';
+  /** Each is absent if its spec has no such block. */
+  readonly updateConfig?: UpdateConfig;
+  readonly rollbackConfig?: UpdateConfig;
   /** While an update or rollback is in progress or paused: how many of `running` have the new spec. */
   readonly updated?: number;
   /** The number of its unscheduled tasks that `waiting` leaves out, because there can be thousands. */

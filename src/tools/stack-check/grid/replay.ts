@@ -2,7 +2,7 @@
 
 import { propertyLine } from '../../../lab/properties/lines.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
-import { withLinesAt } from '../sample-data.ts';
+import { type DataPlace, withLinesAt } from '../sample-data.ts';
 
 export interface Replay {
   /** That of the trial, which all of its cells share. */
@@ -16,6 +16,12 @@ export interface Replay {
   readonly route: readonly string[];
   /** What to watch of that service. */
   readonly about: 'data' | 'update' | 'tasks';
+}
+
+/** What the playground shows of the replay of a cell or a finding. */
+export interface Watched extends Pick<Replay, 'service' | 'route' | 'about'> {
+  /** Where the replay has written data, if it is about data. */
+  readonly written?: readonly DataPlace[] | undefined;
 }
 
 export function replayPlan({ plan, from, properties }: Replay): Plan {

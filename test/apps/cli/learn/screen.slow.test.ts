@@ -138,6 +138,23 @@ test('a task lists its goal, the evidence is one command away, and the ending wa
   expect(ending).toContain('Takeaway');
 });
 
+test('a table of docker fits the screen, and keeps its values', async () => {
+  const lines = [
+    `docker service create -d --name bad --restart-condition none alpine sh -c 'exit 1'; lab wait 20s`,
+    'docker service ps bad web',
+    'docker node ls',
+    'docker service ls',
+    'docker ps',
+  ];
+  const outputs: string[] = [];
+  const lesson = parseLesson('a.md', lessonText(fence('sh until', 'test -f done')));
+  await play(lesson, (output) => lines[outputs.push(output) - 1], screen);
+  const tables = outputs.slice(2).join('');
+  expect(tables.split('\n').filter((line) => widthOf(line) > columns)).toEqual([]);
+  expect(tables).toMatch(/ bad\.1 .* Failed .*\n +ERROR: "task: non-zero exit \(1\)"\n/);
+  expect(tables).toMatch(/… \* +manager1 +Ready +Active +Leader/);
+});
+
 test.each(['en', 'zh'] as const)('the list fits the screen in %s', (language) => {
   const lessons = new Map([
     ['01-first-service', { step: 1, done: true }],

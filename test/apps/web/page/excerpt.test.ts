@@ -18,8 +18,8 @@ test('an expected row comes with the header of its own table', () => {
   const output = `DRIVER    VOLUME NAME\nlocal     data\n${tasks}`;
   expect(excerptOf(output, [{ line: 1, text: 'web.1 ... Shutdown' }])).toEqual({
     lines: [
-      { text: 'ID  NAME  NODE  DESIRED STATE  ERROR', isExpected: false },
-      { text: 'jpia0…  \\_ web.1  manager1  Shutdown', isExpected: true },
+      { text: 'ID      NAME       NODE      DESIRED', isExpected: false },
+      { text: 'jpia0…   \\_ web.1  manager1  Shutdown', isExpected: true },
     ],
     full: output.trimEnd(),
   });

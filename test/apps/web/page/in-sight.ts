@@ -49,3 +49,22 @@ export function outOfSight(
     { required, optional },
   );
 }
+
+/** The texts below an element that are drawn smaller than a number of pixels, one for each size. */
+export function smallTexts(page: Page, selector: string, minSize: number): Promise<string[]> {
+  return page.evaluate(
+    ({ selector, minSize }) => {
+      const bySize = new Map<string, string>();
+      for (const element of document.querySelectorAll(`${selector} :not(.unseen, .unseen *)`)) {
+        const hasText = [...element.childNodes].some((node) => node instanceof Text && node.data.trim());
+        if (!hasText || !element.checkVisibility()) continue;
+        const scale =
+          element instanceof SVGGraphicsElement ? element.getScreenCTM()?.a : element.currentCSSZoom;
+        const size = Number.parseFloat(getComputedStyle(element).fontSize) * (scale ?? 1);
+        if (size > 0 && size < minSize) bySize.set(size.toFixed(1), element.textContent ?? '');
+      }
+      return [...bySize].map(([size, text]) => `${size} px: ${text.slice(0, 20)}`);
+    },
+    { selector, minSize },
+  );
+}

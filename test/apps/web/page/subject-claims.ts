@@ -128,6 +128,8 @@ export function drawingOf({ kind }: Subject): string {
     file: '.file',
     quorum: '.quorum',
     update: '.lanes',
+    'update-settings': '.options',
+    'rollback-settings': '.options',
     vote: '.ring-box, .election',
     message: '.in-flight li',
     entry: '.log th.marked',

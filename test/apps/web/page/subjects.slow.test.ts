@@ -1,6 +1,7 @@
 // At the end of each lesson step, its subject is drawn, in sight, and in the state that its goal and its answer name.
 // `SHOTS=folder` keeps screenshots.
 
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
@@ -18,19 +19,23 @@ import {
 } from '../../../../src/tools/lessons/lesson.ts';
 import { subjectLine } from '../../../../src/tools/lessons/subject.ts';
 import { variantOf } from '../../../../src/tools/lessons/variant.ts';
+import type { Watched } from '../../../../src/tools/stack-check/grid/replay.ts';
 import { isFullRun } from '../../../full-run.ts';
 import { barriers, describePage } from './in-browser.ts';
-import { outOfSight, resize, sizes } from './in-sight.ts';
+import { outOfSight, resize, sizes, smallTexts } from './in-sight.ts';
 import { answers, type Claim, drawingOf, goalClaims } from './subject-claims.ts';
 
 const { SHOTS: shots } = process.env;
 const laptop = { viewport: sizes.laptop, reducedMotion: 'reduce' } as const;
+/** In pixels. */
+const minTextSize = { laptop: 9, phone: 10 };
 
 /** `name` is such as `3:2` for a step, and `3:2:1` for its first what-if branch. */
 interface Stop {
   readonly name: string;
   readonly link: string;
   readonly section: Section;
+  readonly isWhatIf: boolean;
 }
 
 function lessonOf(id: string, language: Language): Lesson {
@@ -47,13 +52,16 @@ function stopsOf(id: string, lesson: Lesson): Stop[] {
     })),
   ].map(({ section, position: [step, whatIf] }) => ({
     section,
+    isWhatIf: whatIf !== undefined,
     name: [id, step, whatIf].filter(Boolean).join(':'),
     link: `#lesson=${id}&step=${step}${whatIf ? `&what-if=${whatIf}` : ''}`,
   }));
 }
 
-async function play(page: Page, { link, section }: Stop, language: Language): Promise<void> {
-  await page.evaluate((hash) => location.assign(hash), link);
+/** A link replays the lesson from its start, so a step is reached from the one before it if that is open. */
+async function play(page: Page, { link, section }: Stop, isNext: boolean, language: Language): Promise<void> {
+  if (isNext) await page.locator('.lesson .main').click();
+  else await page.evaluate((hash) => location.assign(hash), link);
   await page.getByRole('heading', { level: 2, name: plainText(section.title), exact: true }).waitFor();
   await page.locator('.lesson[data-phase="working"] .buttons [aria-haspopup]').click();
   await page.getByRole('menuitem', { name: { en, zh }[language].solve }).click();
@@ -78,17 +86,20 @@ async function problemsAt(page: Page, { name, section }: Stop, language: Languag
     ...(questionOf(section) ? ['.lesson .grade', '.lesson .reason > :first-child'] : []),
   ];
   const problems: string[] = [];
-  for (const device of ['laptop', 'phone'] as const) {
+  // A change of the layout is slow, so the present one comes first.
+  const devices = ['laptop', 'phone'] as const;
+  const isPhone = page.viewportSize()?.width === sizes.phone.width;
+  for (const device of isPhone ? devices.toReversed() : devices) {
     await resize(page, device);
     const hidden = await outOfSight(page, required, [
       '.scene',
       '.scene :is(.node, .task, .file, .ring .who)',
     ]);
-    problems.push(...hidden.map((problem) => `${device}: ${problem}`));
+    const small = await smallTexts(page, '.scene', minTextSize[device]);
+    problems.push(...[...hidden, ...small].map((problem) => `${device}: ${problem}`));
     if (shots !== undefined)
       await page.screenshot({ path: join(shots, `${name.replaceAll(':', '-')}-${language}-${device}.png`) });
   }
-  await resize(page, 'laptop');
   if (language === 'zh') return problems;
   return [...problems, ...(await falseClaims(page, [...goalClaims(section), ...(answers[name] ?? [])]))];
 }
@@ -115,7 +126,7 @@ test('every step of the course has a subject, and every question the claims of i
   );
 });
 
-describePage('subjects', 'vite.web.config.ts', (open) => {
+describePage('subjects', 'vite.web.config.ts', (open, folder) => {
   test.each(isFullRun ? allTours : someTours)(
     'lesson %s (%s) shows the subject of each step',
     async (id, language, steps) => {
@@ -124,8 +135,8 @@ describePage('subjects', 'vite.web.config.ts', (open) => {
       );
       const page = await open(stops[0]?.link ?? '', { ...laptop, locale: language });
       const problems: string[] = [];
-      for (const stop of stops) {
-        await play(page, stop, language);
+      for (const [i, stop] of stops.entries()) {
+        await play(page, stop, steps === 'all' && i > 0 && !stop.isWhatIf, language);
         const found = await problemsAt(page, stop, language);
         problems.push(...found.map((problem) => `${stop.name} ${problem}`));
       }
@@ -133,6 +144,31 @@ describePage('subjects', 'vite.web.config.ts', (open) => {
     },
     600_000,
   );
+
+  test('a finding in a large swarm is shown on the machines that it concerns most', async () => {
+    const page = await open('', laptop);
+    const plan = {
+      swarmlab: 'plan',
+      cluster: { managers: 1, workers: 13 },
+      lines: [
+        { at: '0s', type: 'docker service create -d --name agent --mode global nginx' },
+        { at: '0s', type: 'docker service create -d --name other nginx' },
+        { at: '10s', type: 'lab crash worker13' },
+      ],
+      until: '11s',
+    };
+    // As `swarmlab check --play` serves it.
+    const watched: Watched = { service: 'agent', route: [], about: 'tasks' };
+    const start = `data-open="plan.json" data-paused data-watched="${encodeURIComponent(JSON.stringify(watched))}"`;
+    const html = readFileSync(join(folder, 'index.html'), 'utf8').replace('id="page"', `id="page" ${start}`);
+    await page.route('**/', (route) => route.fulfill({ contentType: 'text/html', body: html }));
+    await page.route('**/plan.json', (route) => route.fulfill({ json: plan }));
+    await page.reload();
+    await page.locator('#stage[data-subject="service agent"] .node.off[data-machine="worker13"]').waitFor();
+    expect(await outOfSight(page, ['.scene .node'])).toEqual([]);
+    expect(await page.locator('.task').count()).toBe(7);
+    expect(await page.locator('.hosts > p').textContent()).toBe(t.otherMachines(7));
+  });
 
   test('a scene fills the stage, and leaves out other services until they are asked for', async () => {
     const page = await open('#lesson=4&step=4', laptop);

@@ -90,6 +90,16 @@ test("the terminal shows the setup without the conditions' functions", async () 
   expect(output).not.toContain('count()');
 });
 
+test('the prompts of a lesson have whole seconds', async () => {
+  const { output, type } = await openLesson(scaling);
+  await type('docker service ls');
+  await type('docker service scale -d web=2');
+  expect(output()).toMatch(
+    /\d\d:\d\d manager1:~\$ docker service ls.*:\d\d manager1:~\$ docker service scale/s,
+  );
+  expect(output()).not.toMatch(/\.\d{3} manager1:/);
+});
+
 test('a wait for a goal that is out of reach ends, and shows what was found', async () => {
   const { view, frame, act } = await openLesson(scaling, 1);
   await act({ do: 'wait' });
@@ -220,11 +230,13 @@ test('a campaign shows its line at once and stops at Ctrl-C, or else reports its
 });
 
 test('the command with which a stack report ends replays its finding', async () => {
-  const { type, output } = await openLesson(scaling);
+  const { type, output, branches } = await openLesson(scaling);
   await type(
     `echo 'services: {web: {image: nginx, deploy: {placement: {constraints: [node.role==nobody]}}}}' > shop.yml`,
   );
   await type('swarmlab check shop.yml --show 1');
   expect(output()).toMatch(/\nwhen .*shop_web/s);
   expect(output()).not.toContain('usage');
+  await type('swarmlab check shop.yml --play 1');
+  expect(branches()?.branches.at(-1)?.trial).toMatchObject({ service: 'shop_web', about: 'tasks' });
 });

@@ -55,7 +55,12 @@ async function click(cell: GridCell | undefined): Promise<Visit> {
 /** What the stage shows at this moment. */
 function stageOf({ trial, frame: { now = 0, picture }, machines }: Visit) {
   assert(trial !== undefined);
-  const moment = { now, machines, services: picture?.services ?? [] };
+  const moment = {
+    now,
+    machines,
+    services: picture?.services ?? [],
+    hasHistory: picture?.history !== undefined,
+  };
   return {
     subjects: replaySubjects(trial, moment).map(({ kind, name }) => `${kind} ${name}`),
     data: trial.loss && dataStateOf(trial.loss, moment),

@@ -21,7 +21,7 @@ const essentials: Readonly<Record<ViewName, string>> = {
 
 /** Below the last, the smallest text is no longer legible. */
 const scales = [1, 0.95, 0.9, 0.85, 0.8];
-const sceneScales = [2.4, 2.1, 1.85, 1.65, 1.5, 1.35, 1.2, 1.1, 1, 0.9, 0.8, 0.7, 0.65];
+const sceneScales = [2.4, 2.1, 1.85, 1.65, 1.5, 1.35, 1.2, 1.1, 1, 0.95, 0.9, 0.85];
 /** Pixels that stay free for the outline of what a lesson names. */
 const margin = 4;
 

@@ -43,13 +43,16 @@ export function Step(step: StepProps): JSX.Element {
     const box = text.current;
     const find = (selector: string) => [...(box?.querySelectorAll(selector) ?? [])].at(-1);
     const next = state.commandsRun > 0 ? find('button.typed') : undefined;
-    if (phase !== 'working') find('.result')?.scrollIntoView({ block: 'start' });
-    else
-      (
-        find(view.unmet !== undefined && hintsShown === seenHints.current ? '.unmet' : '.hint, .solution') ??
-        next
-      )?.scrollIntoView({ block: 'nearest' });
+    const isUnmet = view.unmet !== undefined && hintsShown === seenHints.current;
     seenHints.current = hintsShown;
+    if (phase === 'working') {
+      (find(isUnmet ? '.unmet' : '.hint, .solution') ?? next)?.scrollIntoView({ block: 'nearest' });
+      return undefined;
+    }
+    // It reports the present size too. On a phone, the picture may take some of the room later.
+    const sizes = new ResizeObserver(() => find('.result')?.scrollIntoView({ block: 'start' }));
+    if (box !== null) sizes.observe(box);
+    return () => sizes.disconnect();
   }, [phase, hintsShown, state.showsSolution, view.unmet === undefined, view.isDriving]);
   return (
     <div class="lesson" data-phase={isPreparing.value ? 'preparing' : phase}>

@@ -14,7 +14,8 @@ const typedLines = computed(() => marks.value.timelineEvents.filter(({ what }) =
 const focus = computed((): ReplayFocus | undefined => {
   const trial = shownTrial.value;
   if (trial === undefined || typedLines.value > (trial.lines ?? 0)) return undefined;
-  const moment = { now: now.value, services: swarm.value?.services ?? [], machines: machines.value };
+  const { services = [], history } = swarm.value ?? {};
+  const moment = { now: now.value, services, machines: machines.value, hasHistory: history !== undefined };
   const subjects = replaySubjects(trial, moment);
   const caption = captionOf(trial, moment);
   return { subjects, ...(caption !== undefined && { caption }) };

@@ -29,8 +29,10 @@ const none: readonly Subject[] = [];
 
 /** Those of the step or the replay, whether or not they are drawn. */
 export const namedSubjects = computed((): readonly Subject[] => {
-  if (beside.value !== undefined || machines.value.length > maxDetailedMachines) return none;
+  if (beside.value !== undefined) return none;
   if (replayFocus.value !== undefined) return replayFocus.value.subjects;
+  // Several kinds need details that the view model of a large swarm lacks. A replay does without them.
+  if (machines.value.length > maxDetailedMachines) return none;
   const view = lessonView.value;
   if (view === undefined || branches.value[shown.value]?.isLesson !== true) return none;
   return sectionAt(view.lesson, view.state.position)?.subjects ?? none;

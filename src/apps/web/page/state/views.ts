@@ -51,7 +51,7 @@ newestStart.subscribe(() => {
   if (speed.peek() > 0) hasLaterUpdate.value = true;
 });
 
-/** Undefined unless the branch that is shown replays a cell of the failure grid. */
+/** Undefined unless the branch that is shown replays a cell of the failure grid, or a finding. */
 export const shownTrial = computed(() => branches.value[shown.value]?.trial);
 
 export const shownUpdate = computed((): UpdateViewModel | undefined => {

@@ -8,6 +8,7 @@ import type {
   TraceStep,
 } from '../../../../../lab/observe/view-model/network/network-view.ts';
 import type { Subject, SubjectKind } from '../../../../../tools/lessons/subject.ts';
+import { isTaskOf } from '../../../../../tools/lessons/subject-state.ts';
 import { placeKey, stopsOf } from './route.ts';
 
 export interface Focus {
@@ -15,7 +16,8 @@ export interface Focus {
   readonly showsPacket: boolean;
   /** The names of what is drawn even if no request passes it. */
   readonly networks: readonly string[];
-  readonly services: readonly string[];
+  /** Services and slots. */
+  readonly owners: readonly string[];
   readonly machines: readonly string[];
 }
 
@@ -29,7 +31,7 @@ export function focusOf(subjects: readonly Subject[]): Focus | undefined {
     showsRequests: showsPacket || namesOf('request').length > 0,
     showsPacket,
     networks: namesOf('network'),
-    services: namesOf('service'),
+    owners: [...namesOf('service'), ...namesOf('task')],
     machines: namesOf('node'),
   };
 }
@@ -46,13 +48,17 @@ export function focusedMap(map: NetworkMap, steps: readonly TraceStep[], focus: 
   // A container on several networks is drawn on those that matter, if it is on any of them.
   const isAtBestPlace = (stop: ContainerStop) =>
     isOnUsed(stop) || !map.containers.some((other) => other.id === stop.id && isOnUsed(other));
-  const isNamed = ({ name }: ContainerStop) =>
-    focus.services.some((service) => name.startsWith(`${service}.`));
-  const containers = map.containers.filter(
+  const isNamed = (stop: ContainerStop) => focus.owners.some((owner) => isTaskOf(owner, stop));
+  const chosen = map.containers.filter(
     (stop) =>
       keys.has(placeKey(stop)) ||
       focus.networks.includes(stop.network?.name ?? '') ||
       (isNamed(stop) && isAtBestPlace(stop)),
+  );
+  // One that joins two of the networks that are drawn is drawn on both.
+  const containers = map.containers.filter(
+    ({ id, network }) =>
+      chosen.some((stop) => stop.id === id) && chosen.some((stop) => stop.network?.id === network?.id),
   );
   const hosts = new Set([...focus.machines, ...[...passed, ...containers].map(({ host }) => host)]);
   const showsAllMachines = steps.length === 0 || focus.networks.length > 0;

@@ -13,6 +13,9 @@ import { hasEnded } from '../task-card.tsx';
 /** Up to this many machines, a service is also about those on which it does not run. */
 const fewMachines = 5;
 
+/** A scene draws no more machines than this. */
+const maxCards = 7;
+
 function namesOf(subjects: readonly Subject[], ...kinds: SubjectKind[]): string[] {
   return subjects.flatMap(({ kind, name }) => (kinds.includes(kind) ? name : []));
 }
@@ -58,6 +61,15 @@ export function machinesAbout(
       volumes !== undefined,
   );
   return concerned.length > 0 ? concerned : reduced;
+}
+
+/** Keeps those that a failure concerns most, in their order. */
+export function mostConcerned(machines: readonly MachineViewModel[]): readonly MachineViewModel[] {
+  const newest = ({ tasks }: MachineViewModel): number => Math.max(0, ...tasks.map(({ since }) => since));
+  const isHit = ({ truth, availability, volumes }: MachineViewModel): number =>
+    Number(truth !== 'on' || availability !== 'active' || volumes !== undefined);
+  const kept = machines.toSorted((a, b) => isHit(b) - isHit(a) || newest(b) - newest(a)).slice(0, maxCards);
+  return machines.filter((machine) => kept.includes(machine));
 }
 
 function reducedMachine(

@@ -22,9 +22,10 @@ import { ServiceButton } from '../services.tsx';
 import { swarms } from '../swarms.ts';
 import { UpdateOfSubject } from '../update.tsx';
 import { Election } from './election.tsx';
-import { containersOf, logAround, machinesAbout, servicesAbout } from './focus.ts';
+import { containersOf, logAround, machinesAbout, mostConcerned, servicesAbout } from './focus.ts';
 import { TaskHistory } from './history.tsx';
 import { useReplacements } from './replacements.ts';
+import { SettingsCard } from './settings.tsx';
 
 export function Scene(): JSX.Element {
   const states = subjectStates.value;
@@ -116,6 +117,7 @@ function Part({
         <pre>{state.text.trimEnd()}</pre>
       </figure>
     );
+  if (state.kind === 'settings') return <SettingsCard state={state} />;
   if (swarm === undefined) return null;
   const ring = <Ring swarm={swarm} size={phone.value ? 'phone' : 'stage'} />;
   switch (state.kind) {
@@ -161,7 +163,8 @@ function Machines({ states }: StatesProps): JSX.Element {
   const t = texts.value;
   const [swarm] = swarms.value;
   const services = servicesAbout(subjects.value, swarm?.services ?? []);
-  const shown = machinesAbout(subjects.value, services, machines.value);
+  const concerned = machinesAbout(subjects.value, services, machines.value);
+  const shown = mostConcerned(concerned);
   if (swarm === undefined) return <Cards title={t.machines} machines={shown} />;
   if (swarms.value.length > 1) {
     return (
@@ -186,6 +189,9 @@ function Machines({ states }: StatesProps): JSX.Element {
         <SwarmCards title={t.machines} swarm={{ ...swarm, oldNodes }} machines={shown} />
       ) : (
         <Cards title={t.machines} machines={shown} oldNodes={oldNodes} />
+      )}
+      {shown.length < concerned.length && (
+        <p class="soft">{t.otherMachines(concerned.length - shown.length)}</p>
       )}
     </div>
   );

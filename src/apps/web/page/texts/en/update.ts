@@ -82,6 +82,7 @@ export const updateTexts = {
     batch: 'batch',
     rollbackBatch: 'batch of the rollback',
   },
+  otherMachines: (count: number) => `and ${many(count, 'more machine')}`,
   otherSlots: (count: number) => `${count} more ${count === 1 ? 'slot' : 'slots'}`,
   verdicts,
   notCounted,

@@ -53,6 +53,7 @@ export const updateTexts: typeof english = {
     batch: '批次',
     rollbackBatch: '回滚的批次',
   },
+  otherMachines: (count) => `另有 ${count} 台机器`,
   otherSlots: (count) => `另有 ${count} 个槽位`,
   verdicts,
   notCounted: (name, { verdict, running, ended = 0 }) => {
