@@ -9,12 +9,23 @@ export interface Column {
   readonly cells: readonly string[];
 }
 
+export function isIdColumn(name: string): boolean {
+  return /\bID$/.test(name);
+}
+
+function shortId(id: string): string {
+  return `${id.slice(0, 5)}…`;
+}
+
 /** Those that have a value, or all if there are no rows. */
 export function columnsOf(header: string, rows: readonly string[]): Column[] {
   const names = [...header.matchAll(/\S+(?: \S+)*/g)];
   const columns = names.map(({ 0: name, index }, i) => ({
     name,
-    cells: rows.map((row) => shortenIds(row.slice(index, names[i + 1]?.index).trimEnd())),
+    cells: rows
+      .map((row) => row.slice(index, names[i + 1]?.index).trimEnd())
+      // An ID without a digit can be told from a word only by its column.
+      .map((cell) => (isIdColumn(name) ? cell.replace(/^\w{12,}/, shortId) : shortenIds(cell))),
   }));
   return columns.filter(({ cells }) => rows.length === 0 || cells.some(Boolean));
 }
@@ -35,10 +46,7 @@ export function alignedRows(columns: readonly Column[]): string[] {
 
 /** The IDs of nodes, services and containers have 12, 25 or 64 characters. Docker also accepts their start. */
 export function shortenIds(text: string): string {
-  return text.replace(
-    /\b(?=[a-z]*\d)(?:[a-z\d]{12}|[a-z\d]{25}|[a-f\d]{64})\b/g,
-    (id) => `${id.slice(0, 5)}…`,
-  );
+  return text.replace(/\b(?=[a-z]*\d)(?:[a-z\d]{12}|[a-z\d]{25}|[a-f\d]{64})\b/g, shortId);
 }
 
 /**

@@ -6,6 +6,7 @@ import {
   alignedRows,
   columnsOf,
   fittedTable,
+  isIdColumn,
   shortenIds,
   tableHeader,
 } from '../../../../tools/lessons/table.ts';
@@ -78,7 +79,7 @@ function rowsBelow(lines: readonly Line[], header: number): Line[] {
 
 /** Leaves out the column of IDs. */
 function compactTable(header: string, rows: readonly string[]): string[] {
-  return alignedRows(columnsOf(header, rows).filter(({ name }) => rows.length === 0 || !/\bID$/.test(name)));
+  return alignedRows(columnsOf(header, rows).filter(({ name }) => rows.length === 0 || !isIdColumn(name)));
 }
 
 function squeezed(line: string): string {
