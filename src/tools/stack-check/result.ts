@@ -6,6 +6,7 @@ import type { Assumption, ImageAssumption } from '../project/assumptions.ts';
 import type { Resource } from '../project/cluster/resources.ts';
 import type { FindingName, Severity } from '../project/load/finding-names.ts';
 import type { Acceptance } from '../project/load/settings.ts';
+import type { SkippedStack } from '../project/load/skipped.ts';
 import type { AddressAnswer } from '../project/routes/answers.ts';
 import type { StackService } from '../project/services/services.ts';
 import type { Caveat } from '../sweep/caveats.ts';
@@ -151,6 +152,8 @@ export interface StackCaveat extends Caveat {
   readonly message?: Message;
   /** For its question. Not in the JSON. */
   readonly answer?: Assumption['answer'];
+  /** What the user may deploy instead. Not in the JSON. */
+  readonly alternatives?: SkippedStack['alternatives'];
 }
 
 export function wasJudged({ verdict }: Cell): boolean {

@@ -64,12 +64,9 @@ export function skippedCells(skipped: readonly SkippedStack[]): readonly Cell[] 
 }
 
 export function skippedCaveats(skipped: readonly SkippedStack[]): readonly StackCaveat[] {
-  return skipped.flatMap(({ stack, kind, reason, chosen }): readonly StackCaveat[] => {
+  return skipped.flatMap(({ stack, kind, reason, chosen, alternatives }): readonly StackCaveat[] => {
     if (kind !== 'unused' || typeof reason === 'string') return [];
-    const answer = chosen?.map(([name, paths]) => ({
-      at: ['stacks', name],
-      value: paths.length > 1 ? paths : paths.join(''),
-    }));
+    const answer = chosen?.map(([name, paths]) => stackSetting(name, paths));
     return [
       {
         id: 'stack-left-out',
@@ -77,10 +74,15 @@ export function skippedCaveats(skipped: readonly SkippedStack[]): readonly Stack
         subject: stack,
         text: inEnglish(reason),
         message: reason,
-        ...(answer && { answer }),
+        ...(answer && { answer, alternatives }),
       },
     ];
   });
+}
+
+/** An entry under `stacks:` in `swarmlab.yml`. */
+export function stackSetting(name: string, paths: readonly string[]) {
+  return { at: ['stacks', name], value: paths.length > 1 ? paths : paths.join('') };
 }
 
 /** A file that the project's commands never deploy causes no error. */

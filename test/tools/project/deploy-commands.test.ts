@@ -163,3 +163,70 @@ test('nothing outside of the folder is read, and nothing is written', () => {
   expect(stacks.map(({ stack, env }) => [stack, env])).toEqual([['shop', []]]);
   expect(['made', 'a.yml'].map((name) => existsSync(join(root, name)))).toEqual([false, true]);
 });
+
+const onFront = (name: string) =>
+  `services: { ${name}: { image: nginx, networks: [${name}] } }\nnetworks: { ${name}: { external: true } }`;
+
+test.each([
+  ['host bits', '10.154.6.1/24', '--subnet 10.154.6.0/24 b'],
+  ['the addresses of ingress', '10.0.0.0/16', '--attachable b'],
+  ['no valid address', '10.0.300.0/24', '--attachable b'],
+])('a subnet with %s does not keep its network from being created', (_, subnet, end) => {
+  const script = `docker network create -d overlay --subnet ${subnet} b`;
+  const { project } = loaded({ 'b.yml': onFront('b'), 'README.md': script });
+  expect(openProject(stackFilesOf(project), noSettings).setup.lines).toEqual([expect.stringContaining(end)]);
+});
+
+test('a network with a subnet is created before one that could get that subnet', () => {
+  const script = 'docker network create -d overlay --subnet 10.0.1.0/24 b';
+  const { project } = loaded({ 'a.yml': onFront('a'), 'b.yml': onFront('b'), 'go.sh': script });
+  expect(openProject(stackFilesOf(project), noSettings).setup.lines[0]).toMatch(/ b$/);
+});
+
+test('a document may enter one folder after another', () => {
+  const steps = ['a', 'b'].map((name) => `cd ${name}\ndocker stack deploy -c stack.yml my_${name}`);
+  const files = { 'x/a/stack.yml': site('a'), 'x/b/stack.yml': site('b'), 'x/README': steps.join('\n') };
+  expect(loaded(files).project.stacks.map(({ stack }) => stack)).toEqual(['my_a', 'my_b']);
+});
+
+test('a name from the folder of a git hook gives way to one that a script states', () => {
+  const hook = '#!/bin/bash\nNAME=$(basename $PWD)\ndocker stack deploy -c ../apps/a.yml "$NAME"';
+  const { project } = loaded({ ...one, 'hooks/post-receive': hook, 'scripts/go.sh': deploy });
+  expect(project.stacks.map(({ stack }) => stack)).toEqual(['shop']);
+});
+
+test.each([
+  ['this node', "$(docker info -f '{{.Swarm.NodeID}}')", 1],
+  ['one named node', 'pi4', 1],
+  ['a placeholder', 'NODE_ID', 6],
+])('the labels that documents give to %s', (_, node, machines) => {
+  const stack = (name: string, role = '') =>
+    `services: { ${name}: { image: nginx, deploy: { placement: { constraints: [node.labels.${name} == 1, ${role}] } } } }`;
+  const { project } = loaded({
+    'a.yml': stack('a'),
+    'b.yml': stack('b', 'node.role == manager'),
+    'a.md': `docker node update --label-add a=1 ${node}`,
+    'b.md': `docker node update --label-add b=1 ${node}`,
+  });
+  const { cluster } = openProject(stackFilesOf(project), noSettings).setup;
+  expect(Object.keys(cluster.nodes ?? {})).toHaveLength(machines);
+});
+
+test('of several environments for development, the most complete is taken, and the others are offered', () => {
+  const up = (name: string) => `docker stack deploy -c ${name}.yml ${name}`;
+  const { project } = loaded({
+    'dev/a.yml': site('a'),
+    'dev/up.sh': up('a'),
+    'local/a.yml': site('a'),
+    'local/a.sh': up('a'),
+    'local/b.yml': site('b'),
+    'local/b.sh': up('b'),
+    'stg/a.yml': site('a'),
+    'stg/up.sh': up('a'),
+  });
+  expect(project.stacks.map(({ path }) => path)).toEqual(['local/a.yml', 'local/b.yml']);
+  expect(project.skipped?.[0]?.alternatives?.flatMap(({ paths }) => paths)).toEqual([
+    'dev/a.yml',
+    'stg/a.yml',
+  ]);
+});

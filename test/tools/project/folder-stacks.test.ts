@@ -145,3 +145,52 @@ test.each([
   });
   expect(stacks.toSorted()).toEqual(expected);
 });
+
+test('a stack with a word for development is named, unless it is a copy, and asked about if a script deploys it', () => {
+  const files = { 'a.yml': site('a'), 'a.dev.yml': site('a'), 'local-ai/stack.yml': site('ai') };
+  const { skipped, project } = loaded(files);
+  expect(skipped).toEqual([expect.stringMatching(/^unused local-ai: the check leaves out local-ai\/stack/)]);
+  expect(project.skipped?.[0]?.chosen).toBeUndefined();
+  const scripted = loaded({
+    ...files,
+    'up.sh': 'docker stack deploy -c a.yml a',
+    'local-ai/up.sh': 'docker stack deploy -c stack.yml ai',
+  });
+  expect(scripted.project.skipped).toMatchObject([
+    { chosen: [['a', ['a.yml']]], alternatives: [{ name: 'ai', paths: ['local-ai/stack.yml'] }] },
+  ]);
+});
+
+test.each<[string, Files]>([
+  ['files', {}],
+  ['a document', { 'README.md': 'docker stack deploy -c a.yml edge\ndocker stack deploy -c b.yml edge' }],
+])('of two Traefiks in %s, the one that reads the labels is taken', (_, documents) => {
+  const proxy = (tag: string) => `services: { traefik: { image: "traefik:${tag}", ports: ["80:80"] } }`;
+  const files = { 'a.yml': proxy('v1.7'), 'b.yml': proxy('v2.11'), ...documents };
+  const paths = (text: string) => loaded({ ...files, 'c.yml': text }).project.stacks.map(({ path }) => path);
+  expect(paths(site('c'))).toEqual(['b.yml', 'c.yml']);
+  expect(paths(site('c').replace('http.routers.c', 'frontend'))).toEqual(['a.yml', 'c.yml']);
+});
+
+test('the error for an invalid file is one line', () => {
+  expect(loaded({ 'a.yml': web(), 'b.yml': web('    image: httpd\n    deploy: {}') }).skipped).toEqual([
+    expect.stringMatching(/^invalid b: yaml: unmarshal errors: line 4: mapping key "image" .*$/),
+  ]);
+});
+
+test('if no stack is left, every invalid file is named', async () => {
+  const invalid = { 'b.yml': web('    port: 80') };
+  expect(() => loaded({ ...invalid, 'a.yml': web('    size: 1') })).toThrow(/^a.yml:4: .*\nb.yml:4: /);
+  const { project } = loaded({ ...invalid, 'a.yml': web('    networks: [nowhere]') });
+  await expect(withoutRejected(project)).rejects.toThrow(/^a.yml:4: .*\nb.yml:4: /);
+});
+
+test('the printed list of two stacks that need each other is accepted', () => {
+  const stack = (own: string, other: string) =>
+    web(
+      `    networks: [${own}, ${other}]\nnetworks: { ${own}: { name: ${own} }, ${other}: { external: true } }`,
+    );
+  const files = { 'a.yml': stack('x', 'y'), 'b.yml': stack('y', 'x') };
+  const { printed, stacks } = loaded(files);
+  expect(loaded({ ...files, 'swarmlab.yml': printed }).stacks).toEqual(stacks);
+});

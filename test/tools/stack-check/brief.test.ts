@@ -28,7 +28,9 @@ test('one mistake in two services is one entry, and one guess is one question wi
   const report = reportText(result, options);
   expect(report.match(/^(?:error|question) \d/gm)).toEqual(['error 1', 'question 1']);
   expect(unwrapped(report)).toMatch(/error 1 shop\.yml:4: db1 loses .* same for db2 /);
-  expect(unwrapped(report)).toMatch(/ books .* same for films .* storage: \{ \/mnt\/pool: shared \}/);
+  expect(unwrapped(report)).toMatch(
+    / books .* same for films .* storage: \{ \/mnt\/pool: local \} # or \/mnt\/pool: shared/,
+  );
   expect(englishLines(reportText(result, { ...options, catalogue: chinese }))).toEqual([]);
 });
 

@@ -34,6 +34,12 @@ const reportOf = (result: StackResult) => reportText({ ...result, mended: '' }, 
 const printedAnswers = (result: StackResult) =>
   /^answers .*\n((?: .*\n)+)/m.exec(reportOf(result))?.[1] ?? '';
 
+/** Those lines, with each value replaced by its alternative. */
+const correctedAnswers = (result: StackResult) =>
+  printedAnswers(result).replace(/^( *)(\w+: \{ )?.*#.*\bor (.*)$/gm, (_, indent, start, setting) =>
+    start === undefined ? indent + setting : `${indent}${start}${setting} }`,
+  );
+
 describe('the generated swarm', () => {
   const clusterFor = (texts: readonly string[], settings = noSettings) =>
     generateSetup(stacksOf(...texts).map(openStack), settings).cluster;
@@ -82,20 +88,20 @@ describe('the generated swarm', () => {
 });
 
 describe('the number of machines', () => {
-  test('causes no error in several stacks, and the printed answer is one machine', async () => {
+  test('causes no error in several stacks, until the printed answer confirms it', async () => {
     const texts = [database(), site()];
     const guessed = await check(texts);
     expect([graded(guessed), topics(guessed)]).toEqual([['warning data-left-behind a_db'], ['machines']]);
-    const answered = await check(texts, printedAnswers(guessed));
+    const answered = await check(texts, correctedAnswers(guessed));
     expect([answered.managers, answered.workers, graded(answered), topics(answered)]).toEqual([1, 0, [], []]);
-    const confirmed = await check(texts, 'managers: 1\nworkers: 1');
+    const confirmed = await check(texts, printedAnswers(guessed));
     expect([graded(confirmed), topics(confirmed)]).toEqual([['error data-left-behind a_db'], []]);
   });
 
   test('is no excuse where the files need a second machine', async () => {
     const result = await check([database(), site(where('node.role == worker'))], 'managers: 1');
     expect(graded(result)).toEqual(['error data-left-behind a_db']);
-    expect(printedAnswers(result).trim()).toBe('workers: 1');
+    expect(printedAnswers(result).trim()).toBe('workers: 3  # or workers: 1');
   });
 
   test('is asked for a single stack if an address survives only because there are several managers', async () => {
@@ -104,7 +110,7 @@ describe('the number of machines', () => {
     expect(questionsOf(guessed).map(({ text }) => text)).toEqual([
       expect.stringContaining('takes down web:80'),
     ]);
-    expect(printedAnswers(guessed).trim()).toBe('managers: 1');
+    expect(printedAnswers(guessed).trim()).toBe('managers: 3  # or managers: 1');
     expect(topics(await check([site()], 'workers: 0', ['machine lost']))).toEqual([]);
   });
 
@@ -132,8 +138,42 @@ test('the printed answers to all questions are one valid file, with which none c
   expect(
     englishLines(reportText({ ...guessed, stack: 'a', mended: '' }, { ...options, catalogue: chinese })),
   ).toEqual([]);
-  const answered = await check(texts, `    managers: 1\n${answers}`);
-  expect([graded(answered), topics(answered)]).toEqual([[], []]);
+  const confirmed = await check(texts, `    managers: 1\n${answers}`);
+  expect(graded(guessed)).not.toEqual([]);
+  expect(graded(confirmed)).toEqual(graded(guessed).map((each) => each.replace('warning', 'error')));
+  expect(topics(confirmed)).toEqual([]);
+});
+
+test('pasted unedited, the answers about images hide no finding', async () => {
+  const texts = [
+    `volumes: { files: {} }
+services:
+  a: { image: example/a, deploy: { restart_policy: { condition: on-failure } } }
+  b: { image: example/b, volumes: ['files:/files'] }`,
+  ];
+  const [size, groups] = [
+    '    managers: 1\n    workers: 1\n',
+    ['engine restart', 'machine drained'],
+  ] as const;
+  const guessed = await check(texts, size, groups);
+  const answers = printedAnswers(guessed);
+  expect(answers).toContain('example/a: { stop_code: 0 }  # or stop_code: 143');
+  expect(graded(await check(texts, size + answers, groups))).toEqual([
+    'error never-back a',
+    'warning data-left-behind b',
+  ]);
+  const uncommented = answers.replace(/^( *)# /gm, '$1');
+  expect(graded(await check(texts, size + uncommented, groups))).toEqual(['error never-back a']);
+});
+
+test('the answer for shared paths does not cover a local one beside them', async () => {
+  const mounts = `['/mnt/pool/nfs/a:/a', '/mnt/pool/gluster/b:/b', '/mnt/pool/c:/c']`;
+  const guessed = await check([`services: { a: { image: example/a, volumes: ${mounts} } }`]);
+  const { storage } = readSettings(printedAnswers(guessed), 'x');
+  expect([...storage].filter(([, scope]) => scope === 'shared').map(([path]) => path)).toEqual([
+    '/mnt/pool/nfs/a',
+    '/mnt/pool/gluster/b',
+  ]);
 });
 
 test('a label is asked about if an address survives only because several machines have it', async () => {
@@ -169,7 +209,11 @@ test('two alternatives are a question, and the printed answer settles it', async
   const { project } = loaded(files);
   const settings = { skipped: project.skipped, managers: 1, workers: 0, groups: new Set([]) };
   const guessed = await checkStack(stackFilesOf(project), settings);
-  expect([topics(guessed), printedAnswers(guessed).trim()]).toEqual([['files'], 'stacks: { "a": a.yml }']);
+  expect([topics(guessed), printedAnswers(guessed).trim()]).toEqual([
+    ['files'],
+    'stacks: { "a": a.yml }  # or "b": b.yml',
+  ]);
   const answered = loaded({ ...files, 'swarmlab.yml': printedAnswers(guessed) });
   expect([answered.stacks, answered.skipped]).toEqual([['a a.yml'], []]);
+  expect(loaded({ ...files, 'swarmlab.yml': correctedAnswers(guessed) }).stacks).toEqual(['b b.yml']);
 });

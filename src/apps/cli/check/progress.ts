@@ -12,15 +12,15 @@ import { layoutOf } from '../layout.ts';
 
 type OnTrial = NonNullable<CheckSettings['onTrial']>;
 
-/** The least time between two lines of progress in a log, in milliseconds. */
-const progressInterval = 60_000;
+/** A log gets a line of progress after this many milliseconds. Some CI services end a job that is silent for twice as long. */
+const progressInterval = 300_000;
 /** From this many seconds on, by its estimate or by the clock, a check is long. */
 const long = { estimated: 10, measured: 30 };
 /** The search for fixes takes about this many times as long as the check. */
 const searchFactor = 2;
 
 /**
- * Progress on stderr: a bar on a terminal, and otherwise a line every minute. A long check also says how long it
+ * Progress on stderr: a bar on a terminal, and otherwise a line every five minutes. A long check also says how long it
  * takes, and what it has found before it searches for fixes.
  */
 export class TrialProgress {

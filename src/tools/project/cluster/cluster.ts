@@ -14,12 +14,12 @@ import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import type { Settings } from '../load/settings.ts';
-import { type OpenStack, scriptHost } from '../load/stack-file.ts';
+import type { OpenStack } from '../load/stack-file.ts';
 import { profileOf, rowOf, settingsOfImage } from '../services/images.ts';
 import { isDataTarget, pathScope, volumeScope } from '../services/storage.ts';
 import { externalsOf } from './externals.ts';
 import { labelsFor } from './labels.ts';
-import { machinesFor, type Placement, platformsFor } from './machines.ts';
+import { isManagerName, machinesFor, type Placement, platformsFor } from './machines.ts';
 import { pluginsFor } from './plugins.ts';
 import { type MachineSize, resourcesFor } from './resources.ts';
 import { sizeFor } from './size.ts';
@@ -123,9 +123,10 @@ function placementOf(
     constraints.length > 0 &&
     mappingsAt(service, 'volumes').some((mount) => stringAt(mount, 'source').endsWith('/docker.sock'));
   // A deploy script runs on a manager, and may give that one a label.
-  const hasManagerLabel = usableConstraints(constraints).some(({ label, operator, value }) =>
-    nodeLabels.some(([node, own]) => node === scriptHost && operator === '==' && own === `${label}=${value}`),
-  );
+  const hasManagerLabel = usableConstraints(constraints).some(({ label, operator, value }) => {
+    const nodes = nodeLabels.filter(([, own]) => operator === '==' && own === `${label}=${value}`);
+    return nodes.length > 0 && nodes.every(([node]) => isManagerName(node));
+  });
   return {
     constraints: usableConstraints([
       ...constraints,

@@ -62,6 +62,9 @@ export function externalsOf(
   }
   const subnets = new Map(stacks[0]?.subnets);
   const subnetOption = (name: string): string => (subnets.has(name) ? `--subnet ${subnets.get(name)} ` : '');
+  // Docker could give such a subnet to a network that is created earlier.
+  const hasSubnet = ({ kind, name }: SwarmObject): number => Number(kind === 'network' && subnets.has(name));
+  missing.sort((a, b) => hasSubnet(b) - hasSubnet(a));
   return {
     lines: missing.map(({ kind, name }) =>
       kind === 'network'

@@ -2,9 +2,10 @@
 
 import type { MachineRequest } from '../../../lab/setup/cluster.ts';
 import type { Constraint } from '../../../simulation/model/constraint.ts';
+import { type NodeLabel, scriptHost } from '../load/stack-file.ts';
 import { allowed, type Machine, namesMachine, type Placement, preferred } from './machines.ts';
 
-type NodeLabels = readonly (readonly [node: string, label: string])[];
+type NodeLabels = readonly NodeLabel[];
 
 interface RequiredLabel {
   readonly kind: 'labels' | 'engineLabels';
@@ -15,7 +16,8 @@ interface RequiredLabel {
 
 /**
  * A label that pins a service with local files goes on one machine per replica, and different labels go on
- * different machines. Any other label goes on all eligible machines, which are divided among its values.
+ * different machines. One that a command gives to some nodes goes on as many. Any other label goes on all eligible
+ * machines, which are divided among its values.
  * @param counts the user's number of machines, by `KEY=VALUE`
  * @param scripted what the project's commands give to which node. The labels of one node stay together
  * @returns the labels by machine
@@ -26,7 +28,13 @@ export function labelsFor(
   counts: ReadonlyMap<string, number>,
   scripted: NodeLabels,
 ): ReadonlyMap<string, MachineRequest> {
-  const required = requiredLabels(placed);
+  // A label that needs a role decides that of the machine that it shares with others.
+  const decidesRole = (each: RequiredLabel): number =>
+    Number(
+      nodesOf(each, scripted).length > 0 &&
+        each.users.some(({ constraints }) => constraints.some(({ field }) => field === 'role')),
+    );
+  const required = requiredLabels(placed).toSorted((a, b) => decidesRole(b) - decidesRole(a));
   const assigned = new Map<RequiredLabel, readonly Machine[]>();
   const labelsOn = (machine: Machine): readonly RequiredLabel[] =>
     [...assigned].flatMap(([label, on]) => (on.includes(machine) ? [label] : []));
@@ -48,14 +56,17 @@ export function labelsFor(
         ).length;
         return (
           Number(chosen.has(machine)) * 1e6 +
+          Number(isNamedBy(machine, each, scripted)) * 1e5 +
           alsoRequired * 1e4 +
           Number(pool.includes(machine)) * 1e2 -
           labels.length
         );
       };
-      const needed = pinsFiles(each) ? users.map((one) => machinesOfPinned(one, users, allValues)) : [0];
+      const named = new Set(nodesOf(each, scripted)).size;
+      const needed =
+        pinsFiles(each) || named > 0 ? users.map((one) => machinesOfPinned(one, users, allValues)) : [];
       // Each further value of the label needs a machine too.
-      const pinned = Math.min(Math.max(...needed), Math.max(1, free.length - values + 1));
+      const pinned = Math.min(Math.max(named, ...needed), Math.max(1, free.length - values + 1));
       const wanted =
         counts.get(`${label}=${value}`) ?? (pinned || Math.max(1, Math.floor(pool.length / values)));
       for (const machine of eligible
@@ -72,16 +83,26 @@ export function labelsFor(
     if (required.some((each) => each.label === label && each.value.toLowerCase() === value.toLowerCase()))
       continue;
     const free = machines.filter((machine) => !labelsOn(machine).some((other) => other.label === label));
-    const ordered = [...new Set([...preferred(free), ...free])];
-    assigned.set({ kind: 'labels', label, value, users: [] }, ordered.slice(0, wanted));
+    const own: RequiredLabel = { kind: 'labels', label, value, users: [] };
+    const alike = free.filter((machine) =>
+      labelsOn(machine).some((other) => shareNode(own, other, scripted)),
+    );
+    assigned.set(own, [...new Set([...alike, ...preferred(free), ...free])].slice(0, wanted));
   }
   return new Map(machines.map((machine) => [machine.name, requestFor(labelsOn(machine))]));
 }
 
+function nodesOf({ label, value }: RequiredLabel, scripted: NodeLabels): readonly string[] {
+  return scripted.filter(([node, pair]) => node !== '' && pair === `${label}=${value}`).map(([node]) => node);
+}
+
+/** The node on which a script runs is any manager, and not the one that happens to have its name. */
+function isNamedBy({ name }: Machine, label: RequiredLabel, scripted: NodeLabels): boolean {
+  return name !== scriptHost && nodesOf(label, scripted).includes(name);
+}
+
 function shareNode(one: RequiredLabel, other: RequiredLabel, scripted: NodeLabels): boolean {
-  const nodesOf = ({ label, value }: RequiredLabel): readonly string[] =>
-    scripted.filter(([node, pair]) => node !== '' && pair === `${label}=${value}`).map(([node]) => node);
-  return nodesOf(one).some((node) => nodesOf(other).includes(node));
+  return nodesOf(one, scripted).some((node) => nodesOf(other, scripted).includes(node));
 }
 
 function requestFor(required: readonly RequiredLabel[]): MachineRequest {

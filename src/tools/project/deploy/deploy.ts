@@ -15,7 +15,7 @@ import { neededFrom } from '../cluster/externals.ts';
 import { StackRejection, searchCause } from '../load/rejection.ts';
 import { readSettings } from '../load/settings.ts';
 import { ShownValues } from '../load/shown-values.ts';
-import { dependents, rejectedStack } from '../load/skipped.ts';
+import { dependents, rejectedStack, withOtherMistakes } from '../load/skipped.ts';
 import { type OpenStack, sourcesOf, withTexts } from '../load/stack-file.ts';
 import { type OpenProject, openProject, type Project, stackFilesOf } from '../project.ts';
 import { routedServices } from '../routes/routes.ts';
@@ -38,21 +38,28 @@ export async function describeServices(project: OpenProject): Promise<readonly S
   return services;
 }
 
-/** Takes out the stacks that a manager rejects, so that the others get an answer. The last one stays, and ends the check. */
+/**
+ * Takes out the stacks that a manager rejects, so that the others get an answer.
+ * @throws StackRejection if none is left
+ */
 export async function withoutRejected(project: Project): Promise<Project> {
-  if (project.stacks.length < 2) return project;
+  const { skipped: before = [] } = project;
+  // The check itself reports the error of a single stack.
+  if (project.stacks.length + before.length < 2) return project;
   const { engine } = project.options;
   const settings = { ...readSettings(...project.settings), ...(engine !== undefined && { engine }) };
   const open = openProject(stackFilesOf(project), settings, project.cluster);
   const { rejected } = await typeStacks(open, open.stacks);
   if (rejected === undefined) return project;
-  const own = rejectedStack(rejected.stack, await rejectionOf(open, rejected));
+  const rejection = await rejectionOf(open, rejected);
+  if (open.stacks.length === 1) throw withOtherMistakes(rejection, before);
+  const own = rejectedStack(rejected.stack, rejection);
   const others = open.stacks.filter(({ stack }) => stack !== own.stack);
   const skipped = [own, ...dependents(own.kind === 'unused' ? [] : [rejected.stack], others)];
   return await withoutRejected({
     ...project,
     stacks: project.stacks.filter(({ stack }) => skipped.every((each) => each.stack !== stack)),
-    skipped: [...(project.skipped ?? []), ...skipped],
+    skipped: [...before, ...skipped],
   });
 }
 

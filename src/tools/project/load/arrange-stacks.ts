@@ -61,17 +61,18 @@ function portsOf({ config, unset }: OpenStack): readonly Port[] {
 /**
  * Two stacks that publish one port are alternatives, unless one script deploys both. The one that a command deploys
  * is taken, or else the one that more of the other files mention.
+ * @param unfit the paths of the proxies that cannot read the labels of the other files
  */
-export function alternatives(stacks: readonly Opened[]): readonly SkippedStack[] {
+export function alternatives(stacks: readonly Opened[], unfit: readonly string[]): readonly SkippedStack[] {
   const withPorts = stacks.map((stack) => ({ stack, ports: portsOf(stack.open) }));
   const contested = withPorts
     .filter((one) => withPorts.some((other) => other !== one && commonPort(one.ports, other.ports)))
-    .map((each) => ({ ...each, rank: rankOf(each.stack, stacks) }))
+    .map((each) => ({ ...each, rank: rankOf(each.stack, stacks, unfit) }))
     .sort((a, b) => b.rank - a.rank);
   const taken: typeof contested = [];
   const skipped: SkippedStack[] = [];
   for (const each of contested) {
-    const { name, paths } = each.stack.candidate;
+    const { name, paths, rivals } = each.stack.candidate;
     const rival = taken.find(
       (other) => commonPort(each.ports, other.ports) && !areDeployedTogether(each.stack, other.stack),
     );
@@ -83,7 +84,12 @@ export function alternatives(stacks: readonly Opened[]): readonly SkippedStack[]
         rival.stack.file.stack,
         commonPort(each.ports, rival.ports) ?? '',
       );
-      skipped.push({ stack: name, kind: 'unused', place: {}, reason });
+      const own = [paths, ...rivals].map((files) => ({
+        name,
+        paths: files,
+        replaces: rival.stack.file.stack,
+      }));
+      skipped.push({ stack: name, kind: 'unused', place: {}, reason, alternatives: own });
     }
   }
   return skipped;
@@ -98,13 +104,14 @@ function areDeployedTogether(one: Opened, other: Opened): boolean {
 }
 
 /** Other stacks use the network of a proxy, and have labels that start with the name of its image. */
-function rankOf(stack: Opened, all: readonly Opened[]): number {
+function rankOf(stack: Opened, all: readonly Opened[], unfit: readonly string[]): number {
   const products = [...stack.open.config.services.values()].flatMap(
     (service) => /([a-z]+)[^/]*$/.exec(stringAt(service, 'image'))?.[1] ?? [],
   );
   const label = new RegExp(`^\\s*(?:- )?["']?(?:${products.join('|')})\\.`, 'm');
   const users = all.filter((other) => needs(other, stack) || label.test(other.open.text));
-  return users.length + (isScripted(stack) ? all.length : 0);
+  const isUnfit = stack.candidate.paths.some((path) => unfit.includes(path));
+  return (isUnfit ? -1 : users.length) + (isScripted(stack) ? all.length : 0);
 }
 
 /** Ports of the host can be on different machines, but those of the web mean a second proxy. */

@@ -8,14 +8,14 @@ export interface FoundStack {
   readonly name: string;
   /** The stack file, and its overrides. */
   readonly paths: readonly string[];
-  /** The files that could as well be the stack, or override it. */
-  readonly rivals: readonly string[];
+  /** Other lists of files that could as well be the stack. */
+  readonly rivals: readonly (readonly string[])[];
 }
 
 // The words in a path that do not name a stack.
 const generic = /^(?:docker|compose|stacks?|swarm|deploy|base)$/;
 const production = /^prod(?:uction)?$/;
-const development = /^(?:dev|development|local|tests?|ci|debug|staging|examples?|samples?)$/;
+const development = /^(?:dev|development|local|tests?|ci|debug|staging|stg|uat|examples?|samples?)$/;
 const retired = /^(?:old|archived?|deprecated|broken|untested|unused|disabled)$/;
 
 function wordsOf(text: string): readonly string[] {
@@ -32,7 +32,17 @@ function says({ path }: FoundFile, pattern: RegExp): boolean {
 }
 
 export function isForDevelopment(text: string): boolean {
-  return wordsOf(text).some((word) => development.test(word));
+  return environmentOf(text) !== undefined;
+}
+
+/** Such as `local` for `local/proxy/up.sh`. */
+export function environmentOf(text: string): string | undefined {
+  return wordsOf(text).find((word) => development.test(word));
+}
+
+/** Whether a word in its path says that it is not part of the real system. */
+export function isSetAside(file: FoundFile): boolean {
+  return says(file, development) || says(file, retired);
 }
 
 export function isForProduction(text: string): boolean {
@@ -81,7 +91,7 @@ function overrides(file: FoundFile, base: FoundFile, root: string): boolean {
 /** @param root the name of the folder */
 export function chooseStacks(all: readonly FoundFile[], root: string): readonly FoundStack[] {
   // Docker Compose reads its override file by itself, and `docker stack deploy` does not.
-  const files = preferring(all, (file) => !says(file, development) && !says(file, retired)).filter(
+  const files = preferring(all, (file) => !isSetAside(file)).filter(
     ({ path, isForSwarm }) => isForSwarm || !/compose\.override\./.test(path),
   );
   const bases = files.filter(
@@ -92,7 +102,9 @@ export function chooseStacks(all: readonly FoundFile[], root: string): readonly 
   const names = new Map(bases.map((file) => [file, commonName(file, bases, root)]));
   return [...new Set(names.values())].flatMap((name) => {
     const named = bases.filter((file) => names.get(file) === name);
-    const [base, ...rivals] = preferences.reduce(preferring, named);
+    const [base, ...rivals] = preferences
+      .reduce(preferring, named)
+      .toSorted((a, b) => Number(a.missesLabels) - Number(b.missesLabels));
     if (base === undefined) return [];
     const isOfAnother = (file: FoundFile): boolean =>
       nameOf(file, root) !== name && [...names.values()].includes(nameOf(file, root));
@@ -101,7 +113,10 @@ export function chooseStacks(all: readonly FoundFile[], root: string): readonly 
     return {
       name: expectedName(base, files, [...names.values()]) ?? name,
       paths: pathsOf(override === undefined ? [base] : [base, override]),
-      rivals: pathsOf([...rivals, ...own.filter((file) => file !== override)]),
+      rivals: [
+        ...rivals.map((file) => [file.path]),
+        ...own.filter((file) => file !== override).map((file) => pathsOf([base, file])),
+      ],
     };
   });
 }

@@ -1,6 +1,8 @@
 // Chooses among the deploy commands of a project. Its scripts overlap: one calls another, or is a variant of it.
 
-import { type FoundStack, isForDevelopment, isForProduction } from './choose-stacks.ts';
+import { groupsOf } from '../../../lab/base/groups.ts';
+import { baseName } from '../../../simulation/text/path.ts';
+import { environmentOf, type FoundStack, isForDevelopment, isForProduction } from './choose-stacks.ts';
 import type { DeployCommand } from './commands/docker.ts';
 import type { Run } from './commands/read-commands.ts';
 import type { FoundFile } from './find-files.ts';
@@ -18,10 +20,18 @@ export function rankedRuns(runs: readonly Run[]): readonly Run[] {
   const others = runs.filter(
     (run) => !isForDevelopment(labelOf(run)) || (run.deploys.length === 1 && run.deploys.every(isNamedCi)),
   );
-  return (others.some(({ deploys }) => deploys.length > 0) ? others : runs).toSorted(
+  const stacksOf = (some: readonly Run[]): number =>
+    new Set(some.flatMap(({ deploys }) => deploys.map(({ paths }) => paths[0]))).size;
+  // Of several environments for development, the most complete one is taken.
+  const environments = groupsOf(runs, (run) => environmentOf(labelOf(run)));
+  const sizes = new Map(environments.flatMap((own) => own.map((run) => [run, stacksOf(own)] as const)));
+  const hasOthers = stacksOf(others) > 0;
+  const sizeOf = (run: Run): number => (hasOthers ? 0 : (sizes.get(run) ?? 0));
+  return (hasOthers ? others : runs).toSorted(
     (a, b) =>
       Number(a.kind === 'example') - Number(b.kind === 'example') ||
-      b.deploys.length - a.deploys.length ||
+      sizeOf(b) - sizeOf(a) ||
+      stacksOf([b]) - stacksOf([a]) ||
       Number(isForProduction(labelOf(b))) - Number(isForProduction(labelOf(a))),
   );
 }
@@ -41,14 +51,20 @@ export function deployedStacks(
   const overlap = (one: FoundStack, other: FoundStack): boolean =>
     servicesOf(one).some((name) => servicesOf(other).includes(name));
   const guessedName = ({ paths }: DeployCommand): string =>
-    guessed.find((stack) => stack.paths[0] === paths[0] || stack.rivals.includes(paths[0] ?? ''))?.name ?? '';
-  const all = runs.flatMap((run) =>
-    run.deploys.map((command): DeployedStack => {
-      const name =
-        command.name !== undefined && isStackName(command.name) ? command.name : guessedName(command);
-      return { name, paths: command.paths, rivals: [], command, run };
-    }),
-  );
+    guessed.find((stack) => [stack.paths, ...stack.rivals].flat().includes(paths[0] ?? ''))?.name ?? '';
+  const isUnfit = ({ paths }: Pick<FoundStack, 'paths'>): boolean =>
+    files.some(({ path, missesLabels }) => missesLabels && paths.includes(path));
+  // A document about a proxy that cannot read the labels of the other files is out of date.
+  const staleness = (stack: DeployedStack): number =>
+    stack.run.kind === 'example' ? Number(stack.run.deploys.some(isUnfit)) + Number(isUnfit(stack)) : 0;
+  const all = runs
+    .flatMap((run) =>
+      run.deploys.map((command): DeployedStack => {
+        const name = nameOf(command, run, runs) ?? guessedName(command);
+        return { name, paths: command.paths, rivals: [], command, run };
+      }),
+    )
+    .sort((a, b) => staleness(a) - staleness(b));
   const chosen = new Map<string, DeployedStack>();
   const isCiServer = (stack: DeployedStack): boolean =>
     isNamedCi(stack) && all.every((other) => isNamedCi(other) || !overlap(stack, other));
@@ -62,6 +78,21 @@ export function deployedStacks(
     } else chosen.set(stack.name, oneOf(namesake, stack));
   }
   return [...chosen.values()].filter(({ name }) => name !== '');
+}
+
+/**
+ * A script may take the name from an argument, or from the folder in which it runs. A git hook runs elsewhere than
+ * where it is kept. Another script that states the name knows better.
+ */
+function nameOf(command: DeployCommand, run: Run, runs: readonly Run[]): string | undefined {
+  const isStated = ({ name = '', paths: [path = ''] }: DeployCommand, own: Run): boolean =>
+    isStackName(name) && (name !== baseName(folderOf(own.path)) || path.startsWith(folderOf(own.path)));
+  if (isStated(command, run)) return command.name;
+  const stated = runs
+    .filter(({ kind }) => kind !== 'example')
+    .flatMap((other) => other.deploys.filter((each) => isStated(each, other)))
+    .find(({ paths }) => paths[0] === command.paths[0]);
+  return [stated?.name, command.name].find((name) => isStackName(name ?? ''));
 }
 
 /** A script may deploy one file under several names. Two scripts, or two examples, only disagree about the name. */
@@ -93,6 +124,12 @@ function asAddition(stack: DeployedStack, namesake: DeployedStack, ownName: stri
 /** In one script, the later deployment replaces the earlier. The files of another script are an alternative. */
 function oneOf(first: DeployedStack, second: DeployedStack): DeployedStack {
   if (first.run === second.run && first.run.kind !== 'example') return second;
-  const rivals = new Set([...first.rivals, ...second.paths.filter((path) => !first.paths.includes(path))]);
-  return { ...first, rivals: [...rivals] };
+  return withRivals(first, [second.paths]);
+}
+
+/** A list without a further file is no alternative. */
+export function withRivals(stack: DeployedStack, lists: FoundStack['rivals']): DeployedStack {
+  const others = lists.filter((paths) => paths.some((path) => !stack.paths.includes(path)));
+  const rivals = groupsOf([...stack.rivals, ...others], (paths) => paths).map(([paths]) => paths);
+  return { ...stack, rivals };
 }

@@ -18,6 +18,8 @@ export interface FoundFile {
   readonly isForSwarm: boolean;
   /** The names of its Traefik routers. */
   readonly routers: readonly string[];
+  /** Whether it has a Traefik of another generation than the labels of most other files. */
+  readonly missesLabels: boolean;
   /** Whether a service has `container_name:`, which only Docker Compose takes. */
   readonly namesContainers: boolean;
   /** The keys of the networks that get the name of its stack, and the names of those that it expects. */
@@ -28,14 +30,29 @@ const maxFiles = 200;
 
 /** @throws ScenarioFailure if the folder is too large */
 export function findStackFiles(folder: ProjectFolder): readonly FoundFile[] {
-  const found = folder.paths
-    .filter((path) => yamlPath.test(path) && !hiddenPath.test(path))
-    .flatMap((path) => summaryOf(path, folder.text(path) ?? ''));
+  const paths = folder.paths.filter((path) => yamlPath.test(path) && !hiddenPath.test(path));
+  const unfitProxy = unfitTraefik(paths.map((path) => folder.text(path) ?? ''));
+  const found = paths.flatMap((path) => summaryOf(path, folder.text(path) ?? '', unfitProxy));
   if (folder.isTooLarge || found.length > maxFiles)
     throw new ScenarioFailure(
       'the folder is too large to search: name a smaller one, or list its stacks under stacks: in swarmlab.yml',
     );
   return found;
+}
+
+/** Traefik 1 and its successors do not read each other's labels. */
+const traefik = {
+  first: { image: /^[^#\n]*image:.*\btraefik:v?1\b/m, label: /^[^#\n]*traefik\.[\w.-]*frontend\.rule/m },
+  later: { image: /^[^#\n]*image:.*\btraefik:v?[2-9]/m, label: /^[^#\n]*traefik\.http\.routers\./m },
+};
+
+/** Matches the image of the generation for which fewer services have labels. */
+function unfitTraefik(texts: readonly string[]): RegExp | undefined {
+  const others = texts.filter((text) => !traefik.first.image.test(text) && !traefik.later.image.test(text));
+  const users = (label: RegExp): number => others.filter((text) => label.test(text)).length;
+  const lead = users(traefik.later.label) - users(traefik.first.label);
+  if (lead === 0) return undefined;
+  return lead > 0 ? traefik.first.image : traefik.later.image;
 }
 
 const hiddenPath = /(?:^|\/)\.(?!docker|deploy|swarm)/;
@@ -58,7 +75,7 @@ const serviceKeys = [
 ];
 
 /** Other tools have a key `services` too. A stack file with broken YAML counts, so that its mistake is reported. */
-function summaryOf(path: string, text: string): readonly FoundFile[] {
+function summaryOf(path: string, text: string, unfitProxy: RegExp | undefined): readonly FoundFile[] {
   if (!/^["']?services["']?\s*:/m.test(text)) return [];
   const content = contentOf(text);
   const definitions = sectionOf(content, 'services');
@@ -75,8 +92,11 @@ function summaryOf(path: string, text: string): readonly FoundFile[] {
       services,
       partial,
       needsBuild: partial.some((name) => has(name, 'build')),
-      isForSwarm: isRecord(content) ? services.some((name) => has(name, 'deploy')) : /\bdeploy:/.test(text),
+      isForSwarm: isRecord(content)
+        ? services.some((name) => has(name, 'deploy'))
+        : /\b(?:deploy|replicas):/.test(text),
       routers: text.match(/(?<=traefik\.http\.routers\.)[^.\s]+/g) ?? [],
+      missesLabels: unfitProxy?.test(text) ?? false,
       namesContainers: /^\s+container_name:/m.test(text),
       networks: networksOf(sectionOf(content, 'networks')),
     },

@@ -2,16 +2,17 @@
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { listOf } from '../../../lab/base/wording.ts';
-import { list, msg } from '../catalogue/message.ts';
 import { alternatives, inDeploymentOrder, undeployedStacks } from './arrange-stacks.ts';
 import { choiceLines } from './choice-lines.ts';
 import { chooseStacks, type FoundStack } from './choose-stacks.ts';
 import { type Run, readCommands } from './commands/read-commands.ts';
-import { deployedStacks, rankedRuns } from './deployed-stacks.ts';
+import { deployedStacks, rankedRuns, withRivals } from './deployed-stacks.ts';
 import { type FoundFile, findStackFiles } from './find-files.ts';
+import { rivalNote, setAsideNote, undeployedNote } from './left-out.ts';
 import type { ListedStacks } from './listed-stacks.ts';
 import { type Candidate, type FolderReader, type Opened, openStacks, type Rejected } from './open-stacks.ts';
-import { dependents, rejectedStack, type SkippedStack } from './skipped.ts';
+import { preparation } from './preparation.ts';
+import { dependents, rejectedStack, type SkippedStack, withOtherMistakes } from './skipped.ts';
 import type { StackFile } from './stack-file.ts';
 
 export interface FolderLoader extends FolderReader {
@@ -33,7 +34,14 @@ export function listedFolder(
   { stacks: listed, checkOrder }: ListedStacks,
   loader: FolderLoader,
 ): FolderStacks {
-  const runs = runsOf([...new Set(listed.flatMap(({ paths }) => paths))], listed, loader);
+  const all = runsOf([...new Set(listed.flatMap(({ paths }) => paths))], listed, loader);
+  const ranked = rankedRuns(all);
+  const known = ranked.flatMap(({ deploys }) => deploys).map(({ paths }) => paths[0]);
+  // The user may have listed a stack that only a script for development deploys.
+  const runs = [
+    ...ranked,
+    ...all.filter(({ deploys }) => deploys.some(({ paths }) => !known.includes(paths[0]))),
+  ];
   const commands = runs.flatMap((run) => run.deploys.map((command) => ({ run, command })));
   const candidates = listed.map((stack): Candidate => {
     const own = commands.filter(({ command }) => command.paths[0] === stack.paths[0]);
@@ -51,11 +59,13 @@ export function searchedFolder(loader: FolderLoader): FolderStacks {
   const files = findStackFiles(loader.folder);
   const paths = files.map(({ path }) => path);
   const guessed = chooseStacks(files, loader.folder.name);
-  const runs = runsOf(paths, guessed, loader);
+  const allRuns = runsOf(paths, guessed, loader);
+  const runs = rankedRuns(allRuns);
   const all = openStacks(candidatesOf(files, guessed, runs), loader);
   const undeployed = undeployedStacks(all);
   const possible = all.filter((stack) => !undeployed.includes(stack));
-  const beaten = alternatives(possible.filter(isOpened));
+  const unfit = files.filter(({ missesLabels }) => missesLabels).map(({ path }) => path);
+  const beaten = alternatives(possible.filter(isOpened), unfit);
   const stacks = inDeploymentOrder(
     possible.filter(({ file }) => beaten.every(({ stack }) => stack !== file.stack)),
   );
@@ -76,11 +86,18 @@ export function searchedFolder(loader: FolderLoader): FolderStacks {
     );
   const choice = { chosen: chosen.map(({ candidate }) => [candidate.name, candidate.paths] as const) };
   const rivals = [...stacks.flatMap(({ candidate }) => rivalNote(candidate)), ...beaten];
-  return resultOf(
-    stacks,
-    [...undeployedNote(undeployed), ...rivals.map((each) => ({ ...each, ...choice }))],
-    runs,
+  const setAside = setAsideNote(
+    files,
+    all.map(({ candidate }) => candidate),
+    allRuns,
   );
+  const unused = [
+    ...rivals,
+    ...undeployedNote(undeployed.map(({ candidate }) => candidate)),
+    ...setAside.notes,
+  ];
+  const isQuestion = rivals.length > 0 || setAside.isDeployed;
+  return resultOf(stacks, isQuestion ? unused.map((each) => ({ ...each, ...choice })) : unused, runs);
 }
 
 function runsOf(
@@ -90,7 +107,7 @@ function runsOf(
 ): readonly Run[] {
   if (loader.ignoresCommands) return [];
   const names = stacks.map(({ name }) => name);
-  return rankedRuns(readCommands(loader.folder, paths, names, loader.variables));
+  return readCommands(loader.folder, paths, names, loader.variables);
 }
 
 /** What the commands deploy, and then the files that none of them mentions. */
@@ -100,10 +117,10 @@ function candidatesOf(
   runs: readonly Run[],
 ): readonly Candidate[] {
   const deployed = deployedStacks(runs, files, guessed);
-  const mentioned = deployed.flatMap(({ paths, rivals }) => [...paths, ...rivals]);
+  const mentioned = deployed.flatMap(({ paths, rivals }) => [paths, ...rivals].flat());
   const others = guessed.filter(
     ({ name, paths, rivals }) =>
-      ![...paths, ...rivals].some((path) => mentioned.includes(path)) &&
+      ![paths, ...rivals].flat().some((path) => mentioned.includes(path)) &&
       deployed.every((each) => each.name !== name),
   );
   const isScripted = deployed.some(({ run }) => run.kind !== 'example' && !run.isGeneric);
@@ -112,8 +129,21 @@ function candidatesOf(
     files.every(
       (file) => !paths.includes(file.path) || (!file.isForSwarm && (hasSwarmFiles || file.namesContainers)),
     );
+  // An example shows one way to deploy a stack, and does not rule out its other files.
+  const variantsOf = (stack: FoundStack): FoundStack['rivals'] =>
+    guessed
+      .filter(
+        ({ name, paths, rivals }) =>
+          name === stack.name || [paths, ...rivals].some(([path]) => path === stack.paths[0]),
+      )
+      .flatMap(({ paths, rivals }) => [paths, ...rivals])
+      .filter(([first]) =>
+        files.some(({ path, isForSwarm }) => path === first && isForSwarm && !mentioned.includes(path)),
+      );
   return [
-    ...deployed.map(withDoubt),
+    ...deployed.map((stack) =>
+      withDoubt(stack.run.kind === 'example' ? withRivals(stack, variantsOf(stack)) : stack),
+    ),
     ...others.map((stack): Candidate => {
       const guess = { ...stack, isGuessed: true } as const;
       if (isScripted) return { ...guess, doubt: 'undeployed' };
@@ -128,19 +158,6 @@ function withDoubt(candidate: Candidate): Candidate {
 
 function isOpened(stack: Opened | Rejected): stack is Opened {
   return 'open' in stack;
-}
-
-function undeployedNote(stacks: readonly (Opened | Rejected)[]): readonly SkippedStack[] {
-  if (stacks.length === 0) return [];
-  const reason = msg('notDeployed', list(stacks.flatMap(({ candidate }) => candidate.paths)));
-  return [{ stack: listOf(stacks.map(({ file }) => file.stack)), kind: 'unused', place: {}, reason }];
-}
-
-function rivalNote({ name, paths, rivals }: FoundStack): readonly SkippedStack[] {
-  if (rivals.length === 0) return [];
-  return [
-    { stack: name, kind: 'unused', place: {}, reason: msg('otherFiles', name, list(paths), list(rivals)) },
-  ];
 }
 
 function variableLines(stacks: readonly (Opened | Rejected)[]): readonly string[] {
@@ -161,8 +178,13 @@ function resultOf(
     isOpened(stack) ? [] : { ...stack, skipped: rejectedStack(stack.file, stack.rejection) },
   );
   const missing = rejected.filter(({ skipped }) => skipped.kind !== 'unused');
-  const [first] = [...missing, ...rejected];
-  if (opened.length === 0 && first !== undefined) throw first.rejection;
+  const [first, ...others] = missing.length > 0 ? missing : rejected;
+  if (opened.length === 0 && first !== undefined)
+    throw withOtherMistakes(
+      first.rejection,
+      others.map(({ skipped }) => skipped),
+    );
+  const prepared = preparation(runs);
   const blocked = dependents(
     missing.map(({ file }) => file),
     opened.map(({ open }) => open),
@@ -170,26 +192,8 @@ function resultOf(
   return {
     files: opened
       .filter(({ file }) => blocked.every(({ stack }) => stack !== file.stack))
-      .map(({ file }) => ({ ...file, ...preparation(runs) })),
+      .map(({ file }) => ({ ...file, ...prepared })),
     skipped: [...rejected.map(({ skipped }) => skipped), ...blocked, ...unused],
     configs: new Map(runs.toReversed().flatMap(({ configs }) => [...configs])),
   };
-}
-
-/** What the commands do to the swarm besides. For each label and network, the first run that has it counts. */
-function preparation(runs: readonly Run[]): Pick<StackFile, 'nodeLabels' | 'subnets'> {
-  const all = runs.map(certainLabels);
-  const nodeLabels = all.flatMap((own) =>
-    own.filter(([, label]) => all.find((labels) => labels.some((each) => each[1] === label)) === own),
-  );
-  const subnets = [...new Map(runs.toReversed().flatMap((run) => [...run.subnets]))];
-  return { ...(nodeLabels.length > 0 && { nodeLabels }), ...(subnets.length > 0 && { subnets }) };
-}
-
-/** An example, or a command for any node, does not show how many have the label. One for each value of a label does. */
-function certainLabels({ kind, labels }: Run): Run['labels'] {
-  const keyOf = (label: string): string => label.replace(/=.*/, '');
-  const hasOtherValue = (label: string): boolean =>
-    labels.some(([, other]) => other !== label && keyOf(other) === keyOf(label));
-  return kind === 'example' ? [] : labels.filter(([node, label]) => node !== '' || hasOtherValue(label));
 }

@@ -44,7 +44,8 @@ export function listedStacks(tree: FileTree, project: string): ListedStacks | un
     for (const [i, stack] of open.entries())
       for (const later of open.slice(i + 1)) {
         const object = neededFrom(stack, later);
-        if (object !== undefined)
+        // No order suits two stacks that need each other.
+        if (object !== undefined && neededFrom(later, stack) === undefined)
           throw mistake(
             [stack.stack],
             `${stack.stack} needs ${objectText(object)}, which ${later.stack} creates: list ${later.stack} first`,

@@ -121,7 +121,7 @@ function openWith(
     if (suspects.length > 0) return openWith(candidate, without(values, suspects), own, reader);
     if (candidate.isGuessed && rest.length > 0)
       return openWith(
-        { ...candidate, paths: [path], rivals: [...candidate.rivals, ...rest] },
+        { ...candidate, paths: [path], rivals: [...candidate.rivals, candidate.paths] },
         values,
         own,
         reader,

@@ -46,7 +46,8 @@ function withCommands<S extends Settings>(
   settings: S,
   { nodeLabels = [], subnets }: Pick<OpenStack, 'nodeLabels' | 'subnets'>,
 ): S {
-  const counts = groupsOf(nodeLabels, ([, label]) => label).map((own) => {
+  const certain = nodeLabels.filter(([, , source]) => source !== 'example');
+  const counts = groupsOf(certain, ([, label]) => label).map((own) => {
     const nodes = own.map(([node], i) => node || i);
     return [own[0][1], new Set(nodes).size] as const;
   });

@@ -5,9 +5,9 @@ import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts'
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { readYaml } from '../../../simulation/docker/compose/yaml/read.ts';
 import { attempt } from '../../../simulation/model/failure.ts';
-import { list, type Message, msg, type Text } from '../catalogue/message.ts';
+import { inEnglish, list, type Message, msg, type Text } from '../catalogue/message.ts';
 import { type Place, placeText } from './locate.ts';
-import type { StackRejection } from './rejection.ts';
+import { StackRejection } from './rejection.ts';
 import { type OpenStack, type StackFile, sourcesOf } from './stack-file.ts';
 import { usesIn } from './variable-uses.ts';
 import { namesIn } from './written.ts';
@@ -23,6 +23,12 @@ export interface SkippedStack {
   readonly unset?: readonly string[];
   /** For one of several alternatives: all stacks that were taken, in their order. */
   readonly chosen?: readonly (readonly [stack: string, paths: readonly string[]])[];
+  /** For an `unused` one: what the user may list under `stacks:`, each in the place of a stack if that is there. */
+  readonly alternatives?: readonly {
+    readonly name: string;
+    readonly paths: readonly string[];
+    readonly replaces: string;
+  }[];
 }
 
 export type WrittenStack = Omit<StackFile, 'env'>;
@@ -30,8 +36,9 @@ export type WrittenStack = Omit<StackFile, 'env'>;
 /** A rejection is the user's mistake only if no guess can have caused it. */
 export function rejectedStack(file: WrittenStack, rejection: StackRejection): SkippedStack {
   const { stack, doubt } = file;
-  const { place, error } = rejection;
-  const quote = [placeText(place), error.replace(/\s*\n\s*/g, ' ')].join(': ');
+  const { place } = rejection;
+  const error = rejection.error.replace(/\s*\n\s*/g, ' ');
+  const quote = [placeText(place), error].join(': ');
   const unset = variablesAt(file, place).filter((name) => rejection.unset.includes(name));
   const skipped = (kind: SkippedStack['kind'], reason: Message) => ({ stack, kind, place, reason });
   // Docker replaces no variable in a key, so another program must.
@@ -41,6 +48,14 @@ export function rejectedStack(file: WrittenStack, rejection: StackRejection): Sk
   if (doubt === 'rendered' || isTemplate) return skipped('untested', msg('rejectedAsWritten', quote));
   if (unset.length > 0) return { ...skipped('untested', msg('rejectedWithout', list(unset), quote)), unset };
   return { stack, kind: 'invalid', place, reason: error };
+}
+
+/** The error for a folder of which no stack is left to check. It names the other invalid files too. */
+export function withOtherMistakes(first: StackRejection, others: readonly SkippedStack[]): StackRejection {
+  const lines = others
+    .filter(({ kind }) => kind === 'invalid')
+    .map(({ place, reason }) => `${placeText(place)}: ${inEnglish(reason)}`);
+  return lines.length === 0 ? first : new StackRejection(first.place, [first.reason, ...lines].join('\n'));
 }
 
 /** The names of the variables in a line. */

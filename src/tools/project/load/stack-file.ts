@@ -45,13 +45,16 @@ export interface StackFile extends Source {
   readonly envFiles?: readonly string[];
   /** The unset variables whose stand-ins differ from those of other stacks. */
   readonly ownVariables?: readonly string[];
-  /** The labels that the project's commands give to nodes. The node is empty if it is not known. */
-  readonly nodeLabels?: readonly (readonly [node: string, label: string])[];
+  /** The labels that the project's commands give to nodes. */
+  readonly nodeLabels?: readonly NodeLabel[];
   /** The subnets with which the project's commands create networks. */
   readonly subnets?: readonly (readonly [network: string, subnet: string])[];
   /** The user's environment, for variable interpolation. */
   readonly env: ReadonlyMap<string, string>;
 }
+
+/** The node is empty if it is not known. An example does not show how many nodes have the label. */
+export type NodeLabel = readonly [node: string, label: string, source?: 'example'];
 
 export interface OpenStack extends StackFile {
   /** Each file before interpolation. */

@@ -24,10 +24,14 @@ function keyText(key: string): string {
   return key === '<<' ? key : scalar(key);
 }
 
+export function pairText(key: string, value: Fragment): string {
+  return `${keyText(key)}: ${flowText(value)}`;
+}
+
 export function flowText(fragment: Fragment): string {
   if (typeof fragment === 'string') return fragment;
   if (Array.isArray(fragment)) return `[${fragment.map(flowText).join(', ')}]`;
-  const pairs = [...fragment].map(([key, value]) => `${keyText(key)}: ${flowText(value)}`);
+  const pairs = [...fragment].map(([key, value]) => pairText(key, value));
   return pairs.length === 0 ? '{}' : `{ ${pairs.join(', ')} }`;
 }
 
@@ -37,7 +41,7 @@ export function blockLines(fragment: Fragment, step: number): readonly string[] 
   if (Array.isArray(fragment)) return fragment.map((item) => `- ${flowText(item)}`);
   return [...fragment].flatMap(([key, value]) =>
     typeof value === 'string' || [...value].length === 0
-      ? [`${keyText(key)}: ${flowText(value)}`]
+      ? [pairText(key, value)]
       : [`${keyText(key)}:`, ...blockLines(value, step).map((line) => ' '.repeat(step) + line)],
   );
 }
@@ -58,7 +62,7 @@ const compactWidth = 66;
 function linesWithin(width: number, fragment: Fragment): readonly string[] {
   if (!(fragment instanceof Map)) return blockLines(fragment, 2);
   return [...fragment].flatMap(([key, value]) => {
-    const line = `${keyText(key)}: ${flowText(value)}`;
+    const line = pairText(key, value);
     if (line.length <= width || typeof value === 'string' || [...value].length === 0) return line;
     return [`${keyText(key)}:`, ...linesWithin(width - 2, value).map((each) => `  ${each}`)];
   });

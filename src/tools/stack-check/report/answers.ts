@@ -1,31 +1,87 @@
 // The settings that answer all questions of a report. They are one block, because YAML allows each key only once.
+// Its lines say what was assumed, so that pasting it unedited hides no finding. The alternatives are comments.
 
-import { groupsOf } from '../../../lab/base/groups.ts';
+import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import type { Entry } from '../../brief/brief.ts';
 import type { Catalogue } from '../catalogue/english.ts';
-import { compactLines } from '../fixes/yaml-fragment.ts';
+import type { Change } from '../fixes/change.ts';
+import { compactLines, fragmentOf, pairText } from '../fixes/yaml-fragment.ts';
 import type { Question } from './questions.ts';
+
+interface Offer {
+  readonly change: Change;
+  readonly isAssumed: boolean;
+  /** The first two keys of the entry at which it is printed. */
+  readonly entry: readonly string[];
+  /** The number of its question. */
+  readonly number: string;
+}
+
+/** With the indentation of a report, this fits 100 columns. */
+const maxWidth = 94;
 
 /** No entry without a question. */
 export function answersEntry(questions: readonly Question[], t: Catalogue): readonly Entry[] {
   if (questions.length === 0) return [];
-  const all = questions.flatMap(({ answers: [{ changes }] }, i) =>
-    changes.map((change) => ({ change, number: String(i + 1) })),
-  );
-  const lines = groupsOf(all, ({ change }) => change.at[0]).flatMap((alike) => {
-    const [first = '', ...rest] = compactLines(alike.map(({ change }) => change));
-    const comments = [
-      ...(questions.length > 1 ? [t.answersQuestions([...new Set(alike.map(({ number }) => number))])] : []),
-      ...(alike[0].change.at[0] === 'storage' ? [t.sharedOrLocal()] : []),
-    ];
-    return [comments.length === 0 ? first : `${first}  # ${comments.join(': ')}`, ...rest];
+  const sections = groupsOf(questions.flatMap(offersOf), ({ entry }) => entry[0]);
+  const lines = sections.flatMap((offers) => {
+    const numbers = [...new Set(offers.map(({ number }) => number))];
+    return sectionLines(offers, questions.length > 1 ? [t.answersQuestions(numbers)] : [], t);
   });
   return [
     {
       tag: { text: t.label('answers'), tone: 'partial' },
-      title: t.correctGuesses(),
+      title: t.confirmGuesses(),
       rows: [{ label: '', text: '', code: { language: 'yaml', lines } }],
       isAnswers: true,
     },
   ];
+}
+
+function offersOf({ assumed, answers }: Question, index: number): readonly Offer[] {
+  const offer = (change: Change, isAssumed: boolean, { at }: Change = change): Offer => ({
+    change,
+    isAssumed,
+    entry: at.slice(0, 2),
+    number: String(index + 1),
+  });
+  // Another list of stacks has its alternative in the place of the stack that it replaces.
+  const others = answers.flatMap(({ changes }) =>
+    changes.map((change, i) => offer(change, false, change.at[0] === 'stacks' ? assumed[i] : change)),
+  );
+  const all = [...assumed.map((change) => offer(change, true)), ...others];
+  return groupsOf(all, ({ change }) => change).map(([first]) => first);
+}
+
+/** One key at the top of `swarmlab.yml`. */
+function sectionLines(offers: Group<Offer>, notes: readonly string[], t: Catalogue): readonly string[] {
+  const entries = groupsOf(offers, ({ entry }) => entry);
+  if (entries.length === 1 || !offers.some(({ isAssumed }) => isAssumed)) return entryLines(offers, notes, t);
+  const inner = (offer: Offer): Offer => ({
+    ...offer,
+    change: { ...offer.change, at: offer.change.at.slice(1) },
+  });
+  return [
+    withComment(`${offers[0].entry[0]}:`, notes),
+    ...entries.flatMap((own) => entryLines(own.map(inner), [], t)).map((line) => `  ${line}`),
+  ];
+}
+
+/** If no setting says what was assumed, the whole entry is a comment. */
+function entryLines(offers: readonly Offer[], notes: readonly string[], t: Catalogue): readonly string[] {
+  const assumed = offers.filter(({ isAssumed }) => isAssumed).map(({ change }) => change);
+  const others = offers.filter(({ isAssumed }) => !isAssumed).map(({ change }) => change);
+  if (assumed.length === 0) {
+    const [first = '', ...rest] = compactLines(others).map((line) => `# ${line}`);
+    return [withComment(first, notes), ...rest];
+  }
+  const [first = '', ...rest] = compactLines(assumed);
+  const alternatives = others.map(({ at, value }) => t.orElse(pairText(at.at(-1) ?? '', fragmentOf(value))));
+  const whole = withComment(first, [...notes, ...alternatives]);
+  if (whole.length <= maxWidth) return [whole, ...rest];
+  return [withComment(first, notes), ...rest, ...alternatives.map((text) => `  # ${text}`)];
+}
+
+function withComment(line: string, parts: readonly string[]): string {
+  return parts.length === 0 ? line : `${line}  # ${parts.join('; ')}`;
 }

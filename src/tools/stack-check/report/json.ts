@@ -14,7 +14,7 @@ export function reportJson({ madeMessages: _, ...result }: ResultWithFixes): str
     ...result,
     cells,
     facts: result.facts.map(withoutMessage),
-    caveats: result.caveats.map(({ answer: _, ...caveat }) => withoutMessage(caveat)),
+    caveats: result.caveats.map(({ answer: _, alternatives: __, ...caveat }) => withoutMessage(caveat)),
     accepted: result.accepted.map((each) => ({ ...each, weakness: withoutMessages(each.weakness) })),
     weaknesses: result.weaknesses.map((finding) => ({
       ...withoutMessages(finding),

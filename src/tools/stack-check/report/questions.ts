@@ -12,6 +12,7 @@ import { type Finding, type Guess, occurrences, servicesIn } from '../finding.ts
 import type { Change } from '../fixes/change.ts';
 import { isOnManagers, labelsOf, stackCount } from '../judge/guesses.ts';
 import type { StackCaveat, StackResult } from '../result.ts';
+import { stackSetting } from '../skipped.ts';
 import { commonFolders } from './common-folders.ts';
 
 /** One guess, such as that images have no health check of their own. */
@@ -21,6 +22,8 @@ export interface Question<F extends Finding = Finding> {
   readonly text: string;
   /** Each settles it. A number or a size in their changes may be replaced by the user's own. */
   readonly answers: Group<Answer>;
+  /** The settings that say what was assumed, as far as there are any. */
+  readonly assumed: readonly Change[];
   /** The warnings that are reported under it. */
   readonly findings: readonly F[];
   /** The findings that are reported elsewhere, and depend on the answer too. */
@@ -45,7 +48,11 @@ interface Basis {
   readonly result: Result<Finding>;
 }
 
-type Wording = Pick<Question, 'topic' | 'text' | 'answers'>;
+type Wording = Pick<Question, 'topic' | 'text' | 'answers' | 'assumed'>;
+
+const maxAlternativeFiles = 5;
+/** The number of managers, or of workers, that is offered in the place of one machine. */
+const severalMachines = 3;
 
 /** The questions about the swarm in the order in which they are asked, by the ID of their caveats. */
 const swarmQuestions = {
@@ -184,6 +191,8 @@ function machinesQuestion(basis: Basis, t: Catalogue): Wording {
   };
   const asAssumed = smallest.map((change) => ({ ...change, value: assumed(change) }));
   const first = answer(larger.length > 0 ? distinct([...asAssumed, ...larger]) : smallest);
+  const several = smallest.map((change) => ({ ...change, value: severalMachines }));
+  const second = answer(isOneMachine(basis.result) ? several : asAssumed);
   const resting = needSecondManager(smallest, basis.result);
   const text = t.sentences([
     t.howManyMachines(t.machines(managers, workers)),
@@ -192,16 +201,27 @@ function machinesQuestion(basis: Basis, t: Catalogue): Wording {
   return {
     topic: 'machines',
     text: isOneMachine(basis.result) ? t.isItOneMachine() : text,
-    answers: [first, ...[answer(asAssumed)].filter(({ label }) => label !== first.label)],
+    answers: first.label === second.label ? [first] : [first, second],
+    assumed: asAssumed,
   };
 }
 
 function filesQuestion(basis: Basis, t: Catalogue): Wording {
   const choices = basis.caveats.map(({ text }) => text);
+  const assumed = distinct(answersOf(basis));
+  const others = basis.caveats
+    .flatMap(({ alternatives = [] }) => alternatives)
+    .slice(0, maxAlternativeFiles)
+    .map(({ name, paths, replaces }): Answer => {
+      const index = assumed.findIndex(({ at }) => at[1] === replaces);
+      const changes = assumed.toSpliced(index < 0 ? assumed.length : index, 1, stackSetting(name, paths));
+      return { label: t.list(paths, 3), changes };
+    });
   return {
     topic: 'files',
     text: t.whichFiles(t.semicolonSeparated(atMost(3, choices, t.andMore))),
-    answers: [{ label: t.yesOrNo(true), changes: distinct(answersOf(basis)) }],
+    answers: [{ label: t.yesOrNo(true), changes: assumed }, ...others],
+    assumed,
   };
 }
 
@@ -212,6 +232,7 @@ function sizeQuestion(basis: Basis, t: Catalogue): Wording {
     topic: 'machine size',
     text: t.howLargeMachines(cpus, memory),
     answers: [{ label: t.ownValues(), changes }],
+    assumed: answersOf(basis),
   };
 }
 
@@ -226,6 +247,7 @@ function labelsQuestion(basis: Basis, t: Catalogue): Wording {
       only?.text ?? t.semicolonSeparated(atMost(3, counts, t.andMore)),
     ),
     answers: [{ label: t.ownValues(), changes: distinct([...assumed, ...correctionsOf(basis)]) }],
+    assumed,
   };
 }
 
@@ -236,16 +258,22 @@ function localPathsQuestion({ findings, result }: Basis, t: Catalogue): Wording 
     .flatMap(({ storage }) => storage)
     .filter(({ scope, isScopeGuessed }) => scope === 'local' && isScopeGuessed)
     .map(({ name }) => name);
-  return storageQuestion(names, false, t);
+  return storageQuestion(commonFolders(names), false, t);
 }
 
 function sharedPathsQuestion(basis: Basis, t: Catalogue): Wording {
   const names = [...answersOf(basis), ...correctionsOf(basis)].map(({ at }) => at[1] ?? '');
-  return storageQuestion(names, true, t);
+  const local = basis.result.services
+    .flatMap(({ storage }) => storage)
+    .filter(({ scope }) => scope === 'local');
+  // A common folder must not make other paths shared too.
+  const folders = commonFolders(names).flatMap((folder) =>
+    local.some(({ name }) => isIn(name, folder)) ? names.filter((name) => isIn(name, folder)) : folder,
+  );
+  return storageQuestion([...new Set(folders)], true, t);
 }
 
-function storageQuestion(names: readonly string[], isShared: boolean, t: Catalogue): Wording {
-  const folders = commonFolders(names);
+function storageQuestion(folders: readonly string[], isShared: boolean, t: Catalogue): Wording {
   const answer = (value: 'shared' | 'local'): Answer => ({
     label: t.storageScope(value === 'shared'),
     changes: folders.map((folder) => ({ at: ['storage', folder], value })),
@@ -255,6 +283,7 @@ function storageQuestion(names: readonly string[], isShared: boolean, t: Catalog
     topic: 'storage',
     text: t.question(t.sharedByAll(t.list(shown, 3), folders.length === 1, isShared)),
     answers: [answer('shared'), answer('local')],
+    assumed: answer(isShared ? 'shared' : 'local').changes,
   };
 }
 
@@ -265,14 +294,20 @@ function otherQuestion(basis: Basis, t: Catalogue): Wording {
   const text = t.semicolonSeparated(texts);
   const services = t.list([...new Set(basis.findings.flatMap(servicesIn))], 3);
   const isAboutServices = changes.some(({ at }) => at[0] === 'images' || at[0] === 'roles');
-  const areFlags = changes.every(({ value }) => typeof value === 'boolean');
-  const opposite = changes.map((change) => ({ ...change, value: !change.value }));
+  const assumed = changes.flatMap(assumedInsteadOf);
   return {
     topic: 'other',
     text: t.question(isAboutServices ? t.withDetail(text, services) : text),
     answers: [
       { label: t.yesOrNo(false), changes },
-      ...(areFlags ? [{ label: t.yesOrNo(true), changes: opposite }] : []),
+      ...(assumed.length > 0 ? [{ label: t.yesOrNo(true), changes: assumed }] : []),
     ],
+    assumed,
   };
+}
+
+/** Most guesses have no setting that says just as much. Naming one data directory, say, rules out all others. */
+function assumedInsteadOf(correction: Change): readonly Change[] {
+  if (typeof correction.value === 'boolean') return [{ ...correction, value: !correction.value }];
+  return correction.at.at(-1) === 'stop_code' ? [{ ...correction, value: 0 }] : [];
 }

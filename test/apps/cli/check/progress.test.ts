@@ -7,13 +7,13 @@ import { estimateOf } from '../../../../src/tools/stack-check/estimate.ts';
 import { check, fileOf, postgres } from '../../../tools/stack-check/checks.ts';
 import { captured } from '../captured.ts';
 
-test('a log gets one line a minute', async () => {
+test('a log gets one line in five minutes', async () => {
   const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
   onTestFinished(() => clock.mockRestore());
   const { err } = await captured(async () => {
     const onTrial = new TrialProgress().start('Checking');
     for (let trial = 1; trial <= 20; trial++) {
-      clock.mockReturnValue(trial * 5_000);
+      clock.mockReturnValue(trial * 25_000);
       onTrial('a trial', trial, 20);
     }
     return 0;

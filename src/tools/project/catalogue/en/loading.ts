@@ -3,6 +3,8 @@
 export const loading = {
   notDeployed: (paths: string) =>
     `no command deploys ${paths}, so the check leaves that out (to add it, list it under stacks: in swarmlab.yml)`,
+  notForProduction: (paths: string) =>
+    `the check leaves out ${paths}, for a word such as dev or old in the path (to add it, list it under stacks: in swarmlab.yml)`,
   otherFiles: (stack: string, paths: string, others: string) =>
     `the stack ${stack} is ${paths}, without ${others}`,
   samePort: (paths: string, stack: string, port: string) =>

@@ -6,6 +6,7 @@ import type { loading as english } from '../en/loading.ts';
 export const loading: typeof english = {
   notDeployed: (paths) =>
     zh`没有命令部署${paths}，所以检查不包含它（如需包含，请列在 swarmlab.yml 的 stacks: 下）`,
+  notForProduction: (paths) => zh`从路径看，${paths}没有部署（如需包含，请列在 swarmlab.yml 的 stacks: 下）`,
   otherFiles: (stack, paths, others) => zh`stack ${stack}由${paths}组成，不含${others}`,
   samePort: (paths, stack, port) => zh`${paths}没有部署，因为${stack}已占用端口${port}`,
   rejectedAndUnused: (error) => zh`这个文件不作为 stack 部署，因为 Docker 拒绝它：${error}`,

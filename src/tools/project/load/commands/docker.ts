@@ -131,12 +131,9 @@ export class DockerRecorder {
   }
 
   #createNetwork(options: Options): void {
-    const [name, subnet] = [
-      options.has('ingress') ? 'ingress' : options.operands[0],
-      options.value('subnet'),
-    ];
-    if (options.value('d') === 'overlay' && name && subnet && /^(?:\d{1,3}\.){3}\d{1,3}\/\d\d?$/.test(subnet))
-      this.recording.subnets.set(name, subnet);
+    const name = options.has('ingress') ? 'ingress' : options.operands[0];
+    const subnet = options.value('subnet');
+    if (options.value('d') === 'overlay' && name && subnet) this.recording.subnets.set(name, subnet);
   }
 
   #createConfig({ shell }: Call, { operands: [name = '', file = '-'] }: Options): void {

@@ -98,8 +98,10 @@ function examplesOf(path: string, text: string): readonly Entry[] {
     .split('\n')
     .map((line) => /`([^`]*\bstack (?:deploy|up) [^`]*)`/.exec(line)?.[1] ?? line)
     .map((line) => line.replace(/^\s*(?:\S*[$>] |[\p{L} ]+: +)?/u, '').replace(/<\w[\w -]*>/g, "''"))
-    .filter((line) => commandStart.test(line));
-  return [{ path, kind: 'example', text: lines.map(evaluated).join('\n') }];
+    .filter((line) => commandStart.test(line))
+    // A document rarely says how to leave a folder before it enters the next.
+    .map((line) => line.replace(/^cd +\w[^\s;&|]*/, (cd) => `${cd} || { cd "$_start"; ${cd}; }`));
+  return [{ path, kind: 'example', text: ['_start=$PWD', ...lines.map(evaluated)].join('\n') }];
 }
 
 function evaluated(command: string): string {

@@ -175,7 +175,9 @@ export const report = {
   ownValues: () => 'your own values',
   answersQuestions: (numbers: readonly string[]) =>
     `question${numbers.length === 1 ? '' : 's'} ${numbers.join(', ')}`,
-  sharedOrLocal: () => 'shared or local',
+  confirmGuesses: () =>
+    'merge into swarmlab.yml. The lines confirm what was assumed; the comments correct it:',
+  orElse: (setting: string) => `or ${setting}`,
   withFix: (result: string) => `with this fix, ${result}`,
   someOutagesLonger: () => 'some outages get longer',
   fixInVerbose: () => 'there is a tested one: --verbose has all its steps',
