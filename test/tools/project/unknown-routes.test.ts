@@ -307,3 +307,23 @@ test.each([
   const result = await check(stacks, 'new image', { addresses: { 'http://a.test': 'web' } });
   expect(rowOf(result)).toContain(cell);
 });
+
+test('a pinned service is named, although a host path ties the proxy to the same machine', async () => {
+  const constraints = ['node.hostname == manager1'];
+  const web = { ...site(), deploy: { ...site().deploy, placement: { constraints } } };
+  const proxy = {
+    ...edge,
+    volumes: [socket, '/srv/certs:/certs'],
+    deploy: { placement: edge.deploy.placement },
+  };
+  const result = await check(load({ edge: proxy, web }), 'machine lost', { managers: 3 });
+  expect(rowOf(result)).toContain('with manager1 (web)');
+});
+
+test('a proxy on a worker does not serve its dashboard either', async () => {
+  const { labels } = site('routers.w.service=api@internal').deploy;
+  const result = await check(load({ edge: { ...edge, deploy: { mode: 'global', labels } } }), 'deploy', {
+    workers: 1,
+  });
+  expect(rowOf(result)).toContain('fails without a fault (edge)');
+});

@@ -1,6 +1,7 @@
 // What the trials of the stack check say about each address.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
+import { isWebAddress } from '../../../simulation/model/networking/web-address.ts';
 import {
   addressesOf,
   dataStops,
@@ -39,7 +40,9 @@ export function addressAnswers(
       results
         .filter(({ trial }) => trial.group === group)
         .flatMap((result) => {
-          const episode = tiedEpisode(address, result, services, swarm) ?? episodeOf(address, result, stuck);
+          const seen = episodeOf(address, result, stuck);
+          // What a trial has shown does not rest on a guess about host paths.
+          const episode = seen?.isDown ? seen : (tiedEpisode(address, result, services, swarm) ?? seen);
           return episode === undefined || (episode.isDown && result.trial.arrangement) ? [] : episode;
         });
     const neverUp = address.route.find(({ name }) => !results[0]?.observed.services.has(name));
@@ -79,7 +82,7 @@ function endangersData({ findings }: Cell): boolean {
 
 /** A proxy on a worker has no routes, so the requests that reach it fail. A single request may miss it. */
 function blindEntry(
-  { entry, service }: ProjectAddress,
+  { address, entry }: ProjectAddress,
   services: readonly StackService[],
   cells: readonly Cell[],
   { workers }: Surroundings,
@@ -87,7 +90,9 @@ function blindEntry(
   const isBlind = cells.some((cell) => cell.service === entry && cell.findings.includes('needs-manager'));
   const isOnWorker =
     workers > 0 && services.some(({ name, spec }) => name === entry && spec.mode.kind === 'global');
-  return isBlind && isOnWorker && entry !== service ? { isDown: true, seconds: 0, hop: entry } : undefined;
+  return isBlind && isOnWorker && isWebAddress(address)
+    ? { isDown: true, seconds: 0, hop: entry }
+    : undefined;
 }
 
 /** On one machine, the power cut is the trial of its loss. */

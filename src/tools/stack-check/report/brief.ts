@@ -159,13 +159,14 @@ function errorEntry(group: Group<FindingWithFix>, context: Context): Entry {
   const first = group.find(({ mend }) => mend !== undefined) ?? group[0];
   const alike = [first, ...group.filter((each) => each !== first)] as const;
   const cause = causeRows(alike, context);
+  const hint = fixHint(first, context);
   return {
     tag: { text: nameOf(first, context), tone: 'bad' },
     title: titleOf(first, context),
     rows: [...cause, ...fixRows(alike, context)],
     shorter: [
-      [...cause, ...fixHint(first, context)],
-      [...sameRows(alike, context), ...fixHint(first, context)],
+      [...cause, ...hint],
+      [...sameRows(alike, context), ...(hint.length > 0 ? hint : row(context.t.label('why'), first.why))],
     ],
   };
 }
