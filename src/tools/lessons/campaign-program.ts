@@ -43,8 +43,9 @@ import { verdictOf } from '../stack-check/result.ts';
 import { findingReplay, numberedFinding, showFinding } from '../stack-check/show.ts';
 import { hasFailed } from '../sweep/outcome.ts';
 import { Sweep } from '../sweep/sweep.ts';
+import type { ReplayTexts } from './catalogue/en/replay.ts';
+import { lessonTexts } from './catalogue/texts.ts';
 import { type ReplayRequest, readRequest, runUsage, stackOf, testOf } from './replay-request.ts';
-import { type ReplayTexts, replayTexts } from './replay-texts.ts';
 
 const usage = `usage in this shell:
   swarmlab campaign SCRIPT [--property 'PROPERTY']... [--seeds FIRST..LAST] [--verbose]
@@ -273,7 +274,7 @@ export async function* pageProgram(
   const [command = '', ...args] = call.args.flatMap((arg) => /^(--[\w-]+)=(.*)$/s.exec(arg)?.slice(1) ?? arg);
   const language =
     languageOf((name) => call.env.get(name)) ?? call.output.screen?.translation?.()?.language ?? 'en';
-  const t = replayTexts[language];
+  const t = lessonTexts[language].replay;
   const playsFinding = command === 'check' && args.includes('--play');
   if (!playsFinding && !['run', 'play', 'tolerance'].includes(command)) {
     const status = yield* campaignProgram(call, await catalogueOf(language));

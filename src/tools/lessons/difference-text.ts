@@ -1,14 +1,8 @@
 // Says how the learner's experiment differs from the one that a question asks about.
 
-import { type Sentences, text } from './goal-text.ts';
-import {
-  commandBlocks,
-  type Inline,
-  type Language,
-  type Lesson,
-  type Position,
-  sectionAt,
-} from './lesson.ts';
+import type { Sentence } from './catalogue/sentence.ts';
+import { type LessonTexts, lessonTexts } from './catalogue/texts.ts';
+import { commandBlocks, type Language, type Lesson, type Position, sectionAt } from './lesson.ts';
 
 /** Commands that only look or wait. */
 const harmless =
@@ -22,39 +16,36 @@ export function differenceText(
   position: Position,
   typed: readonly string[],
   language: Language,
-): readonly (readonly Inline[])[] {
+): readonly Sentence[] {
+  const t = lessonTexts[language];
   const sections = [...lesson.steps.slice(0, position.step), sectionAt(lesson, position)];
   const suggested = sections
     .flatMap((section) => commandBlocks(section?.before ?? []))
     .flatMap(({ commands }) => commands.map((command) => wordsOf(command.text)));
   const sentences = typed
     .filter((command) => !harmless.test(command))
-    .flatMap((command) => ofCommand(command, suggested) ?? []);
-  const timing = {
-    en: text`Your commands ran at other times, or in another order.`,
-    zh: text`你的命令运行的时机或顺序不同。`,
-  };
-  return (sentences.length === 0 ? [timing] : sentences.slice(-maxCommands)).map((each) => each[language]);
+    .map((command) => ofCommand(command, suggested, t))
+    .filter((sentence) => sentence !== undefined);
+  return sentences.length === 0 ? [t.otherTiming] : sentences.slice(-maxCommands);
 }
 
-function ofCommand(command: string, suggested: readonly (readonly string[])[]): Sentences | undefined {
+function ofCommand(
+  command: string,
+  suggested: readonly (readonly string[])[],
+  t: LessonTexts,
+): Sentence | undefined {
   const words = wordsOf(command);
   const name = words.slice(0, words[0] === 'docker' ? 3 : 2).join(' ');
   const [closest] = suggested
     .filter((each) => `${each.join(' ')} `.startsWith(`${name} `))
     .map((each) => ({ added: without(words, each), missing: without(each, words) }))
     .sort((a, b) => a.added.length + a.missing.length - b.added.length - b.missing.length);
-  if (closest === undefined) return { en: text`You also ran ${command}.`, zh: text`你还运行了 ${command}。` };
+  if (closest === undefined) return t.alsoRan(command);
   const { added, missing } = closest;
   if (added === '' && missing === '') return undefined;
-  if (added === '')
-    return { en: text`You ran ${name} without ${missing}.`, zh: text`你运行 ${name} 时少了 ${missing}。` };
-  if (missing === '')
-    return { en: text`You added ${added} to ${name}.`, zh: text`你运行 ${name} 时多了 ${added}。` };
-  return {
-    en: text`You ran ${name} with ${added} instead of ${missing}.`,
-    zh: text`你运行 ${name} 时用了 ${added}，而题目是 ${missing}。`,
-  };
+  if (added === '') return t.ranWithout(name, missing);
+  if (missing === '') return t.ranWith(name, added);
+  return t.ranInstead(name, added, missing);
 }
 
 /** Whether a command waits for its service makes no difference. */

@@ -5,6 +5,7 @@ import { isUnfinished } from '../../lab/bash/interact.ts';
 import type { CommandFailure, Shell } from '../../lab/bash/shell.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 import { BlockRun } from './block-run.ts';
+import { lessonTexts } from './catalogue/texts.ts';
 import { type FailedCondition, Goal } from './goal.ts';
 import { type Grade, gradeOf, withMoments } from './grade.ts';
 import { createHost, firstMachine, type LessonHost } from './host.ts';
@@ -75,11 +76,6 @@ const hopelessWait = 30 * second;
 const pollInterval = second;
 /** How often conditions are evaluated while the swarm reports no change: a container can start to respond without one. */
 const idleInterval = 3 * second;
-
-const explanationRefusals = {
-  en: 'in an exercise, this comes with the last hint; look with docker first, or ask for the hints',
-  zh: '在练习中，查看最后一条提示之后才能使用；请先用 docker 命令排查，或依次查看提示',
-};
 
 export class LessonPlayer {
   /** The variant for the host's seed. */
@@ -410,7 +406,7 @@ export class LessonPlayer {
   }
 
   #lockExplanations(): void {
-    const refusal = this.isCauseHidden ? explanationRefusals[this.lesson.language] : undefined;
+    const refusal = this.isCauseHidden ? lessonTexts[this.lesson.language].explanationLocked : undefined;
     this.#host.session.explanations.refusal = refusal;
   }
 

@@ -25,6 +25,7 @@ export function reasonFor(
     });
   if (service === undefined) return undefined;
   const record = RunRecord.of(swarm.world, typedCommands(story));
-  const { line, chain } = explainIn(record, service.spec.name, language === 'zh' ? chinese : english);
-  return [line, chain.at(-1)?.sentence ?? ''].join(language === 'zh' ? '' : ' ');
+  const catalogue = { en: english, zh: chinese }[language];
+  const { line, chain } = explainIn(record, service.spec.name, catalogue);
+  return catalogue.sentences([line, chain.at(-1)?.sentence ?? '']);
 }

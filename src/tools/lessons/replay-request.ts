@@ -11,7 +11,7 @@ import { planWorkload } from '../run/plan-workload.ts';
 import { scriptWorkload } from '../run/script-workload.ts';
 import type { Test } from '../run/test.ts';
 import { WorkloadFiles } from '../run/workload-files.ts';
-import type { ReplayTexts } from './replay-texts.ts';
+import type { ReplayTexts } from './catalogue/en/replay.ts';
 
 const flagsWithValue = ['--seed', '--property', '--faults', '--play'];
 const switches = ['--keep-going', '--no-repair', '--invariants', '--strict'];

@@ -1,5 +1,6 @@
 // Picks what a seed decides in a lesson: the cause of its fault, and the values of its `vary` block.
 
+import { lessonTexts } from './catalogue/texts.ts';
 import { conditionOf } from './goal-text.ts';
 import {
   type Cause,
@@ -66,8 +67,6 @@ function filled(lesson: Lesson, values: ReadonlyMap<string, string | undefined>)
   );
 }
 
-const askTheSimulator = { en: 'Ask the simulator: ', zh: '问问模拟器：' };
-
 /** Of the hints that name `lab explain`, the most specific one comes last. Without any, one is added. */
 function withLastHint(step: Step, lesson: Lesson): Step {
   const others = step.hints.filter((hint) => explainCommandIn(hint) === undefined);
@@ -75,7 +74,7 @@ function withLastHint(step: Step, lesson: Lesson): Step {
     {
       kind: 'paragraph',
       content: [
-        { kind: 'text', text: askTheSimulator[lesson.language] },
+        { kind: 'text', text: lessonTexts[lesson.language].askTheSimulator },
         { kind: 'code', text: `lab explain ${subjectOf(step, lesson)}` },
       ],
     },

@@ -3,9 +3,9 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { course, readLesson } from '../../../src/apps/cli/learn/lesson-files.ts';
+import { lessonTexts } from '../../../src/tools/lessons/catalogue/texts.ts';
 import { plainText } from '../../../src/tools/lessons/lesson.ts';
 import type { Price } from '../../../src/tools/lessons/price.ts';
-import { priceText } from '../../../src/tools/lessons/price-text.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
 import { isFullRun } from '../../full-run.ts';
 import { open } from './lessons.ts';
@@ -198,7 +198,7 @@ test.each([...someRepairs, ...(isFullRun ? moreRepairs : [])])(
     expect(await player.wait(), player.unmet()?.expected.text).toBe(true);
     const { prices = [] } = player.state;
     expect(prices.map(({ kind }) => kind)).toEqual(kinds);
-    for (const price of prices) expect(plainText(priceText(price, 'zh'))).toMatch(/。$/);
+    for (const price of prices) expect(plainText(lessonTexts.zh.price(price))).toMatch(/。$/);
   },
   60_000,
 );

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { captions as english } from '../../../src/tools/lessons/catalogue/en/captions.ts';
+import { captions as chinese } from '../../../src/tools/lessons/catalogue/zh/captions.ts';
 import { createHost } from '../../../src/tools/lessons/host.ts';
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
 import { LessonPlayer } from '../../../src/tools/lessons/player.ts';
@@ -17,9 +19,9 @@ async function captions(commands: readonly string[], subjects: readonly string[]
   const player = new LessonPlayer(lesson, host);
   await player.open();
   const world = subjectWorldOf(host, 0);
-  const all = player.section.subjects.map((subject) => captionOf(stateOf(subject, world)));
-  for (const { zh } of all) expect(zh).toMatch(/\p{Script=Han}.*。$/u);
-  return all.map(({ en }) => en);
+  const states = player.section.subjects.map((subject) => stateOf(subject, world));
+  for (const state of states) expect(captionOf(state, chinese)).toMatch(/\p{Script=Han}.*。$/u);
+  return states.map((state) => captionOf(state, english));
 }
 
 test('a task that has moved is away from its data', async () => {

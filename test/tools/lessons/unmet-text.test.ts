@@ -19,7 +19,7 @@ test.each([
   ['lab expect nonsense', 'lab expect nonsense succeeds.'],
   ['false && ls | grep -q a', 'false && ls | grep -q a succeeds.'],
 ])('the goal %s', (command, text) => {
-  expect(plainText(goalText(command).en)).toBe(text);
+  expect(plainText(goalText(command, 'en'))).toBe(text);
 });
 
 test('every finding is a sentence in the language of the lesson', async () => {

@@ -3,6 +3,7 @@
 import type { Console } from '../../../lab/shell/console.ts';
 import { formatDuration, second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
+import type { Messages } from '../../../tools/lessons/catalogue/en/terminal.ts';
 import { differenceText } from '../../../tools/lessons/difference-text.ts';
 import {
   commandBlocks,
@@ -13,7 +14,6 @@ import {
   questionOf,
   whatIfsOf,
 } from '../../../tools/lessons/lesson.ts';
-import type { Messages } from '../../../tools/lessons/messages.ts';
 import type { LessonPlayer } from '../../../tools/lessons/player.ts';
 import { LessonPrinter } from '../../../tools/lessons/printer.ts';
 import { isTask } from '../../../tools/lessons/task.ts';

@@ -12,6 +12,7 @@ import { OutputFile } from '../../../tools/io/output-file.ts';
 import { outputKinds } from '../../../tools/io/output-kinds.ts';
 import { PipedConsole } from '../../../tools/io/piped-console.ts';
 import { TerminalConsole } from '../../../tools/io/terminal-console.ts';
+import { messages } from '../../../tools/lessons/catalogue/texts.ts';
 import {
   drawTest,
   nextItem,
@@ -21,7 +22,6 @@ import {
   withResult,
 } from '../../../tools/lessons/final-test.ts';
 import type { Language } from '../../../tools/lessons/lesson.ts';
-import { messages } from '../../../tools/lessons/messages.ts';
 import { LessonError } from '../../../tools/lessons/parse.ts';
 import type { LessonPlayer } from '../../../tools/lessons/player.ts';
 import { LessonPrinter } from '../../../tools/lessons/printer.ts';

@@ -2,9 +2,9 @@
 
 import type { Screen } from '../../../lab/base/screen.ts';
 import { widthOf } from '../../../lab/base/wrap.ts';
+import { messages } from '../../../tools/lessons/catalogue/texts.ts';
 import { nextItem, scoreOf } from '../../../tools/lessons/final-test.ts';
 import type { Language } from '../../../tools/lessons/lesson.ts';
-import { messages } from '../../../tools/lessons/messages.ts';
 import { LessonPrinter } from '../../../tools/lessons/printer.ts';
 import type { Progress } from '../../../tools/lessons/progress.ts';
 import { type CourseEntry, course, fileIn, readLesson } from './lesson-files.ts';

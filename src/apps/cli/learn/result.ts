@@ -1,11 +1,11 @@
 // The end of a step in `swarmlab learn`: the output of its commands, the verdict and the reason. The events that
 // `lab explain` lists are kept until the learner asks for them.
 
+import type { Messages } from '../../../tools/lessons/catalogue/en/terminal.ts';
+import { lessonTexts } from '../../../tools/lessons/catalogue/texts.ts';
 import { type CommandBlock, isExplanation, questionOf, solutionOf } from '../../../tools/lessons/lesson.ts';
-import type { Messages } from '../../../tools/lessons/messages.ts';
 import { clockTime, type Moment, momentsIn } from '../../../tools/lessons/moments.ts';
 import type { LessonPlayer } from '../../../tools/lessons/player.ts';
-import { priceText } from '../../../tools/lessons/price-text.ts';
 import type { LessonPrinter } from '../../../tools/lessons/printer.ts';
 import type { LessonShell } from './shell.ts';
 
@@ -103,6 +103,6 @@ export class StepResult {
   #showPrices({ lesson, state: { prices = [] } }: LessonPlayer): void {
     if (prices.length === 0) return;
     this.#print.message(this.#words.price, 'yellow');
-    this.#print.labelled(prices.map((price) => ['- ', priceText(price, lesson.language)]));
+    this.#print.labelled(prices.map((price) => ['- ', lessonTexts[lesson.language].price(price)]));
   }
 }

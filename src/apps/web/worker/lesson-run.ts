@@ -2,6 +2,7 @@
 // learner reads, and runs while a command or the step's goal needs it.
 
 import { second } from '../../../simulation/model/duration.ts';
+import { lessonTexts } from '../../../tools/lessons/catalogue/texts.ts';
 import { differenceText } from '../../../tools/lessons/difference-text.ts';
 import { testPosition } from '../../../tools/lessons/final-test.ts';
 import { firstMachine, lessonWorld } from '../../../tools/lessons/host.ts';
@@ -16,7 +17,6 @@ import {
 import { clockTime } from '../../../tools/lessons/moments.ts';
 import { LessonError, parseLesson } from '../../../tools/lessons/parse.ts';
 import { LessonPlayer, stepTimeout, type Unmet } from '../../../tools/lessons/player.ts';
-import { priceText } from '../../../tools/lessons/price-text.ts';
 import { isTask } from '../../../tools/lessons/task.ts';
 import { conditionText, type UnmetText, unmetText } from '../../../tools/lessons/unmet-text.ts';
 import { hasVariants, variantOf } from '../../../tools/lessons/variant.ts';
@@ -296,7 +296,7 @@ export class LessonRun {
       hasDetour: this.#hasDetour,
       outputs: [...this.#outputs],
       ...(isTask(lesson, state.position) && { checklist: this.#checklist() }),
-      prices: (state.prices ?? []).map((price) => priceText(price, lesson.language)),
+      prices: (state.prices ?? []).map((price) => lessonTexts[lesson.language].price(price)),
       ...(unmet && { unmet }),
       ...(reason !== undefined && { reason }),
       ...(state.phase === 'differs' && {

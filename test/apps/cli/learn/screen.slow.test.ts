@@ -7,8 +7,8 @@ import { course, readLesson } from '../../../../src/apps/cli/learn/lesson-files.
 import { courseList } from '../../../../src/apps/cli/learn/list.ts';
 import { noColour, type Screen } from '../../../../src/lab/base/screen.ts';
 import { widthOf } from '../../../../src/lab/base/wrap.ts';
+import { messages } from '../../../../src/tools/lessons/catalogue/texts.ts';
 import { type Lesson, plainText, questionOf } from '../../../../src/tools/lessons/lesson.ts';
-import { messages } from '../../../../src/tools/lessons/messages.ts';
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
 import type { LessonPlayer } from '../../../../src/tools/lessons/player.ts';
 import { isFullRun } from '../../../full-run.ts';

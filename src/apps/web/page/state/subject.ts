@@ -8,9 +8,9 @@ import type { RaftEvent } from '../../../../tools/lessons/subject-raft.ts';
 import { type SubjectState, stateOf } from '../../../../tools/lessons/subject-state.ts';
 import { captionOf } from '../../../../tools/lessons/subject-text.ts';
 import type { TimelineEvent } from '../../protocol.ts';
+import { texts } from '../texts/texts.ts';
 import { lessonView } from './lesson.ts';
 import { networkStage, stepRequests } from './network.ts';
-import { language } from './preferences.ts';
 import { beside, branches, files, machines, marks, now, shown, swarm } from './world.ts';
 
 export interface ReplayFocus {
@@ -74,5 +74,5 @@ export const subjectStates = computed((): readonly SubjectState[] => {
 /** In the page's language. Undefined without a subject. */
 export const caption = computed((): string | undefined => {
   const [main] = subjectStates.value;
-  return main && (replayFocus.value?.caption ?? captionOf(main)[language.value]);
+  return main && (replayFocus.value?.caption ?? captionOf(main, texts.value.captions));
 });

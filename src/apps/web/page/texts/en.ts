@@ -2,6 +2,7 @@
 
 import { glossary } from '../../../../lab/explain/catalogue/en/glossary.ts';
 import { networkLabels } from '../../../../lab/observe/catalogue/en/network.ts';
+import { captions } from '../../../../tools/lessons/catalogue/en/captions.ts';
 import { actionsTexts } from './en/actions.ts';
 import { checkTexts } from './en/check.ts';
 import { compareTexts } from './en/compare.ts';
@@ -39,5 +40,6 @@ export const en = {
   ...whyTexts,
   ...whatIfTexts,
   ...terminalTexts,
+  captions,
   lessonPanel: lessonTexts,
 };

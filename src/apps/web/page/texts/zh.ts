@@ -2,6 +2,7 @@
 
 import { glossary } from '../../../../lab/explain/catalogue/zh/glossary.ts';
 import { networkLabels } from '../../../../lab/observe/catalogue/zh/network.ts';
+import { captions } from '../../../../tools/lessons/catalogue/zh/captions.ts';
 import type { Texts } from './texts.ts';
 import { actionsTexts } from './zh/actions.ts';
 import { checkTexts } from './zh/check.ts';
@@ -40,5 +41,6 @@ export const zh: Texts = {
   ...whyTexts,
   ...whatIfTexts,
   ...terminalTexts,
+  captions,
   lessonPanel: lessonTexts,
 };

@@ -1,0 +1,20 @@
+// Sentences with code in them.
+
+import type { Inline } from '../lesson.ts';
+
+export type Sentence = readonly Inline[];
+
+/** A template in which strings become code. */
+export function text(
+  parts: TemplateStringsArray,
+  ...values: readonly (string | number | Sentence)[]
+): Sentence {
+  return parts.flatMap((part, i): Sentence => {
+    const value = values[i] ?? [];
+    const next: Sentence =
+      typeof value === 'object'
+        ? value
+        : [{ kind: typeof value === 'string' ? 'code' : 'text', text: `${value}` }];
+    return part === '' ? next : [{ kind: 'text', text: part }, ...next];
+  });
+}
