@@ -21,7 +21,7 @@ export function statementText(statement: StatementNode): string {
   return new Printer().statement(statement);
 }
 
-export function assignmentText({ name, append, value, array }: Assignment): string {
+function assignmentText({ name, append, value, array }: Assignment): string {
   return `${name}${append ? '+' : ''}=${array === null ? value?.text : `(${wordsText(array)})`}`;
 }
 
