@@ -2,7 +2,7 @@
 
 import type { Language } from '../../lab/base/language.ts';
 import type { Row, Table } from '../../tools/brief/brief.ts';
-import type { Severity } from '../../tools/project/load/finding-names.ts';
+import type { Severity } from '../../tools/project/load/finding-records.ts';
 import type { UnsetVariable } from '../../tools/project/load/variables.ts';
 import type { Change } from '../../tools/stack-check/fixes/change.ts';
 import type { Grid } from '../../tools/stack-check/grid/grid.ts';

@@ -1,20 +1,12 @@
 // Joins the findings that have one cause: a volume, a host path, a network, or a value that an anchor shares.
 
-import type { FindingName } from '../project/load/finding-names.ts';
+import { findingRecords } from '../project/load/finding-records.ts';
 import type { KeyPath, Location } from '../project/load/locate.ts';
 import type { StackService } from '../project/services/services.ts';
 import type { Finding } from './finding.ts';
 
 /** Finds the keys below a service. */
 export type Locate = (service: string, keys: KeyPath) => Location | undefined;
-
-/** The findings of files that stay on a machine. One change, such as shared storage, removes them all. */
-export const aboutLocalFiles: readonly FindingName[] = [
-  'volume-split',
-  'data-swapped',
-  'data-left-behind',
-  'machine-tied',
-];
 
 /** The source of the mount that causes a finding, if one does. */
 export function mountOf(
@@ -38,13 +30,9 @@ export function byCause(
   const keysOf = (finding: Finding): readonly Cause[] => {
     const { name, service, promise, cause, why } = finding;
     const mount = mountOf(finding, services);
-    if (mount !== undefined && aboutLocalFiles.includes(name)) return [{ key: `files ${mount}` }];
-    if (
-      name === 'network-full' ||
-      name === 'stale-addresses' ||
-      name === 'ambiguous-name' ||
-      (name === 'never-back' && cause.includes('condition'))
-    )
+    const record = findingRecords[name];
+    if (mount !== undefined && record.cause === 'local files') return [{ key: `files ${mount}` }];
+    if (record.cause === 'shared' || (name === 'never-back' && cause.includes('condition')))
       return [{ key: why }];
     // Keys that are missing for different reasons, as two data directories are, do not belong in one anchor.
     const reason = promise === 'change' ? '' : why.split(' ').filter((word) => word !== service);

@@ -6,7 +6,7 @@ import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { assumptionInEnglish, assumptionsOf, imageAssumptions } from '../project/assumptions.ts';
 import { deploy, describeServices } from '../project/deploy/deploy.ts';
 import { guessesOf } from '../project/guesses.ts';
-import { findingNames } from '../project/load/finding-names.ts';
+import { findingNames, findingRecords } from '../project/load/finding-records.ts';
 import { locator } from '../project/load/locate.ts';
 import { noSettings, type Settings } from '../project/load/settings.ts';
 import type { SkippedStack } from '../project/load/skipped.ts';
@@ -28,14 +28,7 @@ import {
   swarmCandidates,
 } from './fixes/apply.ts';
 import { note } from './judge/facts.ts';
-import {
-  blockingFindings,
-  largerSwarm,
-  needsLargerSwarm,
-  withMissingCells,
-  withRepaired,
-  workingImages,
-} from './repairs.ts';
+import { largerSwarm, needsLargerSwarm, withMissingCells, withRepaired, workingImages } from './repairs.ts';
 import type { FailOn, StackResult } from './result.ts';
 import { asDeployed, skippedCaveats, skippedCells, skippedFindings } from './skipped.ts';
 import { runTrials, type TrialOptions, type Trials } from './trials/run-trials.ts';
@@ -185,7 +178,7 @@ async function resultOf(
 
 /** Adds the verdicts of the trials that a finding prevents. */
 async function withHiddenVerdicts(trials: Trials, repair: Repair): Promise<Trials> {
-  const blocking = trials.findings.filter(({ name }) => blockingFindings.includes(name));
+  const blocking = trials.findings.filter(({ name }) => findingRecords[name].blocksTrials);
   const isPrevented = trials.tried === 0 || trials.cells.some(({ isBlocked }) => isBlocked);
   if (blocking.length === 0 || !isPrevented) return trials;
   let repaired: Trials;

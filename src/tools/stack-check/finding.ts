@@ -2,7 +2,7 @@
 // Texts are English. Their messages are for `localize.ts`, and are left out of the JSON.
 
 import type { Plan } from '../../lab/session/plan/plan.ts';
-import type { FindingName, Severity } from '../project/load/finding-names.ts';
+import type { FindingName, Severity } from '../project/load/finding-records.ts';
 import type { Place } from '../project/load/locate.ts';
 import type { Message, Text } from './catalogue/message.ts';
 import type { Change } from './fixes/change.ts';

@@ -1,7 +1,6 @@
 // A finding must not hide others. If it prevents trials, they run again as if its cause
 // were repaired. A repair only has to let them run: unlike a fix, it is neither verified nor proposed.
 
-import type { FindingName } from '../project/load/finding-names.ts';
 import type { Settings } from '../project/load/settings.ts';
 import type { StackService } from '../project/services/services.ts';
 import { msg } from './catalogue/message.ts';
@@ -11,15 +10,6 @@ import { isOnManagers, labelsOf, largeIngress } from './judge/guesses.ts';
 import type { Evaluation } from './judge/judge.ts';
 import { blocked } from './judge/violation.ts';
 import type { Cell } from './result.ts';
-
-/** The findings that can prevent a trial. */
-export const blockingFindings: readonly FindingName[] = [
-  'never-comes-up',
-  'network-full',
-  'no-majority',
-  'never-back',
-  'update-stuck',
-];
 
 type SwarmSettings = Required<Pick<Settings, 'managers' | 'workers' | 'labels'>> & Pick<Settings, 'ingress'>;
 

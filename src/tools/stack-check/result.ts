@@ -4,7 +4,7 @@
 import type { Harm } from '../../lab/observe/harm.ts';
 import type { Assumption, ImageAssumption } from '../project/assumptions.ts';
 import type { Resource } from '../project/cluster/resources.ts';
-import type { FindingName, Severity } from '../project/load/finding-names.ts';
+import type { FindingName, Severity } from '../project/load/finding-records.ts';
 import type { Acceptance } from '../project/load/settings.ts';
 import type { SkippedStack } from '../project/load/skipped.ts';
 import type { AddressAnswer } from '../project/routes/answers.ts';

@@ -8,7 +8,7 @@ import { tolerance } from '../../../src/testing.ts';
 import { briefText } from '../../../src/tools/brief/text.ts';
 import { tableNotes } from '../../../src/tools/project/routes/answers.ts';
 import { english } from '../../../src/tools/stack-check/catalogue/english.ts';
-import { fixesFor } from '../../../src/tools/stack-check/fixes/candidates.ts';
+import { fixesFor } from '../../../src/tools/stack-check/fixes/remedies.ts';
 import { GridBuilder } from '../../../src/tools/stack-check/grid/grid.ts';
 import { stackBrief } from '../../../src/tools/stack-check/report/brief.ts';
 import { isFullRun } from '../../full-run.ts';

@@ -4,8 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { openStack } from '../../../src/tools/project/load/stack-file.ts';
 import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { adviceFor } from '../../../src/tools/stack-check/fixes/advice.ts';
-import { fixesFor } from '../../../src/tools/stack-check/fixes/candidates.ts';
+import { adviceFor, fixesFor } from '../../../src/tools/stack-check/fixes/remedies.ts';
 import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
 import { checkAndFix, found } from './checks.ts';
 

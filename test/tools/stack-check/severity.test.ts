@@ -6,7 +6,7 @@ import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { profileOf } from '../../../src/tools/project/services/images.ts';
 import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { adviceFor } from '../../../src/tools/stack-check/fixes/advice.ts';
+import { adviceFor } from '../../../src/tools/stack-check/fixes/remedies.ts';
 import { changeLines } from '../../../src/tools/stack-check/fixes/yaml-fragment.ts';
 import { headline } from '../../../src/tools/stack-check/report/content.ts';
 import { type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';

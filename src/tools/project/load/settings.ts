@@ -21,7 +21,7 @@ import { isRecord } from '../../../simulation/model/is-record.ts';
 import type { ImageSettings } from '../services/images.ts';
 import { type Role, roles } from '../services/roles.ts';
 import type { PathScope, StorageSettings } from '../services/storage.ts';
-import { type FindingName, findingNames, type Severity } from './finding-names.ts';
+import { type FindingName, findingNames, type Severity } from './finding-records.ts';
 import { type KeyPath, locator } from './locate.ts';
 import { invisibleMistake, StackRejection } from './rejection.ts';
 import { checkAddresses, type NeedSetting, readNeed } from './route-settings.ts';

@@ -6,10 +6,11 @@ import { type OpenStack, type StackFile, sourcesOf, withTexts } from '../../proj
 import { serviceCalled, serviceNamesIn } from '../../project/services/names.ts';
 import type { Finding } from '../finding.ts';
 import type { StackResult } from '../result.ts';
-import { fixesFor, moreManagers } from './candidates.ts';
+import { moreManagers } from './candidates.ts';
 import type { Change } from './change.ts';
 import { applyChanges } from './edit-file.ts';
 import type { Fix } from './fixed-result.ts';
+import { fixesFor } from './remedies.ts';
 import { updateLine } from './update-line.ts';
 
 type Deployed = Pick<StackResult, 'services'>;

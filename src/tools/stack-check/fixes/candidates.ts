@@ -1,5 +1,5 @@
-// Candidate fixes for each kind of finding, with their preconditions on role, mode and file version.
-// `find-fixes.ts` verifies them, and `rules.ts` rejects any that is unsafe.
+// Candidate fixes, with their preconditions on role, mode and file version. `remedies.ts` chooses them for each
+// finding, `find-fixes.ts` verifies them, and `rules.ts` rejects any that is unsafe.
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
@@ -22,13 +22,11 @@ import { volumeSharers } from '../../project/services/sharing.ts';
 import { isIn, isSettingsFile } from '../../project/services/storage.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Finding } from '../finding.ts';
-import { unplacedSocket } from '../judge/start.ts';
+import { unplacedSocket } from '../judge/proxy.ts';
 import type { Content } from './change.ts';
 import { combined, type Fix, priced } from './fixed-result.ts';
 import { healthTest } from './health-tests.ts';
 import { probeInterval } from './outages.ts';
-import { proxyFixes } from './proxy-fixes.ts';
 
 export interface FixContext {
   /** As deployed with the fixes that were chosen so far. */
@@ -39,61 +37,10 @@ export interface FixContext {
 }
 
 /** A fix, or false if its preconditions are not met. */
-type Option = Fix | false;
-
-/** The candidates, smallest first. */
-export function fixesFor(finding: Pick<Finding, 'name' | 'cause'>, context: FixContext): readonly Fix[] {
-  const fixes = optionsFor(finding, context).filter(
-    (fix): fix is Fix => fix !== false && fix.changes.length > 0,
-  );
-  const distinct = new Map(fixes.map((fix) => [JSON.stringify(fix.changes), fix]));
-  return [...distinct.values()].sort((a, b) => a.changes.length - b.changes.length);
-}
-
-function optionsFor(
-  { name, cause }: Pick<Finding, 'name' | 'cause'>,
-  context: FixContext,
-): readonly Option[] {
-  const { service } = context;
-  switch (name) {
-    case 'update-loses':
-    case 'bad-image-spreads':
-      return saferUpdates(context, name === 'update-loses');
-    case 'update-stuck':
-      return [cause.includes('order') && stopFirst(service)];
-    case 'two-writers':
-      return [cause.includes('order') ? stopFirst(service) : separateMembers(context)];
-    case 'proxy-ignores-labels':
-    case 'proxy-cannot-reach':
-    case 'proxy-wrong-network':
-    case 'stale-addresses':
-      return proxyFixes(name, context);
-    case 'needs-manager':
-      return [service.routing?.socketProxy === undefined && onManagers(service)];
-    case 'data-left-behind':
-      return [pin(context)];
-    case 'data-not-in-volume':
-      return [persistence(context)];
-    case 'machine-tied':
-      if (cause[0] !== 'volumes') return [];
-      return service.storage.some(({ scope, holdsData }) => scope === 'local' && holdsData)
-        ? [pin(context)]
-        : [configs(context)];
-    case 'never-comes-up':
-      return [cause.at(-1) === 'healthcheck' && startPeriod(context)];
-    case 'never-back':
-      return restartPolicies(service);
-    case 'members-apart':
-      return [set(service, { 'healthcheck.test': ['NONE'] }, msg('hangsUnnoticed'))];
-    case 'network-full':
-      return largerNetworks(context);
-    default:
-      return [];
-  }
-}
+export type Option = Fix | false;
 
 /** @param values by their dotted path below the service */
-function set(
+export function set(
   { name }: StackService,
   values: Readonly<Record<string, Content>>,
   ...price: readonly Message[]
@@ -120,7 +67,7 @@ function startupSeconds({ profile }: StackService): number {
 }
 
 /** @param losesRequests whether a good image does too. If it is running before it is ready, no setting of the update helps then. */
-function saferUpdates(context: FixContext, losesRequests: boolean): readonly Option[] {
+export function saferUpdates(context: FixContext, losesRequests: boolean): readonly Option[] {
   const { service } = context;
   const { spec, replicas } = service;
   const { parallelism = 1, delay = 0, monitor = 0, failureAction, order } = spec.update ?? {};
@@ -158,7 +105,7 @@ function saferUpdates(context: FixContext, losesRequests: boolean): readonly Opt
 }
 
 /** A policy can give up for two reasons, and the finding stays until neither does. */
-function restartPolicies(service: StackService): readonly Option[] {
+export function restartPolicies(service: StackService): readonly Option[] {
   const { condition, maxAttempts = 0 } = service.spec.task.restart ?? {};
   const always =
     condition === 'on-failure' &&
@@ -168,7 +115,7 @@ function restartPolicies(service: StackService): readonly Option[] {
   return [always, unlimited, together(always, unlimited)];
 }
 
-function stopFirst(service: StackService): Option {
+export function stopFirst(service: StackService): Option {
   const { update, rollback } = service.spec;
   const values = {
     ...(update?.order === 'start-first' && { 'deploy.update_config.order': 'stop-first' }),
@@ -193,7 +140,7 @@ function healthCheck(context: FixContext): Option {
 }
 
 /** Files before version 3.4 have no `start_period`, so they get more retries instead. */
-function startPeriod(context: FixContext): Fix {
+export function startPeriod(context: FixContext): Fix {
   const { service } = context;
   const seconds = Math.max(60, 3 * startupSeconds(service));
   if (supports(context, 4)) return set(service, { 'healthcheck.start_period': `${seconds}s` });
@@ -203,7 +150,7 @@ function startPeriod(context: FixContext): Fix {
 }
 
 /** Keeps the members of a cluster off each other's local files. */
-function separateMembers(context: FixContext): Option {
+export function separateMembers(context: FixContext): Option {
   const { service } = context;
   const { role, spec, replicas, hosts, storage } = service;
   return (
@@ -219,7 +166,7 @@ function separateMembers(context: FixContext): Option {
 }
 
 /** A service with files on its machine would lose them by moving. */
-function onManagers({ name, spec, storage }: StackService): Option {
+export function onManagers({ name, spec, storage }: StackService): Option {
   return (
     spec.mode.kind === 'replicated' &&
     storage.every(({ scope }) => scope !== 'local') &&
@@ -240,7 +187,7 @@ function hasOneReplica({ service: { name, spec, replicas }, stack }: FixContext)
 }
 
 /** Pins a single replica to the machine that has its data. The label names the stack, so it is unique. */
-function pin(context: FixContext): Option {
+export function pin(context: FixContext): Option {
   const { service, all } = context;
   const { name, fullName, spec, storage, hosts } = service;
   const constraint = `node.labels.${fullName} == yes`;
@@ -272,7 +219,7 @@ function exclusiveAccess(service: StackService): Option {
 }
 
 /** Mounts a new volume at the data directory. A server that names its data after its host also needs a fixed hostname. */
-function persistence(context: FixContext): Option {
+export function persistence(context: FixContext): Option {
   const { service, stack } = context;
   const { name, fullName, spec, profile } = service;
   const price = msg('startsEmptyOnce', name);
@@ -306,7 +253,7 @@ function unusedName(name: string, taken: ReadonlyMap<string, unknown> | undefine
  * Replaces the bind mounts of settings files next to the stack file with configs. Private keys belong in
  * secrets, and scripts would lose their mode.
  */
-function configs(context: FixContext): Option {
+export function configs(context: FixContext): Option {
   const { service, stack } = context;
   const { name, storage, profile } = service;
   const binds = storage.filter(({ type, scope }) => type === 'bind' && scope === 'local');
@@ -337,7 +284,7 @@ function configs(context: FixContext): Option {
 }
 
 /** Makes a network of the service 16 times as large. One with a subnet in the file keeps its addresses. */
-function largerNetworks({ service, stack }: FixContext): readonly Option[] {
+export function largerNetworks({ service, stack }: FixContext): readonly Option[] {
   if (stack === undefined) return [];
   const { services, networks } = stack.config;
   const joined = [...(mappingAt(services.get(service.name) ?? new Map(), 'networks')?.keys() ?? [])];

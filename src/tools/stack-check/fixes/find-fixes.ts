@@ -6,11 +6,11 @@ import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { inEnglish, msg } from '../catalogue/message.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { Cell, StackResult, TrialGroup } from '../result.ts';
-import { adviceFor } from './advice.ts';
 import { affectedGroups, isFixed, isSame, worseCells } from './compare.ts';
 import { combined, type FindingWithFix, type Fix, priced } from './fixed-result.ts';
 import { longerOutages, outagePrice, prohibitsFix } from './outages.ts';
 import { outcomeText } from './outcome.ts';
+import { adviceFor } from './remedies.ts';
 import { brokenRule } from './rules.ts';
 
 export interface FixSubject {

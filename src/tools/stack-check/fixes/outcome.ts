@@ -1,6 +1,6 @@
 // Describes how a service behaves with its fix applied.
 
-import type { FindingName } from '../../project/load/finding-names.ts';
+import type { FindingName } from '../../project/load/finding-records.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
 import type { StackResult, TrialGroup } from '../result.ts';

@@ -1,7 +1,7 @@
 // What the grid says about one address or service under one failure.
 
 import type { Harm } from '../../../lab/observe/harm.ts';
-import type { FindingName, Severity } from '../../project/load/finding-names.ts';
+import { type FindingName, hasSymptom, type Severity } from '../../project/load/finding-records.ts';
 import type { Cell } from '../result.ts';
 import type { Replay } from './replay.ts';
 
@@ -34,14 +34,6 @@ export interface GridCell {
   readonly replay?: Replay;
 }
 
-/** The findings of a service that runs again, but loses too many requests before. */
-export const aboutRequests: readonly FindingName[] = [
-  'bad-image-spreads',
-  'update-loses',
-  'stale-addresses',
-  'loss-silences',
-];
-
 export function gridCellOf(cell: Cell): GridCell {
   const { service, findings, verdict, reason, group, requests, downtime = 0 } = cell;
   const seconds = group === 'deploy' ? 0 : Math.ceil(requests?.lostSeconds ?? downtime);
@@ -62,7 +54,7 @@ function stateOf({ verdict, harm, data, update, findings }: Cell, seconds: numbe
   if (findings.includes('never-comes-up')) return 'stays down';
   if (harm !== undefined && harm !== 'down for a time') return harm;
   if (verdict === 'held' && update === 'paused') return 'update is paused';
-  if (verdict === 'violated' && !findings.some((name) => aboutRequests.includes(name))) return 'violated';
+  if (verdict === 'violated' && !hasSymptom(findings, 'lost requests')) return 'violated';
   if (seconds > 0) return 'down for a time';
   return verdict === 'violated' ? 'violated' : 'up';
 }

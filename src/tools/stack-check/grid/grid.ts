@@ -1,12 +1,13 @@
 // The addresses and services of a stack check against its failures. It grows with each trial that ends.
 
+import { hasSymptom } from '../../project/load/finding-records.ts';
 import { addressesOf, indispensable } from '../../project/routes/addresses.ts';
 import type { Catalogue } from '../catalogue/english.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
 import type { TrialSetting } from '../trials/run-trials.ts';
 import type { TrialResult } from '../trials/strategy.ts';
-import { aboutRequests, type GridCell, gridCellOf, isLasting, worstCell } from './grid-cell.ts';
+import { type GridCell, gridCellOf, isLasting, worstCell } from './grid-cell.ts';
 import { type JudgedTrial, judgeTrial } from './judged-trial.ts';
 import type { Replay } from './replay.ts';
 
@@ -145,8 +146,7 @@ export class GridBuilder {
     const seconds = Math.max(...cells.map((each) => each.seconds));
     // An update is measured at the address in one trial, and judged for its service in another.
     const own = this.#serviceCell(cell.service, column, result);
-    const isBlamed =
-      cell.severity === undefined && own?.findings.some((name) => aboutRequests.includes(name));
+    const isBlamed = cell.severity === undefined && hasSymptom(own?.findings ?? [], 'lost requests');
     return { ...cell, ...(isBlamed && own), state: cell.state, seconds };
   }
 

@@ -1,6 +1,7 @@
 // One trial as a column of cells. The judges of the report decide each of them.
 
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
+import { hasSymptom } from '../../project/load/finding-records.ts';
 import { isPlainPort } from '../../project/routes/addresses.ts';
 import type { AddressAnswer } from '../../project/routes/answers.ts';
 import { withAcceptances } from '../acceptance.ts';
@@ -12,7 +13,7 @@ import type { TrialGroup } from '../result.ts';
 import type { TrialSetting } from '../trials/run-trials.ts';
 import type { TrialResult } from '../trials/strategy.ts';
 import type { Trial } from '../trials/trials.ts';
-import { aboutRequests, type GridCell, gridCellOf, isLasting } from './grid-cell.ts';
+import { type GridCell, gridCellOf, isLasting } from './grid-cell.ts';
 import { addressProperty, serviceProperties, swarmProperties } from './properties.ts';
 import type { Replay } from './replay.ts';
 
@@ -112,7 +113,7 @@ function addressCell(
     const seconds = availability.failsFor;
     if (loser !== undefined) return { ...blamed(loser), state: 'data is lost', seconds };
     const own = blamed(service);
-    const isFinding = seconds > 0 && own.findings.some((name) => aboutRequests.includes(name));
+    const isFinding = seconds > 0 && hasSymptom(own.findings, 'lost requests');
     if (availability.state === 'unknown' && !isFinding)
       return { state: 'unknown', seconds, service: availability.behind, findings: [] };
     if (availability.state === 'up' && availability.neverEnds) return { ...own, state: 'violated', seconds };

@@ -3,24 +3,14 @@
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { isWebAddress } from '../../../simulation/model/networking/web-address.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
-import type { FindingName } from '../../project/load/finding-names.ts';
+import { type FindingName, hasSymptom } from '../../project/load/finding-records.ts';
 import { fullText, quorumProperty, runningProperty, userProperties } from '../../project/properties.ts';
 import { ifRouted, type ProjectAddress } from '../../project/routes/addresses.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { isFailure } from '../../sweep/outcome.ts';
 import type { Cell } from '../result.ts';
 import type { TrialResult } from '../trials/strategy.ts';
-import { aboutRequests, isLasting } from './grid-cell.ts';
-
-/** Those of a service that lacks replicas, or whose update does not end. */
-const aboutReplicas: readonly FindingName[] = [
-  'network-full',
-  'out-of-memory',
-  'never-back',
-  'machine-tied',
-  'no-room',
-  'update-stuck',
-];
+import { isLasting } from './grid-cell.ts';
 
 /** The trial of a cell, and the swarm in which it ran. */
 export interface Scene {
@@ -47,9 +37,8 @@ export function serviceProperties(
       runningProperty(fullName, role === 'quorum member' && replicas > 2 ? majority(replicas) : 1),
       ...kept,
     ];
-  if (findings.some((name) => aboutReplicas.includes(name)))
-    return [`converged ${fullName} within 2m`, ...kept];
-  if (findings.some((name) => aboutRequests.includes(name))) return [noLoss(service, scene.all), ...kept];
+  if (hasSymptom(findings, 'missing replicas')) return [`converged ${fullName} within 2m`, ...kept];
+  if (hasSymptom(findings, 'lost requests')) return [noLoss(service, scene.all), ...kept];
   if (findings.length === 0) return [runningProperty(fullName), ...kept];
   return [...new Set(findings.flatMap((name) => causeProperties(name, service, scene)))];
 }

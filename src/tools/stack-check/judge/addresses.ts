@@ -2,6 +2,7 @@
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { isWebAddress } from '../../../simulation/model/networking/web-address.ts';
+import { hasSymptom } from '../../project/load/finding-records.ts';
 import {
   addressesOf,
   dataStops,
@@ -75,9 +76,7 @@ export function addressAnswers(
 
 /** Its files are still there, but may be corrupt or incomplete, so they do not count as kept. */
 function endangersData({ findings }: Cell): boolean {
-  return findings.some(
-    (name) => name === 'two-writers' || name === 'volume-split' || name === 'replicas-diverge',
-  );
+  return hasSymptom(findings, 'endangered data');
 }
 
 /** A proxy on a worker has no routes, so the requests that reach it fail. A single request may miss it. */

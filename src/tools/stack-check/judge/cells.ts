@@ -2,6 +2,7 @@
 
 import { type Harm, worstHarm } from '../../../lab/observe/harm.ts';
 import type { UpdateState } from '../../../simulation/model/state.ts';
+import { hasSymptom } from '../../project/load/finding-records.ts';
 import { inEnglish } from '../catalogue/message.ts';
 import type { Cell, Measurements, TrialGroup } from '../result.ts';
 import { missingPath } from './paths.ts';
@@ -17,7 +18,7 @@ export function cellOf(
 ): Cell {
   const findings = [...new Set(judgements.filter(isViolation).map(({ name }) => name))];
   const untested = judgements.flatMap((each) => (each === undefined || isViolation(each) ? [] : [each]));
-  const isLost = findings.some((name) => name.startsWith('data-'));
+  const isLost = hasSymptom(findings, 'lost data');
   return {
     service,
     group,

@@ -33,7 +33,9 @@ import {
 import { hasMountSource } from './paths.ts';
 import type { Deployed, Reason, Subject, Violation } from './violation.ts';
 
-export function dataLost(subject: Subject): Violation | undefined {
+export const dataJudges = [dataLost, twoWriters];
+
+function dataLost(subject: Subject): Violation | undefined {
   const { service, trial, seen } = subject;
   const unpersisted = whyNotPersisted(subject);
   const isLost = seen.losses.some(({ path }) => path === unkeptPath(service));
@@ -250,7 +252,7 @@ function sharedFilesGuess({ service, all }: Deployed, volume: Storage): readonly
 }
 
 /** Any overlap is a violation, because it can corrupt the files. */
-export function twoWriters({ service, trial, seen: { overlap }, all }: Subject): Violation | undefined {
+function twoWriters({ service, trial, seen: { overlap }, all }: Subject): Violation | undefined {
   if (overlap === undefined) return trial.group === 'deploy' ? secondWriter(service, all) : undefined;
   // A new leader can start a task before the old one has stopped. No stack file prevents that.
   if (trial.group === 'leader lost during an update' && !startsFirst(service)) return undefined;

@@ -4,7 +4,7 @@
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { isOneMachine, smallestSwarm } from '../../project/cluster/size.ts';
-import type { FindingName } from '../../project/load/finding-names.ts';
+import type { FindingName } from '../../project/load/finding-records.ts';
 import { stackOf } from '../../project/services/dependencies.ts';
 import { untagged } from '../../project/services/images.ts';
 import { memoryOf } from '../../project/services/memory.ts';

@@ -4,7 +4,7 @@
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import type { SettledSwarm } from '../../project/deploy/settle.ts';
-import { findingNames } from '../../project/load/finding-names.ts';
+import { findingNames } from '../../project/load/finding-records.ts';
 import { memoryKillOf } from '../../project/services/memory.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { isFailure } from '../../sweep/outcome.ts';
@@ -14,15 +14,15 @@ import type { Cell, TrialGroup } from '../result.ts';
 import type { TrialResult } from '../trials/strategy.ts';
 import { failingAddress } from './addresses.ts';
 import { cellOf } from './cells.ts';
-import { dataLost, splitVolume, twoWriters } from './data.ts';
+import { dataJudges, splitVolume } from './data.ts';
 import { outOfMemory } from './memory.ts';
-import { ambiguousName } from './names.ts';
-import { missingPath, pathOnSeveralMachines } from './paths.ts';
-import { ignoredLabels, proxyNetwork, staleAddresses, staticUpstream } from './proxy.ts';
+import { nameJudges } from './names.ts';
+import { pathJudges } from './paths.ts';
+import { proxyJudges, staleAddresses, staticUpstream } from './proxy.ts';
 import { recovery } from './recovery.ts';
-import { divergingReplicas, swappedData } from './replicas.ts';
-import { membersApart, needsManager, neverUp, unreachableDependency } from './start.ts';
-import { badUpdate, goodUpdate } from './update.ts';
+import { replicaJudges } from './replicas.ts';
+import { neverUp, startJudges } from './start.ts';
+import { updateJudges } from './update.ts';
 import {
   blocked,
   isViolation,
@@ -35,20 +35,13 @@ import {
 } from './violation.ts';
 
 const judges: readonly ((subject: Subject) => Judgement)[] = [
-  unreachableDependency,
-  ambiguousName,
-  needsManager,
-  ignoredLabels,
-  proxyNetwork,
-  membersApart,
-  pathOnSeveralMachines,
-  missingPath,
-  dataLost,
-  twoWriters,
-  divergingReplicas,
-  swappedData,
-  goodUpdate,
-  badUpdate,
+  ...nameJudges,
+  ...proxyJudges,
+  ...startJudges,
+  ...pathJudges,
+  ...dataJudges,
+  ...replicaJudges,
+  ...updateJudges,
   recovery,
 ];
 

@@ -1,11 +1,43 @@
-// Finds a host name that the services of several stacks answer to.
+// Violations of the host names that a service connects to: a name does not resolve, or several stacks answer to it.
 
+import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import type { Ambiguity, Dependency } from '../../project/services/dependencies.ts';
 import { isStore } from '../../project/services/images.ts';
 import { clusterOf, isLongRunning, type StackService } from '../../project/services/services.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import { acceptedGuess } from './guesses.ts';
 import type { Subject, Violation } from './violation.ts';
+
+export const nameJudges = [unreachableDependency, ambiguousName];
+
+function unreachableDependency({ service, trial, all }: Subject): Violation | undefined {
+  if (trial.group !== 'deploy') return undefined;
+  // `depends_on` may only state an order, unless nothing at all can reach the other service.
+  const isIsolated = ({ name, spec, port }: StackService): boolean =>
+    port === undefined && all.every((other) => other.name === name || !shareNetwork(spec, other.spec));
+  const unreachable = service.dependencies.find(
+    ({ service: name, cause, sharesNetwork }) =>
+      !sharesNetwork &&
+      (cause[0] !== 'depends_on' ||
+        all.some((other) => other.name === name && isStore(other.profile) && isIsolated(other))),
+  );
+  if (unreachable === undefined) return undefined;
+  const { service: other, cause } = unreachable;
+  const place = cause[0] === 'environment' ? cause[1] : cause[0];
+  return {
+    name: 'no-shared-network',
+    promise: 'answers',
+    breaks: msg('cannotReach', service.name, other),
+    why: msg('doesNotResolve', place ?? '', other),
+    guesses: acceptedGuess(
+      service,
+      'no-shared-network',
+      msg('connectsByName', service.name, other),
+      `it does not connect to ${other}`,
+    ),
+    cause,
+  };
+}
 
 interface AmbiguousName extends Pick<Dependency, 'host' | 'cause'>, Ambiguity {
   readonly meant: StackService;
@@ -29,7 +61,7 @@ function ambiguousNames(
   return found.toSorted((a, b) => Number(isStore(b.meant.profile)) - Number(isStore(a.meant.profile)));
 }
 
-export function ambiguousName({ service, trial, all }: Subject): Violation | undefined {
+function ambiguousName({ service, trial, all }: Subject): Violation | undefined {
   const [found] = trial.group === 'deploy' ? ambiguousNames(service, all) : [];
   if (found === undefined) return undefined;
   const { meant, host, cause, network, services } = found;

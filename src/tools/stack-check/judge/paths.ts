@@ -6,6 +6,8 @@ import { list, type Message, msg } from '../catalogue/message.ts';
 import { scopeGuess, severalMachinesGuesses } from './guesses.ts';
 import type { Subject, Violation } from './violation.ts';
 
+export const pathJudges = [pathOnSeveralMachines, missingPath];
+
 /** Whether a machine has the source of a mount outside the simulation too. */
 export function hasMountSource(
   { swarm }: Pick<Subject, 'swarm'>,
@@ -33,7 +35,7 @@ export function missingPath(subject: Subject): Violation | undefined {
  * Finds a service on several machines that mounts files from one: a relative path is next to the stack file.
  * The simulation has put the path wherever a replica started, so no task was rejected.
  */
-export function pathOnSeveralMachines(subject: Subject): Violation | undefined {
+function pathOnSeveralMachines(subject: Subject): Violation | undefined {
   const { service, trial } = subject;
   const { name, spec, storage, hosts } = service;
   const machines = new Set(hosts).size;

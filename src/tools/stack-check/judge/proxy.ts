@@ -1,11 +1,15 @@
-// Violations between a proxy and a service: labels that it does not read, networks that it is not on, stale addresses.
+// Violations between a proxy and a service: no manager to ask, labels that it does not read, networks that it is not
+// on, stale addresses.
 
 import { second } from '../../../simulation/model/duration.ts';
 import type { Correction, RouterMistake } from '../../../simulation/model/proxy/types.ts';
 import { keepsTaskAddresses } from '../../project/routes/file-routes.ts';
 import type { ProxyLink } from '../../project/routes/proxies.ts';
+import { settingsOf } from '../../project/services/data-directory.ts';
+import { rowOf } from '../../project/services/images.ts';
 import { certainRefusal } from '../../project/services/refusals.ts';
 import type { StackService } from '../../project/services/services.ts';
+import type { Storage } from '../../project/services/storage.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import type { AddressObservation } from '../trials/address-observer.ts';
 import { acceptedGuess, stopsServingGuess, workersGuess } from './guesses.ts';
@@ -13,9 +17,47 @@ import { asksForContinuity, mayRestart } from './outage.ts';
 import { allStoppedFirst } from './update.ts';
 import type { Subject, Violation } from './violation.ts';
 
+export const proxyJudges = [needsManager, ignoredLabels, proxyNetwork];
+
 const serviceLabels = ['deploy', 'labels'];
 
-export function ignoredLabels({ service, trial, all, swarm }: Subject): Violation | undefined {
+/** A label or a hostname may well select managers. */
+function isPlaced({ spec }: StackService): boolean {
+  return spec.task.placement.constraints.some((each) => !each.includes('node.platform.'));
+}
+
+/** The Docker socket of a service that needs that of a manager, and may run anywhere. */
+export function unplacedSocket(service: StackService): Storage | undefined {
+  const { profile, spec, storage, proxyFiles } = service;
+  const settings = [settingsOf(spec.task.container), ...(proxyFiles?.settings ?? [])].join(' ');
+  const [options, unless] = rowOf(profile).needsManager ?? [];
+  if (isPlaced(service) || !options?.test(settings) || unless?.test(settings)) return undefined;
+  return storage.find(({ source }) => source.endsWith('/docker.sock'));
+}
+
+function needsManager({ service, trial, swarm, all }: Subject): Violation | undefined {
+  if (trial.group !== 'deploy' || swarm.workers === 0) return undefined;
+  const { name, routing } = service;
+  const violation = { name: 'needs-manager', promise: 'answers', guesses: workersGuess(swarm) } as const;
+  const socketProxy = all.find((each) => each.name === routing?.socketProxy);
+  if (socketProxy !== undefined && !isPlaced(socketProxy))
+    return {
+      ...violation,
+      breaks: msg('blindOnWorker', socketProxy.name),
+      why: msg('asksSocketProxy', name, socketProxy.name),
+      cause: [],
+    };
+  const socket = unplacedSocket(service);
+  if (socket === undefined) return undefined;
+  return {
+    ...violation,
+    breaks: msg('blindOnWorker', name),
+    why: msg('asksSocket'),
+    cause: ['volumes', socket.target],
+  };
+}
+
+function ignoredLabels({ service, trial, all, swarm }: Subject): Violation | undefined {
   const { proxy = '', labels, isSeenLocally } = service.routing?.link ?? {};
   const doesNotStart = all.some((each) => each.name === proxy && certainRefusal(each) !== undefined);
   if (trial.group !== 'deploy' || doesNotStart) return undefined;
@@ -113,7 +155,7 @@ const mistakes = {
   'no provider': 'noProvider',
 } as const;
 
-export function proxyNetwork({ service, trial }: Subject): Violation | undefined {
+function proxyNetwork({ service, trial }: Subject): Violation | undefined {
   const { name, routing } = service;
   const link = routing?.link;
   if (trial.group !== 'deploy' || link === undefined || link.addresses.every(({ isOwn }) => isOwn))

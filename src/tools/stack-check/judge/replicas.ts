@@ -15,8 +15,10 @@ import {
 } from './guesses.ts';
 import type { Subject, Violation } from './violation.ts';
 
+export const replicaJudges = [divergingReplicas, swappedData];
+
 /** Finds servers that each have their own data, although clients reach them by one name or one port. */
-export function divergingReplicas(subject: Subject): Violation | undefined {
+function divergingReplicas(subject: Subject): Violation | undefined {
   const { name, spec, replicas, storage } = subject.service;
   if (subject.trial.group !== 'deploy' || replicas < 2 || !hasOneAddress(subject.service)) return undefined;
   const guesses = unrelatedGuesses(subject);
@@ -64,7 +66,7 @@ function unrelatedGuesses(subject: Subject): readonly Guess[] | undefined {
 const slotTemplate = /\{\{\s*\.Task\.Slot\s*\}\}/;
 
 /** Finds replicas that are named after their slot, while their files belong to a machine. */
-export function swappedData(subject: Subject): Violation | undefined {
+function swappedData(subject: Subject): Violation | undefined {
   const { service, trial } = subject;
   const { name, spec, storage, hosts, profile } = service;
   const { hostname, env } = spec.task.container;

@@ -18,9 +18,11 @@ import {
   type Violation,
 } from './violation.ts';
 
+export const updateJudges = [goodUpdate, badUpdate];
+
 const updateConfig = ['deploy', 'update_config'];
 
-export function goodUpdate(subject: Subject): Judgement {
+function goodUpdate(subject: Subject): Judgement {
   const { trial, seen, took } = subject;
   if (trial.group !== 'new image' && trial.group !== 'leader lost during an update') return undefined;
   if (seen.update === undefined) return { reason: msg('updateNotStarted') };
@@ -129,7 +131,7 @@ function withoutHealthCheck(service: StackService, consequence: Message): Reason
   };
 }
 
-export function badUpdate(subject: Subject): Judgement {
+function badUpdate(subject: Subject): Judgement {
   const { service, trial, seen } = subject;
   if (trial.group !== 'bad image') return undefined;
   const { requests, readyImages, update } = seen;

@@ -13,7 +13,7 @@ import {
   type Table,
   verdictTags,
 } from '../../brief/brief.ts';
-import type { FindingName } from '../../project/load/finding-names.ts';
+import { findingRecords } from '../../project/load/finding-records.ts';
 import { placeText } from '../../project/load/locate.ts';
 import { tableNotes } from '../../project/routes/answers.ts';
 import { caveatTexts } from '../../sweep/caveat-text.ts';
@@ -140,17 +140,9 @@ function withoutRepeats(table: Table, t: Catalogue): Table {
   );
 }
 
-/** The findings whose name does not tell their cause. */
-const withOwnCause: readonly FindingName[] = [
-  'invalid-file',
-  'never-comes-up',
-  'address-fails',
-  'promise-broken',
-];
-
 /** The same mistake in several services is one cause. Below `volumes`, the key is the service's own path. */
 function causeOf({ name, cause, why }: FindingWithFix): unknown {
-  if (withOwnCause.includes(name)) return [name, why];
+  if (findingRecords[name].cause === 'varies') return [name, why];
   return [name, cause[0] === 'volumes' ? 'volumes' : cause];
 }
 

@@ -1,16 +1,33 @@
 // The result as messages about lines of files, which is what SARIF and the annotations of GitHub show.
 
-import type { Severity } from '../../project/load/finding-names.ts';
+import { type FindingRecord, findingRecords, type Severity } from '../../project/load/finding-records.ts';
 import type { Place } from '../../project/load/locate.ts';
 import type { Acceptance } from '../../project/load/settings.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
 import { verdictOf } from '../result.ts';
 import { headline, unusedAcceptanceText } from './content.ts';
 import { causeRows, fixRows, plainLines } from './finding-rows.ts';
-import type { Rule } from './rules.ts';
+
+/** What each kind of problem means, and its usual remedy. */
+export const ruleTexts = {
+  ...findingRecords,
+  'not-checked': {
+    summary: 'The stack could not be checked, for example because docker rejects it',
+    remedy: 'Correct the line that the message names',
+  },
+  'not-tested': {
+    summary: 'A trial could not be run or finished',
+    remedy:
+      'The report gives the reason. To let the check pass without it, accept the finding not-tested in swarmlab.yml',
+  },
+  'unused-acceptance': {
+    summary: 'An entry under accept: in swarmlab.yml matches nothing',
+    remedy: 'Remove it, unless another stack in the folder needs it',
+  },
+} satisfies Record<string, FindingRecord>;
 
 export interface Problem extends Required<Place> {
-  readonly rule: Rule;
+  readonly rule: keyof typeof ruleTexts;
   readonly severity: Severity;
   /** One line. */
   readonly title: string;

@@ -4,10 +4,10 @@ import type { Group } from '../../../lab/base/groups.ts';
 import { atMost } from '../../brief/brief.ts';
 import type { Size } from '../../project/cluster/machines.ts';
 import { isOneMachine } from '../../project/cluster/size.ts';
+import { findingRecords } from '../../project/load/finding-records.ts';
 import type { AddressAnswer } from '../../project/routes/answers.ts';
 import { isIn } from '../../project/services/storage.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
-import { aboutLocalFiles } from '../causes.ts';
 import { type Finding, type Guess, occurrences, servicesIn } from '../finding.ts';
 import type { Change } from '../fixes/change.ts';
 import { isOnManagers, labelsOf, stackCount } from '../judge/guesses.ts';
@@ -127,7 +127,7 @@ function mainKeyOf({ guesses }: Finding, warnings: readonly Finding[]): string {
 
 /** A single stack is checked for any swarm, so its files that stay behind are an error. One machine has none. */
 function needsSecondMachine({ name, severity }: Finding): boolean {
-  return severity === 'error' && aboutLocalFiles.includes(name);
+  return severity === 'error' && findingRecords[name].cause === 'local files';
 }
 
 function sizeWith(changes: readonly Change[], { managers, workers }: Size): Size {

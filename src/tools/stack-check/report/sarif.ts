@@ -2,12 +2,11 @@
 
 import type { Log, Result } from 'sarif';
 import { release } from '../../../lab/base/release.ts';
-import type { Problem } from './problems.ts';
-import { ruleTexts } from './rules.ts';
+import { type Problem, ruleTexts } from './problems.ts';
 
 /** @param uriOf turns the path of a file into a URI reference */
 export function reportSarif(problems: readonly Problem[], uriOf: (path: string) => string): string {
-  const rules = Object.entries(ruleTexts).map(([id, [summary, remedy]]) => ({
+  const rules = Object.entries(ruleTexts).map(([id, { summary, remedy }]) => ({
     id,
     shortDescription: { text: summary },
     fullDescription: { text: `${summary}.` },

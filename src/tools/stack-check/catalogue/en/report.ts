@@ -2,7 +2,7 @@
 
 import { count } from '../../../../lab/base/wording.ts';
 import { verdictTags } from '../../../brief/brief.ts';
-import type { Severity } from '../../../project/load/finding-names.ts';
+import type { Severity } from '../../../project/load/finding-records.ts';
 import type { Role } from '../../../project/services/roles.ts';
 import { caveatCount, caveatHeadings } from '../../../sweep/caveat-text.ts';
 import type { Caveat } from '../../../sweep/caveats.ts';

@@ -1,0 +1,129 @@
+// What can be done about each finding: the fixes to try, and the advice if none of them is verified.
+
+import type { FindingName } from '../../project/load/finding-records.ts';
+import { untagged } from '../../project/services/images.ts';
+import { canOverlap, type StackService } from '../../project/services/services.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import type { Finding } from '../finding.ts';
+import { nameAdvice } from '../judge/names.ts';
+import { dataAdvice, labelAdvice, pathAdvice, startAdvice, updateAdvice, volumeAdvice } from './advice.ts';
+import {
+  configs,
+  type FixContext,
+  largerNetworks,
+  type Option,
+  onManagers,
+  persistence,
+  pin,
+  restartPolicies,
+  saferUpdates,
+  separateMembers,
+  set,
+  startPeriod,
+  stopFirst,
+} from './candidates.ts';
+import type { Fix } from './fixed-result.ts';
+import { proxyFixes } from './proxy-fixes.ts';
+
+interface Remedy {
+  fixes?(context: FixContext, cause: Finding['cause']): readonly Option[];
+  advice?(service: StackService, cause: Finding['cause'], all: readonly StackService[]): Message | undefined;
+}
+
+const remedies: Readonly<Record<FindingName, Remedy>> = {
+  'invalid-file': {},
+  'never-comes-up': {
+    fixes: (context, cause) => [cause.at(-1) === 'healthcheck' && startPeriod(context)],
+    advice: startAdvice,
+  },
+  'network-full': {
+    fixes: largerNetworks,
+    advice: (_, cause) => msg(cause[0] === 'ports' ? 'largerIngress' : 'largerNetwork'),
+  },
+  'no-shared-network': { advice: () => msg('shareNetwork') },
+  'ambiguous-name': { advice: (service, _, all) => nameAdvice(service, all) },
+  'needs-manager': {
+    fixes: ({ service }) => [service.routing?.socketProxy === undefined && onManagers(service)],
+    advice: ({ routing }) =>
+      routing?.socketProxy === undefined
+        ? msg('pinToManager')
+        : msg('constrainToManagers', routing.socketProxy),
+  },
+  'proxy-ignores-labels': {
+    fixes: (context) => proxyFixes('proxy-ignores-labels', context),
+    advice: labelAdvice,
+  },
+  'proxy-cannot-reach': {
+    fixes: (context) => proxyFixes('proxy-cannot-reach', context),
+    advice: () => msg('joinProxyNetwork'),
+  },
+  'proxy-wrong-network': {
+    fixes: (context) => proxyFixes('proxy-wrong-network', context),
+    advice: () => msg('joinProxyNetwork'),
+  },
+  'address-fails': { advice: ({ routing }) => msg('checkRoute', routing?.link?.labels !== undefined) },
+  'data-not-in-volume': { fixes: (context) => [persistence(context)], advice: volumeAdvice },
+  'two-writers': {
+    fixes: (context, cause) => [
+      cause.includes('order') ? stopFirst(context.service) : separateMembers(context),
+    ],
+    advice: ({ role }) => msg(role === 'quorum member' ? 'separateMembers' : 'oneContainer'),
+  },
+  'volume-split': { advice: (service) => dataAdvice(service, 'volume') },
+  'data-swapped': { advice: () => msg('pinEachReplica') },
+  'data-left-behind': {
+    fixes: (context) => [pin(context)],
+    advice: (service) => dataAdvice(service, 'volume'),
+  },
+  'replicas-diverge': { advice: () => msg('replicate') },
+  'out-of-memory': { advice: (_, cause) => msg(cause.includes('limits') ? 'raiseLimit' : 'reserveMemory') },
+  'promise-broken': {},
+  'members-apart': {
+    fixes: ({ service }) => [set(service, { 'healthcheck.test': ['NONE'] }, msg('hangsUnnoticed'))],
+  },
+  // Its fix changes the swarm and no service: see `apply.ts`.
+  'no-majority': {},
+  'never-back': {
+    fixes: ({ service }) => restartPolicies(service),
+    advice: ({ name }, cause) => (cause.includes('condition') ? msg('restartAlways', name) : undefined),
+  },
+  'machine-tied': {
+    fixes(context, [key]) {
+      if (key !== 'volumes') return [];
+      const hasData = context.service.storage.some(({ scope, holdsData }) => scope === 'local' && holdsData);
+      return [hasData ? pin(context) : configs(context)];
+    },
+    advice: (service, [key, target = ''], all) =>
+      key === 'volumes' ? pathAdvice(service, target, all) : msg('removeConstraint'),
+  },
+  'no-room': { advice: () => msg('addMachine') },
+  'update-stuck': {
+    fixes: ({ service }, cause) => [cause.includes('order') && stopFirst(service)],
+    advice: (_, cause) => (cause.includes('order') ? msg('makeRoom') : undefined),
+  },
+  'bad-image-spreads': { fixes: (context) => saferUpdates(context, false), advice: updateAdvice },
+  'update-loses': { fixes: (context) => saferUpdates(context, true), advice: updateAdvice },
+  'stale-addresses': {
+    fixes: (context) => proxyFixes('stale-addresses', context),
+    advice: ({ routing, image }) =>
+      routing?.link === undefined ? msg('nameVirtualIp') : msg('keepServing', untagged(image)),
+  },
+  'loss-silences': { advice: (service) => msg('shortenDelay', canOverlap(service)) },
+};
+
+/** The candidates, smallest first. */
+export function fixesFor(
+  { name, cause }: Pick<Finding, 'name' | 'cause'>,
+  context: FixContext,
+): readonly Fix[] {
+  const options = remedies[name].fixes?.(context, cause) ?? [];
+  const fixes = options.filter((fix): fix is Fix => fix !== false && fix.changes.length > 0);
+  const distinct = new Map(fixes.map((fix) => [JSON.stringify(fix.changes), fix]));
+  return [...distinct.values()].sort((a, b) => a.changes.length - b.changes.length);
+}
+
+/** A sentence without a full stop; undefined if there is nothing to add to the finding. */
+export function adviceFor(finding: Finding, all: readonly StackService[]): Message | undefined {
+  const service = all.find(({ name }) => name === finding.service);
+  return service && remedies[finding.name].advice?.(service, finding.cause, all);
+}
