@@ -1,6 +1,7 @@
 // The faults that the loss of a single machine does not stand for. Each is tried once, if the options allow it, after
 // the obligations. They are no obligations themselves, because a user who rules them out needs no caveat.
 
+import { compareStrings } from '../../lab/base/wording.ts';
 import { withNeeds } from '../../lab/observe/addresses.ts';
 import { balancedMachines } from '../../lab/observe/request-routes.ts';
 import { boundsOf } from '../../lab/properties/bounds.ts';
@@ -27,7 +28,7 @@ export interface HardFault {
 /** A node stays ready under these, so Swarm moves none of its tasks. */
 const unnoticedKinds = faultKinds
   .filter((kind) => faultKindRecords[kind].impact === 'degraded network')
-  .sort();
+  .sort(compareStrings);
 
 /** Those that the options allow, for the properties in force. */
 export function hardFaults(session: Session, options: FaultOptions): readonly HardFault[] {

@@ -13,7 +13,7 @@ import { declaration } from './words.ts';
 const builtInFunctions: ReadonlySet<string> = new Set(['drain', 'activate', 'kill']);
 
 /** @throws ScenarioFailure if there are none */
-function functionsOf(kind: FaultKind): ExportFunctions {
+export function functionsOf(kind: FaultKind): ExportFunctions {
   const functions = faultKindRecords[kind].exportFunctions;
   if (functions !== undefined) return functions;
   throw new ScenarioFailure(

@@ -7,6 +7,7 @@ import { outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
 import { waitingForBoots, withRealCrashes } from './crashes.ts';
 import { declarations, neededFunctions, type Spreads, type TranslatedTest } from './declarations.ts';
 import { differences, doubts } from './differences.ts';
+import { functionsOf } from './fault-functions.ts';
 import { headerOf } from './header.ts';
 import { labStep } from './lab-steps.ts';
 import { doubtAbout, runsOfOtherSeeds, type Variation } from './other-seeds.ts';
@@ -42,7 +43,7 @@ export interface ExportedTest {
 /** @throws ScenarioFailure if the test cannot be carried over */
 export async function exportTest(original: ExportRequest): Promise<ExportedTest> {
   const request = forRealMachines(original);
-  requireTimedFaults(request.schedule ?? emptySchedule);
+  requireRealFaults(request.schedule ?? emptySchedule);
   const prediction = await predict(request);
   const test = translate(request, prediction);
   requireSoundRun(prediction);
@@ -83,12 +84,13 @@ function forRealMachines(request: ExportRequest): ExportRequest {
   };
 }
 
-/** @throws ScenarioFailure if a fault is placed at a request */
-function requireTimedFaults({ faults, requestFaults }: FaultSchedule): void {
+/** @throws ScenarioFailure if a fault is placed at a request, or no function can cause it */
+function requireRealFaults({ faults, requestFaults }: FaultSchedule): void {
   if (requestFaults !== undefined || faults.some(({ request }) => request !== undefined))
     throw new ScenarioFailure(
       'the script cannot place a fault at a request, because it sees none: give a time, as in "crash leader at 10s"',
     );
+  for (const { kind } of faults) functionsOf(kind);
 }
 
 /** @throws ScenarioFailure if the workload has a line that the script cannot run, or cannot run safely */
