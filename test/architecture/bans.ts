@@ -12,6 +12,7 @@ export const mayAwait: readonly string[] = [
   'src/apps/testing/open-system.ts',
   'src/apps/testing/plan-search.ts',
   'src/apps/serve/swarm-start.ts',
+  'src/tools/campaign/aimed-runs.ts',
   'src/tools/campaign/random-run.ts',
   'src/tools/campaign/reliability.ts',
   'src/tools/self-test/run-plan.ts',

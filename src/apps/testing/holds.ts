@@ -15,7 +15,13 @@ import { type FaultCounts, faultCountsText, noFaults } from '../../tools/run/fau
 import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
 import { type Caveat, caveatsOf } from '../../tools/sweep/caveats.ts';
 import { evidenceText } from '../../tools/sweep/evidence-text.ts';
-import { type Gap, type Judgement, judge, type Verdict } from '../../tools/sweep/judge.ts';
+import {
+  type Gap,
+  type Judgement,
+  judge,
+  unexposedAssertions,
+  type Verdict,
+} from '../../tools/sweep/judge.ts';
 import { openObligations } from '../../tools/sweep/obligations.ts';
 import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, type Review, reviewed } from '../../tools/sweep/review.ts';
@@ -159,7 +165,10 @@ class PlanTests {
       this.#obligationRuns.set(key, result);
     }
     if (result instanceof Error) throw result;
-    return openObligations(judgeRuns([own, result], true).properties);
+    return [
+      ...openObligations(judgeRuns([own, result], true).properties),
+      ...unexposedAssertions([own, result]),
+    ];
   }
 
   async assert(plans: fc.Arbitrary<TestPlan>, parameters: AssertParameters = {}): Promise<void> {

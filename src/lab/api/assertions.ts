@@ -29,8 +29,10 @@ export class LabAssertions extends LabRaft {
     if (values.length > 1)
       throw new ScenarioFailure('lab.expect takes one value: compare two with lab.expectEqual');
     boolean(`the value of lab.expect(${JSON.stringify(description)})`, values[0]);
-    if (!values[0]) throw new ScenarioFailure(`at ${this.time}: expected that ${description}`);
-    this.#pass(description);
+    this.#assertValue(description, () => {
+      if (!values[0]) throw new ScenarioFailure(`at ${this.time}: expected that ${description}`);
+      return description;
+    });
   }
 
   /** Asserts that a built-in condition is false: `lab.expectNot('has quorum')`. */
@@ -52,8 +54,10 @@ export class LabAssertions extends LabRaft {
         'lab.expectEqual takes a description, the value found and the value expected',
       );
     const [found, expected] = values;
-    if (!isDeepEqual(found, expected)) throw new NotEqual(`at ${this.time}: ${what}`, found, expected);
-    this.#pass(`${what}: ${valueText(expected)}`);
+    this.#assertValue(what, () => {
+      if (!isDeepEqual(found, expected)) throw new NotEqual(`at ${this.time}: ${what}`, found, expected);
+      return `${what}: ${valueText(expected)}`;
+    });
   }
 
   /**
@@ -72,7 +76,7 @@ export class LabAssertions extends LabRaft {
     else {
       const custom = customProperty(property, () => ({
         lab: this,
-        readOnly: (read) => this.clients.readOnly(read),
+        readOnly: (call, read) => this.clients.evaluate(call, read),
       }));
       driver.call(({ properties }) => properties.add(custom, true));
     }
@@ -90,11 +94,24 @@ export class LabAssertions extends LabRaft {
 
   #expectCondition(condition: string, isNegated: boolean): void {
     text('a condition', condition);
-    this.#pass(this.driver.run(expectCondition, [condition], { isNegated }, this.driver));
+    this.#assert(isNegated ? `not ${condition}` : condition, () =>
+      this.driver.run(expectCondition, [condition], { isNegated }, this.driver),
+    );
   }
 
-  #pass(description: string): void {
+  #assertValue(name: string, check: () => string): void {
+    this.#assert(name, check);
+    this.driver.session.properties.assertions.add({ text: name });
+  }
+
+  /** @param check throws, or returns the description of what has held */
+  #assert(name: string, check: () => string): void {
     const { session } = this.driver;
+    const { unmet } = session.properties.assertions.state;
+    // It stays there if the script catches the error, until the same assertion holds.
+    unmet.add(name);
+    const description = check();
+    unmet.delete(name);
     session.assertedAt = session.swarm.world.now;
     session.faults.noteAssertion();
     session.addStoryLine('kept', '', description);

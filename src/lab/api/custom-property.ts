@@ -10,6 +10,9 @@ import { InvalidCondition } from '../../lab/properties/monitor.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { callback, discardIfPromise, options } from '../base/validate.ts';
+import type { PropertyCaveat } from '../properties/result.ts';
+import type { ConditionCall } from './docker-clients.ts';
+import { unhealthyCaveat } from './task-reads.ts';
 
 /** A property written in TypeScript. */
 export interface LabProperty {
@@ -31,7 +34,7 @@ export interface LabProperty {
 export interface ConditionLab {
   readonly lab: Lab;
   /** Calls a function in which docker commands only read, and take no virtual time. */
-  readonly readOnly: <R>(read: () => R) => R;
+  readonly readOnly: <R>(call: ConditionCall, read: () => R) => R;
 }
 
 const checkFields = options<LabProperty>({
@@ -60,23 +63,39 @@ export function customProperty(
   checkFields(`the property "${name}"`, property);
   if (when === 'sometimes' && within !== undefined)
     throw new ScenarioFailure(`the property "${name}": "sometimes" covers the whole run, so remove "within"`);
+  const limit = within === undefined ? undefined : parseWithin(`"within" of the property "${name}"`, within);
   return {
     text: name,
     operator: when === 'in the end' ? 'eventually' : when,
-    within: within === undefined ? undefined : parseWithin(`"within" of the property "${name}"`, within),
-    createProbe: (host) => functionProbe(property, host, labOf(host)),
+    within: limit,
+    createProbe: (host) => functionProbe(property, limit ?? 0, host, labOf(host)),
   };
 }
 
 const changedSwarm = 'its condition changed the swarm, and may only read';
 
 function functionProbe(
-  { holds, found }: LabProperty,
+  { holds, found, when }: LabProperty,
+  within: number,
   { swarm: { world } }: PropertyHost,
   { lab, readOnly }: ConditionLab,
 ): Probe {
   let value = false;
   let isRunning = false;
+  let caveat: PropertyCaveat | undefined;
+  /** Since when it has been met only because `lab.alive` leaves out containers. */
+  let doubtedSince: number | undefined;
+  /** As in a built-in condition, a container that is not healthy must not count in favour of the property. */
+  const doubt = ({ unhealthyOf }: ConditionCall): void => {
+    const isMet = (when === 'always' || when === 'never') && value === (when === 'always');
+    const call = { countsUnhealthy: true };
+    if (unhealthyOf === undefined || !isMet || readOnly(call, () => holds(lab)) === value) {
+      doubtedSince = undefined;
+      return;
+    }
+    doubtedSince ??= world.now;
+    if (world.now - doubtedSince >= within) caveat ??= unhealthyCaveat(unhealthyOf);
+  };
   /** Calls the condition once, for both `unavailable` and `holds`, which are always asked in this order. */
   const evaluate = (): string | undefined => {
     // A condition that injects a fault causes an event, after which it would be called again.
@@ -84,7 +103,9 @@ function functionProbe(
     const inputs = world.journal.length;
     isRunning = true;
     try {
-      value = readOnly(() => requireBoolean(holds(lab)));
+      const call = { countsUnhealthy: false };
+      value = readOnly(call, () => requireBoolean(holds(lab)));
+      doubt(call);
     } catch (error) {
       // There may be nothing to inspect yet, such as a service that is created later.
       if (error instanceof ScenarioFailure) return error.message.replace(/^at [\d:.]+: /, '');
@@ -100,7 +121,8 @@ function functionProbe(
   return {
     unavailable: evaluate,
     holds: () => value,
-    found: () => readOnly(() => found?.(lab)) ?? `its condition is ${value}`,
+    found: () => readOnly({ countsUnhealthy: false }, () => found?.(lab)) ?? `its condition is ${value}`,
+    caveats: () => (caveat === undefined ? [] : [caveat]),
   };
 }
 

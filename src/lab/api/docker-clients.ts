@@ -26,7 +26,8 @@ import { noteStaleTasks } from '../observe/stale-records.ts';
 import type { TaskView } from '../observe/views.ts';
 import { connect } from '../session/connect.ts';
 import type { Driver } from './driver.ts';
-import { servicesWithListedReplicas } from './listed-replicas.ts';
+import { listedStates, servicesWithListedReplicas } from './listed-replicas.ts';
+import { withWatchedStates } from './task-reads.ts';
 
 /** The startup time of the docker client. It spaces a script's commands as a shell would. */
 const clientStartupTime = 50 * millisecond;
@@ -50,7 +51,17 @@ export interface Output {
   readonly both: string;
 }
 
+/** One call of a property's condition. */
+export interface ConditionCall {
+  /** Whether `lab.alive` also gives the containers that are not healthy. */
+  readonly countsUnhealthy: boolean;
+  /** Set if it has asked for a service that has such containers. */
+  unhealthyOf?: string;
+}
+
 export class DockerClients {
+  /** Set while the condition of a property runs. */
+  condition: ConditionCall | undefined;
   readonly #driver: Driver;
   readonly #engines = new Map<string, Endpoint>();
   /** The client configuration (`~/.docker`), shared by all machines. */
@@ -89,6 +100,17 @@ export class DockerClients {
     }
   }
 
+  /** Runs the condition of a property. */
+  evaluate<R>(call: ConditionCall, read: () => R): R {
+    const before = this.condition;
+    this.condition = call;
+    try {
+      return this.readOnly(read);
+    } finally {
+      this.condition = before;
+    }
+  }
+
   /** Runs a function during which docker commands are read-only. */
   readOnly<R>(read: () => R): R {
     const before = this.#isReadOnly;
@@ -113,6 +135,7 @@ export class DockerClients {
       if (exitCode !== 0) throw new Rejection(errorOutput || `docker exited with code ${exitCode}`);
       if (errorOutput !== '') this.#onStderr(host, errorOutput);
       this.#noteStaleReplicas(words);
+      this.#noteStaleStates(words, stdout);
       return trimNewlines(stdout);
     });
   }
@@ -182,9 +205,11 @@ export class DockerClients {
     }
   }
 
-  /** For a condition that has listed the tasks of a service. */
-  noteListedTasks(service: string, tasks: readonly TaskView[]): void {
-    if (this.#isReadOnly && !this.#isPolling) noteStaleTasks(this.#driver.session, service, tasks);
+  /** Takes the listed tasks of a service, and returns those to hand to the script. */
+  watchListedTasks(service: string, tasks: readonly TaskView[]): readonly TaskView[] {
+    if (this.#isPolling) return tasks;
+    if (this.#isReadOnly) noteStaleTasks(this.#driver.session, service, tasks);
+    return withWatchedStates(tasks, service, this.#driver.session);
   }
 
   #noteStaleReplicas(command: readonly string[]): void {
@@ -192,6 +217,16 @@ export class DockerClients {
     const { session } = this.#driver;
     for (const name of servicesWithListedReplicas(command, this.swarm))
       noteStaleTasks(session, name, session.inspector.running(name));
+  }
+
+  #noteStaleStates(command: readonly string[], output: string): void {
+    if (this.#isPolling || !output.includes('Running')) return;
+    const { session } = this.#driver;
+    const { services, hasDesiredState } = listedStates(command, this.swarm);
+    for (const name of services) {
+      const tasks = session.inspector.tasks(name);
+      noteStaleTasks(session, name, hasDesiredState ? tasks : tasks.map(asDesired));
+    }
   }
 
   #onStderr(host: string, message: string): void {
@@ -265,6 +300,11 @@ export class DockerClients {
     if (done !== true) throw new ReadOnlyViolation('this takes time');
     return value;
   }
+}
+
+/** A listing without the desired state shows a task that Swarm has given up like any other. */
+function asDesired(task: TaskView): TaskView {
+  return { ...task, desired: 'running' };
 }
 
 function wordsOf(line: string | readonly string[]): readonly string[] {

@@ -51,7 +51,7 @@ export class Lab extends LabAssertions {
     return customProperty(property, (session) => {
       assert(session instanceof Session, 'properties are evaluated in a session');
       const lab = new Lab(session);
-      return { lab, readOnly: (read) => lab.clients.readOnly(read) };
+      return { lab, readOnly: (call, read) => lab.clients.evaluate(call, read) };
     });
   }
 

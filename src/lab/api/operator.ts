@@ -137,8 +137,7 @@ export class Operator {
     /** `docker service ps NAME`: its tasks, old ones included. */
     ps: (name: string): readonly TaskView[] => {
       const tasks = this.#read(['service', 'ps', name], (client) => listings.tasks(client, name));
-      this.#clients.noteListedTasks(name, tasks);
-      return tasks;
+      return this.#clients.watchListedTasks(name, tasks);
     },
     /** `docker service logs NAME`: the lines of its output. NAME may be a task ID. */
     logs: (name: string, given: LogOptions = {}): readonly string[] => {

@@ -13,11 +13,14 @@ import {
   nodeBlocker,
   pausedUpdateBlocker,
 } from '../observe/blockers.ts';
-import { Inspector } from '../observe/inspector.ts';
+import { type AliveTask, aliveTasks, Inspector, isListedAsRunning } from '../observe/inspector.ts';
 import { noRestart, type PendingRestart, restartOfNode, restartUnder } from '../observe/restarts.ts';
+import { ContainerTracker } from '../observe/running.ts';
 import { stableLeader } from '../observe/stable-leader.ts';
 import {
   noteFrozenContainers,
+  noteFrozenLeader,
+  noteFrozenManagers,
   noteIsolatedTasks,
   noteLostMajority,
   noteStaleNodes,
@@ -31,6 +34,7 @@ import { DockerClients } from './docker-clients.ts';
 import type { LabContext } from './driver.ts';
 import { Driver } from './driver.ts';
 import type { Duration } from './options.ts';
+import { noteHiddenContainers, withWatchedStates } from './task-reads.ts';
 
 const checkNodeState = oneOf(...nodeStates);
 const checkUpdateState = oneOf(...updateStates);
@@ -64,8 +68,36 @@ export class Waiter extends Inspector {
 
   override tasks(service: string): readonly TaskView[] {
     const tasks = super.tasks(service);
+    if (this.clients.isPolling) return tasks;
+    noteStaleTasks(this.driver.session, service, tasks);
+    return withWatchedStates(tasks, service, this.driver.session);
+  }
+
+  override running(service: string): readonly TaskView[] {
+    const tasks = super.tasks(service).filter(isListedAsRunning);
     if (!this.clients.isPolling) noteStaleTasks(this.driver.session, service, tasks);
     return tasks;
+  }
+
+  override alive(service: string): readonly AliveTask[] {
+    const healthy = super.alive(service);
+    const all = ContainerTracker.of(this.#swarm).list(service);
+    if (all.length === healthy.length || this.clients.isPolling) return healthy;
+    const { condition } = this.clients;
+    if (condition === undefined) noteHiddenContainers(this.driver.session, service, all.length);
+    else condition.unhealthyOf = service;
+    return condition?.countsUnhealthy === true ? aliveTasks(all) : healthy;
+  }
+
+  override managers(): readonly string[] {
+    if (this.clients.condition !== undefined) noteFrozenManagers(this.driver.session);
+    return super.managers();
+  }
+
+  override leader(): string | undefined {
+    const leader = super.leader();
+    if (leader !== undefined && this.clients.condition !== undefined) noteFrozenLeader(this.driver.session);
+    return leader;
   }
 
   override nodes(): readonly NodeView[] {

@@ -49,6 +49,8 @@ export interface Batch {
   readonly struck: number;
   /** Undefined if all requests succeeded. */
   failure: RequestFailure | undefined;
+  /** Set once a request has succeeded. */
+  hasSuccess?: true;
   /** Virtual time before which it is not reported. */
   readonly heldUntil: number;
   /** The streams of the requests in flight, each with its last hop. */
@@ -216,6 +218,7 @@ export class RequestClient {
     if (batch === undefined) return;
     const { target, hop } = batch.open.get(stream) ?? {};
     if (isFailedRequest(ending)) batch.failure ??= { target, ending, time, ...(hop && { hop }) };
+    else batch.hasSuccess = true;
     batch.open.delete(stream);
     this.#open.byRequest.delete(stream);
     this.#report();

@@ -14,7 +14,7 @@ import { number, options, text } from '../base/validate.ts';
 import { areAllConverged, ConvergenceCache, isConverged } from './converged.ts';
 import { NodeViews } from './node-views.ts';
 import { type LogEntryView, raftLog } from './raft/log.ts';
-import { ContainerTracker } from './running.ts';
+import { ContainerTracker, type RunningContainer } from './running.ts';
 import type { SwarmSource } from './views.ts';
 import {
   type ContainerView,
@@ -29,7 +29,7 @@ import { Volume } from './volume.ts';
 /** More queries than this at one instant mean that the script is in a busy loop. */
 const maxQueries = 200_000;
 
-type AliveTask = Pick<TaskView, 'name' | 'id' | 'slot' | 'node' | 'image'>;
+export type AliveTask = Pick<TaskView, 'name' | 'id' | 'slot' | 'node' | 'image'>;
 
 export class Inspector {
   readonly #source: SwarmSource;
@@ -117,13 +117,7 @@ export class Inspector {
     const containers = ContainerTracker.of(swarm).list(service);
     // Refuses a misspelled name.
     if (containers.length === 0 && swarm.state() !== undefined) this.#service(service);
-    return containers
-      .filter(({ isHealthy }) => isHealthy)
-      .map(({ task, machine }) => {
-        const image = shortImage(task.spec.container.image);
-        return { name: taskName(task), id: task.id, slot: task.slot, node: machine, image };
-      })
-      .sort((a, b) => a.slot - b.slot);
+    return aliveTasks(containers.filter(({ isHealthy }) => isHealthy));
   }
 
   /**
@@ -131,7 +125,7 @@ export class Inspector {
    * lost machine until it is marked down, and for ever without a quorum. `alive` has what really runs.
    */
   running(service: string): readonly TaskView[] {
-    return this.tasks(service).filter((task) => task.state === 'running' && task.desired === 'running');
+    return this.tasks(service).filter(isListedAsRunning);
   }
 
   /** What `docker service inspect` calls UpdateStatus. */
@@ -225,6 +219,20 @@ export class Inspector {
     if (service === undefined) throw new ScenarioFailure(`at ${this.time}: there is no service ${name}`);
     return service;
   }
+}
+
+export function isListedAsRunning({ state, desired }: TaskView): boolean {
+  return state === 'running' && desired === 'running';
+}
+
+/** By slot. */
+export function aliveTasks(containers: readonly RunningContainer[]): readonly AliveTask[] {
+  return containers
+    .map(({ task, machine }) => {
+      const image = shortImage(task.spec.container.image);
+      return { name: taskName(task), id: task.id, slot: task.slot, node: machine, image };
+    })
+    .sort((a, b) => a.slot - b.slot);
 }
 
 function withShortImage(spec: ServiceSpec): ServiceSpec {

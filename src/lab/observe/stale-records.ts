@@ -102,6 +102,14 @@ export function noteFrozenManagers({ swarm, notSimulated }: Run): void {
   }
 }
 
+/** For a property that has found a leader. A frozen one never steps down, and without a majority no other replaces it. */
+export function noteFrozenLeader(run: Run): void {
+  const { swarm } = run;
+  const leader = swarm.leader();
+  if (leader !== undefined && swarm.world.isPaused(leader) && leaderBlocker(swarm) !== undefined)
+    noteFrozenManagers(run);
+}
+
 /** For a test that has found containers on a machine. */
 export function noteFrozenContainers({ swarm, notSimulated }: Run, machine: string): void {
   if (!swarm.world.isPaused(machine)) return;

@@ -26,6 +26,7 @@ import { isTrue, whyFalse } from '../properties/conditions/probe.ts';
 import { noteStaleRecords } from '../properties/conditions/recorded.ts';
 import { propertyFailureText } from '../properties/failure.ts';
 import { hiddenCauses } from '../properties/hidden-causes.ts';
+import { partlyTrueCaveat } from '../properties/result.ts';
 import type { Session } from '../session/session.ts';
 import type { Caller, WaitLimit } from './wait.ts';
 import { deadlineOf } from './wait.ts';
@@ -60,6 +61,10 @@ export function* expectCondition(
     noteStaleRecords(condition, session);
     if (!isNegated) noteUnnoticedFault(condition, session);
     if (isNegated && condition.kind === 'failed') noteForgottenFailure(session, condition.service);
+    const { assertions } = session.properties;
+    const part = isNegated ? probe.truePart?.() : undefined;
+    if (part !== undefined) assertions.addCaveat(partlyTrueCaveat(description, part));
+    assertions.add({ text: description, condition });
     return description;
   }
   const found = unavailable ?? probe.found();

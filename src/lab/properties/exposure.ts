@@ -76,7 +76,9 @@ export class Exposures {
       dependencies,
       targets: this.#obligations.open(stated, dependencies),
     }));
+    const exposeAssertions = this.#host.properties.assertions.beforeFault();
     return (impact) => {
+      if (impact.isEvidence !== false) exposeAssertions(impact.hosts);
       if (impact.lasts !== undefined) this.#lasting.push(impact);
       // No service starts without its managers.
       const delaysAll = impact.service === undefined && impact.hosts.some((host) => managers.has(host));

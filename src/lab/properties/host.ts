@@ -16,7 +16,9 @@ export interface PropertyHost {
   readonly subjects: Subjects;
   readonly properties: Properties;
   /** The injector of a test's faults. */
-  readonly faults: { readonly hasSource: boolean; readonly isActing: boolean };
+  readonly faults: Readonly<
+    Record<'hasSource' | 'isActing' | 'isRequested' | 'isWorkloadOver' | 'hasInjected', boolean>
+  > & { readonly beganAt: number | undefined };
   /** The command lines of this world, from which its plan is made. */
   readonly history: { add(at: number, machine: string, line: string): void } | undefined;
   /** The exemptions that `all settled with exemptions` has needed, by name; undefined unless it was stated. */

@@ -6,7 +6,14 @@ import { quietPeriod } from '../observe/quiescence.ts';
 import { restsOnBootTime } from './assumed-boots.ts';
 import { isTrue, type Probe, type ProbeInputs, whyFalse } from './conditions/probe.ts';
 import type { FailedVerdict, PropertyFailure } from './failure.ts';
-import { addCaveat, beginOutage, limitsOutages, type Outage, type PropertyResult } from './result.ts';
+import {
+  addCaveat,
+  beginOutage,
+  limitsOutages,
+  type Outage,
+  type PropertyResult,
+  partlyTrueCaveat,
+} from './result.ts';
 import type { ServiceHistory } from './service-history.ts';
 
 /** Thrown by a probe whose condition is unusable, such as a function that returns a Promise. */
@@ -176,8 +183,10 @@ export class Monitor {
     if (restsOnBootTime(this.#world, this.result.outages)) this.result.assumesBoot = true;
     this.#history?.noteEmptyServices();
     this.#history?.noteZeroReplicas();
+    this.#history?.notePausedUpdates();
     this.#history?.noteUnplacedServices();
-    for (const caveat of this.#history?.caveats() ?? []) addCaveat(this.result, caveat);
+    const caveats = [...(this.#history?.caveats() ?? []), ...(this.probe.caveats?.() ?? [])];
+    for (const caveat of caveats) addCaveat(this.result, caveat);
   }
 
   /** Evaluates the condition if it may have changed. Call it after every event, and as soon as the deadline has passed. */
@@ -208,6 +217,7 @@ export class Monitor {
         const value = isAvailable && this.probe.holds();
         this.state.wasEvaluated ||= isAvailable;
         this.result.wasTrue ||= value;
+        if (isAvailable && !value) this.#noteTruePart();
         this.#record(value !== (this.result.operator === 'never'));
         const { isStatedLate, wasMet, outage } = this.state;
         if (isStatedLate && isAvailable && !wasMet && outage === undefined) this.#beginOutage();
@@ -216,6 +226,13 @@ export class Monitor {
       if (!(error instanceof InvalidCondition)) throw error;
       this.fail('not tested', error.message);
     }
+  }
+
+  /** With a limit, `never` allows its condition for a while, and a part of it all the more. */
+  #noteTruePart(): void {
+    const { operator, within, text } = this.result;
+    const part = operator === 'never' && within === 0 ? this.probe.truePart?.() : undefined;
+    if (part !== undefined) addCaveat(this.result, partlyTrueCaveat(text, part));
   }
 
   #extendLimit(): void {

@@ -7,11 +7,14 @@ import { isJob } from '../../simulation/model/job.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
+import { groupsOf } from '../base/groups.ts';
+import { compareNames } from '../base/name-order.ts';
 import { allowedMachinesOf } from '../observe/allowed-machines.ts';
 import { desiredTaskCount, isYetToComplete, jobProgress, shouldRun } from '../observe/converged.ts';
 import { layoutOf, zonesOf } from '../setup/layout.ts';
 import { type Bounds, boundsOf } from './bounds.ts';
 import { type Dependency, isAboutManagers, managersOf, serviceDependencies } from './dependencies.ts';
+import { hiddenTraits } from './machine-traits.ts';
 import { classesOf, eligibleMachines, fatalSet } from './placement.ts';
 import { limitsOutages, type Obligation, type PropertyResult, restartsNeeded } from './result.ts';
 
@@ -36,11 +39,12 @@ interface Subject {
   readonly base: Obligation;
 }
 
-const serviceRows: readonly ((subject: Subject) => Target | undefined)[] = [
+const serviceRows: readonly ((subject: Subject) => Target | readonly Target[] | undefined)[] = [
   isolation,
   startFirstUpdate,
   lossOfAllEligible,
   lossOfFreeRoom,
+  moves,
   restartAttempts,
   engineRestarts,
 ];
@@ -174,6 +178,18 @@ function fatalSetOf(
   if (bounds.atLeast === 0 || !limitsOutages(result)) return [];
   const needsAll = result.condition?.kind === 'converged' && service.spec.mode.kind === 'replicated';
   return fatalSet(swarm, service, needsAll ? replicas : bounds.atLeast, countsRivals);
+}
+
+/** The loss of a machine stands for that of any other only if its tasks fare alike wherever they go. */
+function moves({ swarm, bounds, base, hosts, service: { spec } }: Subject): readonly Target[] {
+  if (bounds.atLeast === 0 || spec.mode.kind !== 'replicated') return [];
+  const eligible = eligibleMachines(swarm, spec.name).toSorted(compareNames);
+  const groups = groupsOf(eligible, (machine) => hiddenTraits(swarm, machine, spec));
+  if (groups.length < 2) return [];
+  return groups.map((machines) => ({
+    obligation: { ...base, kind: 'move', machines, needed: eligible.length },
+    hosts,
+  }));
 }
 
 /** One failure more than the limit, in each slot. The condition `none` allows no attempt at all. */

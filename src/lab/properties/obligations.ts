@@ -2,6 +2,7 @@
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
+import { TaskState } from '../../simulation/model/state.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
 import { shouldRun } from '../observe/converged.ts';
 import { isUpdating } from '../observe/quiescence.ts';
@@ -37,7 +38,7 @@ interface Loss extends Target {
 export class Obligations {
   readonly #host: PropertyHost;
   #losses: readonly Loss[] = [];
-  /** Those that a state of their service meets, each with the time at which its property was stated. */
+  /** Those that a state of their service meets, each with the time from which that counts. */
   readonly #awaited = new Map<Obligation, number>();
 
   constructor(host: PropertyHost) {
@@ -59,17 +60,22 @@ export class Obligations {
     mayFailTogether?: (machines: readonly string[]) => boolean,
   ): readonly OpenTarget[] {
     if (result.operator === 'sometimes') return [];
+    const { swarm, faults } = this.#host;
     result.obligations ??= [];
     const open: OpenTarget[] = [];
-    for (const target of targetsOf(this.#host.swarm, result, dependencies)) {
+    for (const target of targetsOf(swarm, result, dependencies)) {
       const { kind } = target.obligation;
       const key = obligationKey(target.obligation);
       const known = result.obligations.find((each) => obligationKey(each) === key);
       if (known === undefined && kind === 'together' && !mayFailTogether?.(target.hosts)) continue;
+      // An injected fault makes a machine differ too.
+      if (known === undefined && kind === 'move' && (faults.beganAt === undefined || faults.hasInjected))
+        continue;
       const obligation = known ?? target.obligation;
       if (known === undefined) result.obligations.push(obligation);
       if (kind === 'update' || kind === 'attempts') this.#awaited.set(obligation, statedAt);
-      open.push({ ...target, obligation, outlasts: timeToOutlast(this.#host.swarm, result, obligation) });
+      if (kind === 'move' && !this.#awaited.has(obligation)) this.#awaited.set(obligation, swarm.world.now);
+      open.push({ ...target, obligation, outlasts: timeToOutlast(swarm, result, obligation) });
     }
     return open.filter(isOpen);
   }
@@ -158,12 +164,21 @@ function runsCutOff(swarm: Swarm, host: string): boolean {
   return world.isUp(host) && !world.isPaused(host) && reached.length < majority(managers.length);
 }
 
-/** Whether the service has had a start-first update since a virtual time, or Swarm has given up all its tasks. */
-function hasComeAbout(swarm: Swarm, { kind, service: name = '' }: Obligation, since: number): boolean {
+/** Whether the service has had its start-first update or its move since a virtual time, or Swarm has given up all its tasks. */
+function hasComeAbout(
+  swarm: Swarm,
+  { kind, service: name = '', machines }: Obligation,
+  since: number,
+): boolean {
   const state = swarm.state();
   const service = state?.findByName('service', name);
   if (state === undefined || service === undefined) return false;
   const { id, spec, updateStatus } = service;
+  if (kind === 'move')
+    return state.tasksOfService(id).some(({ nodeId, meta, status }) => {
+      const isThere = machines.includes(state.get('node', nodeId)?.description?.hostname ?? '');
+      return isThere && (meta.createdAt >= since || status.state === TaskState.Running);
+    });
   if (kind === 'attempts') {
     const tasks = state.tasksOfService(id);
     return (

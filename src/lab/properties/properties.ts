@@ -6,6 +6,7 @@ import { equalData } from '../../simulation/model/equal.ts';
 import { copyPlain } from '../../simulation/sim/copy.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { leaderBlocker } from '../observe/blockers.ts';
+import { AssertionLog, type AssertionLogState } from './assertion-log.ts';
 import {
   type Condition,
   conditionOf,
@@ -67,6 +68,7 @@ export interface SavedProperties {
   readonly held: readonly string[];
   readonly clients: SavedClients;
   readonly subjects: SubjectsState;
+  readonly assertions: AssertionLogState;
 }
 
 interface SavedMonitor extends Pick<StatedProperty, 'statedAt' | 'isPersistent'> {
@@ -107,6 +109,7 @@ export class Properties {
   readonly #failures: PropertyFailure[] = [];
   #end: RunPosition | undefined;
   readonly exposures: Exposures;
+  readonly assertions: AssertionLog;
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
   keepsGoing = false;
   /** For how long an outage may exceed its limit, in microseconds. Only for a run that measures outages and gives no verdict. */
@@ -121,6 +124,7 @@ export class Properties {
   constructor(host: PropertyHost) {
     this.#host = host;
     this.exposures = new Exposures(host);
+    this.assertions = new AssertionLog(host);
     host.onWorldReplaced(() => this.#enterWorld());
   }
 
@@ -227,12 +231,14 @@ export class Properties {
       held: this.#held,
       clients: clientStates(swarm),
       subjects: subjects.state,
+      assertions: this.assertions.save(),
     });
   }
 
   /** Continues in a copy of the world in which they were saved. */
   restore(saved: SavedProperties): void {
-    const { results, stated, held, clients, subjects } = copyPlain(saved);
+    const { results, stated, held, clients, subjects, assertions } = copyPlain(saved);
+    this.assertions.state = assertions;
     this.#host.subjects.state = subjects;
     restoreClients(this.#host.swarm, clients);
     this.#held.push(...held);

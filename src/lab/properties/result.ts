@@ -24,8 +24,9 @@ export interface Obligation {
   /**
    * `together`: all its machines are off at once. `isolation`: a machine is cut off while the service runs there.
    * `update`: the service has a start-first update. `attempts`: its tasks fail until Swarm gives them up.
+   * `move`: a task goes to one of its machines, which differ from the others in a way that the scheduler does not see.
    */
-  readonly kind?: 'together' | 'isolation' | 'update' | 'attempts';
+  readonly kind?: 'together' | 'isolation' | 'update' | 'attempts' | 'move';
   /** The service that runs there. Absent if the property depends on the machine itself. */
   readonly service?: string;
   /** Machines that Swarm cannot tell apart. Empty if it is about the service, wherever that runs. */
@@ -81,6 +82,16 @@ export interface PropertyCaveat {
 export function addCaveat(result: PropertyResult, caveat: PropertyCaveat): void {
   result.caveats ??= [];
   if (result.caveats.every(({ text }) => text !== caveat.text)) result.caveats.push(caveat);
+}
+
+/** For an assertion or a property that has held because its condition was true only in part. */
+export function partlyTrueCaveat(text: string, part: string): PropertyCaveat {
+  return {
+    id: 'partly-true',
+    subject: text,
+    text: `${JSON.stringify(text)} held although ${part}`,
+    remedy: 'its condition is true only if that goes for all of them, so check each one',
+  };
 }
 
 /** Call it when the world is replaced. @param outage the latest one in the old world */

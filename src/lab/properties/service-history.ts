@@ -122,6 +122,22 @@ export class ServiceHistory {
     }
   }
 
+  /** A paused update is no longer in progress, although some tasks may still have the old spec. */
+  notePausedUpdates(): void {
+    const { condition, operator } = this.#result;
+    if (operator === 'never' || (condition?.kind !== 'converged' && condition?.kind !== 'all converged'))
+      return;
+    for (const { spec, updateStatus } of this.#services()) {
+      if (updateStatus?.state !== 'paused' && updateStatus?.state !== 'rollback_paused') continue;
+      addCaveat(this.#result, {
+        id: 'paused-update',
+        subject: spec.name,
+        text: `${spec.name} counted as converged although its update is paused`,
+        remedy: `state "eventually update ${spec.name} completed"`,
+      });
+    }
+  }
+
   /** A service that the workload has scaled down to zero is meant to be empty. */
   noteZeroReplicas(): void {
     const { condition } = this.#result;

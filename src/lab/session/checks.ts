@@ -41,6 +41,8 @@ export function openCheck(name: string, session: Session, { place, followStatus 
     succeed: () => {
       session.openChecks.delete(check);
       session.faults.noteAssertion();
+      // `expectCondition` records a `lab expect`, with its condition.
+      if (name === 'load') session.properties.assertions.add({ text: check.command });
     },
     fail: (verdict, message) => Object.assign(check, { verdict, message, at: session.swarm.world.now }),
   };

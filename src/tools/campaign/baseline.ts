@@ -7,7 +7,6 @@ import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
 import { type Layout, layoutOf, zonesOf } from '../../lab/setup/layout.ts';
 import { checkTest } from '../run/check-test.ts';
-import { hasEarlyAssertions } from '../run/early-assertions.ts';
 import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
 import type { Workload } from '../run/workload.ts';
 import type { FaultOptions } from './fault-options.ts';
@@ -20,7 +19,6 @@ export interface Baseline {
   /** The given properties, or the default one if neither they nor the workload have any. */
   readonly properties: readonly string[];
   readonly inventory: Inventory;
-  readonly hasEarlyAssertions: boolean;
 }
 
 /** @throws ScenarioFailure if the workload fails, or the fault options do not fit its swarm */
@@ -49,7 +47,6 @@ export async function runBaseline(
   if (failure === undefined && !run.wasCutShort) asUsageError(() => checkTargets(layout, faults));
   return {
     properties: [...properties, ...run.addedProperties],
-    hasEarlyAssertions: hasEarlyAssertions(run),
     inventory: {
       ...inventoryOf(layout, faults.by),
       classes: machineClasses(session.swarm),

@@ -48,7 +48,7 @@ export function fromRounds(
     let isUsingUpAttempts = false;
     let lastHit: ReadonlySet<string> | undefined;
     let roundsLeft = (options.rounds ?? maxRounds) - inOrder.length;
-    const losses = meetsObligations ? new Losses(session, options) : undefined;
+    const losses = meetsObligations ? new Losses(session, options, inOrder.length === 0) : undefined;
     listSimplifications(session, options);
     for (const round of inOrder) {
       if (lastHit !== undefined) yield* recover();
@@ -67,11 +67,11 @@ export function fromRounds(
         if (loss === undefined) return;
         const leader = open.leaderFor(loss);
         if (leader !== undefined) yield* handOverTo(leader);
-        const { kind, machines, targets } = loss;
+        const { kind, machines, targets, service } = loss;
         isUsingUpAttempts = targets.some(({ obligation }) => obligation.kind === 'attempts');
         if (kind === 'daemon-restart') earliest += restartInterval;
         const length = Math.max(...targets.map(({ outlasts }) => outlasts)) + reactionTime;
-        yield* play(longFault(kind, machines, targets[0]?.obligation.service, options), length);
+        yield* play(longFault(kind, machines, service, options), length);
       }
     }
 

@@ -7,6 +7,7 @@ import { type Layout, layoutOf } from '../../lab/setup/layout.ts';
 import { canHandOver } from '../../simulation/faults/actions.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
 import { isMachineLoss } from '../sweep/obligations.ts';
+import { faultsOfEachKind } from './each-kind.ts';
 import { type FaultOptions, parseDurationRange } from './fault-options.ts';
 import { kindsOf } from './fault-rounds.ts';
 import { firstTargets, mayFailTogether } from './fault-targets.ts';
@@ -15,6 +16,8 @@ import { type HardFault, hardFaults } from './hard-faults.ts';
 export interface Loss {
   readonly kind: FaultKind;
   readonly machines: readonly string[];
+  /** The one whose container a kill hits. */
+  readonly service?: string | undefined;
   /** What it is to meet; nothing for a hard fault. */
   readonly targets: readonly OpenTarget[];
 }
@@ -23,6 +26,7 @@ export interface Loss {
 const faultsFor: readonly (readonly [ObligationKind, readonly FaultKind[]])[] = [
   ['loss', ['crash']],
   ['isolation', ['cut', 'partition', 'one-way']],
+  ['move', ['crash', 'drain']],
   ['zone', ['crash']],
   ['together', ['crash']],
   ['engine restart', ['daemon-restart']],
@@ -45,7 +49,11 @@ export class Losses {
   /** The keys of the hard faults so far. */
   readonly #tried = new Set<string>();
 
-  constructor(session: Session, options: FaultOptions) {
+  readonly #triesEachKind: boolean;
+
+  /** @param triesEachKind for a test without stratified seeds, which would try them */
+  constructor(session: Session, options: FaultOptions, triesEachKind: boolean) {
+    this.#triesEachKind = triesEachKind;
     this.#session = session;
     this.#options = options;
     this.#known = this.#inReach(true);
@@ -68,15 +76,17 @@ export class Losses {
     return loss;
   }
 
-  #nextHardFault(): HardFault | undefined {
-    return hardFaults(this.#session, this.#options).find(({ key }) => !this.#tried.has(key));
+  #nextHardFault(): (HardFault & Pick<Loss, 'service'>) | undefined {
+    const hard = hardFaults(this.#session, this.#options);
+    const ofKinds = this.#triesEachKind ? faultsOfEachKind(this.#session, this.#options) : [];
+    return [...hard, ...ofKinds].find(({ key }) => !this.#tried.has(key));
   }
 
   #takeHardFault(): Loss | undefined {
     const fault = this.#nextHardFault();
     if (fault === undefined) return undefined;
     this.#tried.add(fault.key);
-    return { kind: fault.kind, machines: fault.machines, targets: [] };
+    return { ...fault, targets: [] };
   }
 
   /** The manager that should lead when it is lost, because its tasks are then replaced most slowly. */
@@ -116,7 +126,7 @@ export class Losses {
       const losses = alike.flatMap((target) =>
         choicesFor(target, layout, options).map((machines) => {
           const targets = kind === 'kill' ? [target] : alike.filter((each) => isHitBy(each, machines));
-          return { kind, machines, targets };
+          return { kind, machines, targets, service: targets[0]?.obligation.service };
         }),
       );
       return losses.sort((one, other) => occupiedIn(other) - occupiedIn(one));

@@ -6,6 +6,7 @@ import { endOf, type ScheduledFault } from '../../lab/session/faults/schedule.ts
 import { isMutation } from '../../lab/session/plan/changes.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
 import type { TestRun } from '../run/test.ts';
+import { withAimedRuns } from './aimed-runs.ts';
 import { areDefaults, type FaultOptions } from './fault-options.ts';
 import { type FaultWindow, type Round, randomRounds } from './fault-rounds.ts';
 import { afterWorkload, fromRounds, type Rounds } from './fault-source.ts';
@@ -15,19 +16,30 @@ import { stratified } from './strata.ts';
 export interface RoundChoice {
   /** Default: those of the seed. */
   readonly rounds?: readonly Round[] | undefined;
-  /** Whether further rounds meet the obligations that these leave open. Default: false. */
+  /** Whether further rounds and runs meet the obligations that these leave open. Default: false. */
   readonly meetsObligations?: boolean;
+}
+
+export async function runUnderFaults(
+  subject: Subject,
+  seed: string,
+  options: FaultOptions,
+  choice: RoundChoice = {},
+): Promise<CheckedRun> {
+  const checked = await runRounds(subject, seed, options, choice);
+  const isDone = checked.broken !== undefined || choice.meetsObligations !== true;
+  return isDone ? checked : withAimedRuns(checked, subject, seed, options);
 }
 
 /**
  * A workload that calls `lab faults begin` first runs without faults. That shows how long it takes and when its
  * commands come with this seed, and that a failure in the second run is due to the faults.
  */
-export async function runUnderFaults(
+async function runRounds(
   subject: Subject,
   seed: string,
   options: FaultOptions,
-  { rounds: given, meetsObligations }: RoundChoice = {},
+  { rounds: given, meetsObligations }: RoundChoice,
 ): Promise<CheckedRun> {
   const rounds: Rounds = (maxPicks, session, window) =>
     given ?? stratified(seed, randomRounds(seed, options, maxPicks), session, options, window);

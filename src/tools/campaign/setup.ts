@@ -21,7 +21,6 @@ export interface PreparedCampaign {
   readonly id: string;
   /** Absent if whole swarms are generated. */
   readonly inventory?: Inventory;
-  readonly hasEarlyAssertions?: boolean;
   readonly guesses?: readonly Assumption[] | undefined;
   readonly addresses?: readonly ProjectAddress[] | undefined;
 }
@@ -56,7 +55,6 @@ export async function prepareCampaign(
     files,
     id,
     inventory: baseline.inventory,
-    hasEarlyAssertions: baseline.hasEarlyAssertions,
     guesses: await deployments?.guesses(),
     addresses: await deployments?.addresses(),
   };

@@ -45,6 +45,8 @@ export interface CheckedRun extends RunResult {
    * faults, in microseconds. Only random faults record it.
    */
   readonly waitedForRepair?: { readonly took: number; readonly usual: number };
+  /** The services whose assertions other runs of its seed have exposed to a fault. */
+  readonly alsoExposed?: readonly string[];
   /** What was observed when a property failed, and for a service what kept Swarm from restoring it. */
   causeOf(failure: PropertyFailure): Cause;
 }

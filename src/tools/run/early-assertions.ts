@@ -1,5 +1,8 @@
-// Notices a workload whose only checks are assertions that no injected fault can reach.
+// Notices the assertions of a workload that no injected fault can reach.
 
+import type { Assertion } from '../../lab/properties/assertion-log.ts';
+import { type Condition, isAboutRequests } from '../../lab/properties/conditions/condition.ts';
+import { isAboutManagers } from '../../lab/properties/dependencies.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { TestRun } from './test.ts';
 
@@ -13,11 +16,33 @@ export function hasEarlyAssertions({ session, addedProperties }: TestRun): boole
 }
 
 /**
- * Whether the faults of a run came after assertions that were probably meant to see them: nothing else is checked, or
- * the time of a fault falls before the last assertion, if it is counted from the start of the workload.
+ * The assertions that came before the faults of a run, and were probably meant to see them: no property is about the
+ * same thing, or the time of a fault falls before the last assertion, if it is counted from the start of the workload.
  */
-export function hasMissedAssertions({ assertedAt, faults, properties }: Session): boolean {
+export function missedAssertions({ assertedAt = 0, faults, properties }: Session): readonly Assertion[] {
   const [first] = faults.schedule.faults;
-  if (assertedAt === undefined || first === undefined || faults.isDuringWorkload) return false;
-  return properties.hasOnlyDefault || (faults.isGivenSchedule && first.start > 0 && first.start < assertedAt);
+  if (first === undefined) return [];
+  const { early } = properties.assertions;
+  if (faults.isGivenSchedule && first.start > 0 && first.start < assertedAt) return early;
+  const stated = properties.results.filter(({ operator }) => operator !== 'sometimes');
+  const watched = new Set(stated.flatMap(({ condition }) => topicsOfProperty(condition)));
+  return early.filter(({ condition }) => !watched.has(topicOf(condition)));
+}
+
+/** A service that responds also runs. */
+function topicsOfProperty(condition: Condition | undefined): readonly string[] {
+  const implied = condition && isAboutRequests(condition) ? [`running ${condition.service}`] : [];
+  return [topicOf(condition), ...implied];
+}
+
+/** The same for conditions that a fault breaks in the same way. @param condition undefined in TypeScript */
+function topicOf(condition: Condition | undefined): string {
+  if (condition === undefined) return 'a value';
+  if (isAboutManagers(condition)) return 'the managers';
+  if (isAboutRequests(condition))
+    return `responds ${[condition.service, condition.port, condition.from, condition.via].join()}`;
+  if (!('service' in condition) || condition.service === undefined)
+    return condition.kind === 'node' ? `node ${condition.node}` : 'all services';
+  const counts = ['running', 'tasks', 'converged'].includes(condition.kind);
+  return `${counts ? 'running' : condition.kind} ${condition.service}`;
 }

@@ -117,7 +117,10 @@ export function judge<O extends RunOutcome>(plan: SweepPlan, given: readonly O[]
   const hasPassed = problems.length === 0 && verdicts.every((verdict) => verdict === 'held');
   const verdict = verdicts.includes('violated') ? 'violated' : hasPassed ? 'held' : 'not tested';
   // A shard does not know which obligations the others have met.
-  const open = plan.isUnderFaults && plan.isPart !== true ? openObligations(properties) : [];
+  const open =
+    plan.isUnderFaults && plan.isPart !== true
+      ? [...openObligations(properties), ...unexposedAssertions(outcomes)]
+      : [];
   const notes = [
     ...gapsThat(false),
     ...open,
@@ -168,6 +171,20 @@ export function ownCaveats(
     const affected = alike.flatMap(({ affects }) => affects);
     return { id, subject, message: text, remedy, ...(affected.length > 0 && { properties: affected }) };
   });
+}
+
+/** The services of assertions that no run has exposed. */
+export function unexposedAssertions(outcomes: readonly RunOutcome[]): readonly Gap[] {
+  if (outcomes.some(hasFailed)) return [];
+  const services = new Set(outcomes.flatMap(({ asserted = {} }) => Object.keys(asserted)));
+  return [...services]
+    .filter((service) => !outcomes.some(({ asserted }) => asserted?.[service] === true))
+    .map((service) => ({
+      id: 'not-exposed',
+      subject: service,
+      message: `no fault hit a machine of ${service} before an assertion about it`,
+      remedy: 'let a fault hit one, or state a property',
+    }));
 }
 
 function staleGap({ run }: RunOutcome): Gap {

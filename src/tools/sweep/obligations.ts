@@ -41,6 +41,7 @@ const gapRules: Readonly<Record<ObligationKind, GapRule>> = {
   together: { groupBy: ({ machines }) => machines, gapOf: togetherGap },
   isolation: { groupBy: ({ service }) => service, gapOf: isolationGap },
   update: { groupBy: ({ service }) => service, gapOf: updateGap },
+  move: { groupBy: ({ machines }) => machines, gapOf: moveGap },
   attempts: { groupBy: () => 'all', gapOf: attemptsGap },
   'engine restart': { groupBy: ({ machines }) => machines, gapOf: restartGap },
   zone: { groupBy: () => 'all', gapOf: zoneGap },
@@ -123,6 +124,16 @@ function updateGap(alike: readonly Open[]): Gap {
     subject,
     message: `an update or rollback of ${subject}: with start-first, the new container runs beside the old one`,
     remedy: `add \`docker service update --force ${subject}\` to the test`,
+  };
+}
+
+function moveGap(alike: readonly Open[]): Gap {
+  const subject = machinesText(alike);
+  return {
+    id: 'never-moved',
+    subject,
+    message: `a move of ${listOf(servicesOf(alike), 3)} to ${subject}, where the image, the firewall or a bind mount differs`,
+    remedy: 'drain the other machines in a test, or rule it out with a constraint',
   };
 }
 

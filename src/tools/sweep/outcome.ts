@@ -75,6 +75,8 @@ export interface RunOutcome extends WithNotSimulated {
   readonly failedCommands?: readonly string[];
   /** What the checks of its workload leave out. Absent if nothing. */
   readonly workloadCaveats?: readonly PropertyCaveat[];
+  /** The services of its assertions after `lab faults begin`, each with whether a fault had hit it. Absent if none. */
+  readonly asserted?: Readonly<Record<string, boolean>>;
   /** Set for a saved counterexample that did not fail, but no longer touches its property. */
   readonly isStale?: true;
   /** As in `CheckedRun`. */
@@ -106,9 +108,21 @@ export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
     workload: workloadVerdict(checked),
     ...(broken === undefined && commands.length > 0 && { failedCommands: commands }),
     ...(caveats.length > 0 && { workloadCaveats: caveats }),
+    ...assertedIn(checked),
     ...(waitedForRepair && { waitedForRepair }),
     ...run.session.notSimulated.member,
   };
+}
+
+function assertedIn({ run, alsoExposed = [] }: CheckedRun): Pick<RunOutcome, 'asserted'> {
+  const { faults, properties } = run.session;
+  const { exposed } = properties.assertions.state;
+  if (exposed.size === 0 || !faults.hasInjected || faults.uncheckedFaults !== undefined) return {};
+  const entries = Array.from(exposed, ([service, isHit]) => [
+    service,
+    isHit || alsoExposed.includes(service),
+  ]);
+  return { asserted: Object.fromEntries(entries) };
 }
 
 function workloadVerdict({ workloadFailure, run }: CheckedRun): RunVerdict {

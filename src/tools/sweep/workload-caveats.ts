@@ -1,5 +1,6 @@
 // What the checks of a workload leave out, apart from its properties.
 
+import { listOf } from '../../lab/base/wording.ts';
 import { isYetToComplete, jobProgress } from '../../lab/observe/converged.ts';
 import { servicePrograms } from '../../lab/observe/programs.ts';
 import { isSetToFail } from '../../lab/observe/quiescence.ts';
@@ -10,7 +11,7 @@ import type { Session } from '../../lab/session/session.ts';
 import { isJob } from '../../simulation/model/job.ts';
 import type { Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
-import { hasMissedAssertions } from '../run/early-assertions.ts';
+import { missedAssertions } from '../run/early-assertions.ts';
 import type { TestRun } from '../run/test.ts';
 import { dataIgnoredByAssertions, needsIgnoredByRequests } from './ignored.ts';
 
@@ -24,6 +25,7 @@ export function workloadCaveats({
     ...dataIgnoredByAssertions(session),
     ...laterFailures(session),
     ...stuckJobs(session),
+    ...assertionCaveats(session),
   ];
   const { uncheckedFaults } = session.faults;
   if (uncheckedFaults !== undefined)
@@ -31,12 +33,6 @@ export function workloadCaveats({
       id: 'unchecked-fault',
       text: `no assertion came after the fault "${uncheckedFaults}"`,
       remedy: 'wait for the fault before the last assertion, or state a property',
-    });
-  if (hasMissedAssertions(session))
-    caveats.push({
-      id: 'unchecked-fault',
-      text: 'the faults came after the last assertion, because they begin when the workload ends',
-      remedy: 'put `lab faults begin`, or `lab.faults.begin()`, above the assertions',
     });
   if (hasUnfinishedJobs && (session.assertedAt !== undefined || session.properties.results.length > 0))
     caveats.push({
@@ -50,6 +46,35 @@ export function workloadCaveats({
       text: `${failedDeploy}: \`docker stack deploy\` failed, and the script went on without its stack`,
       remedy: 'correct that error, and add `set -e`',
     });
+  return caveats;
+}
+
+function assertionCaveats(session: Session): readonly PropertyCaveat[] {
+  const { caveats: own, unmet, unqualifiedReads } = session.properties.assertions.state;
+  const caveats = [...own.values()];
+  const missed = missedAssertions(session).map(({ text }) => JSON.stringify(text));
+  if (missed.length > 0)
+    caveats.push({
+      id: 'unchecked-fault',
+      text: `no fault came before the assertion${missed.length > 1 ? 's' : ''} ${listOf(missed, 2)}`,
+      remedy:
+        'put `lab faults begin`, or `lab.faults.begin()`, above an assertion, or below one that only checks the setup',
+    });
+  for (const name of unmet)
+    caveats.push({
+      id: 'caught-assertion',
+      subject: name,
+      text: `the assertion ${JSON.stringify(name)} failed, and the script caught its error`,
+      remedy: 'throw the error again, or assert the opposite',
+    });
+  for (const [service, reads] of unqualifiedReads)
+    if (reads > 0)
+      caveats.push({
+        id: 'stale-records',
+        subject: service,
+        text: `the test read a listing in which a task of ${service} on a lost machine counts as running`,
+        remedy: `count what really runs, with the condition ${service}.running or lab.alive`,
+      });
   return caveats;
 }
 

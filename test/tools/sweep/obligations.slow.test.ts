@@ -42,7 +42,7 @@ describe('a campaign', () => {
 
   test('does not count a crash that the script repairs early', async () => {
     const lines = [small, pinned, "lab property 'db.running >= 1 within 2m'", 'lab faults begin'];
-    const repairs = ['sleep 20; lab repair; sleep 60; lab property --end all'];
+    const repairs = ['sleep 20; lab repair; sleep 60; lab repair; lab property --end all'];
     expect(await campaign([...lines, ...repairs], { seeds: ['1'] })).toMatchObject(
       saying(1, /not tested: no fault outlasted its limit by taking away db on worker1/),
     );
@@ -158,12 +158,6 @@ describe('a campaign', () => {
     ];
     const flags = { seeds: ['1', '2', '3', '4'], faultKinds: ['crash'], rounds: 1 };
     expect((await campaign(lines, flags)).text).toMatch(/all converged: not judged in \d runs?, such as 1/);
-  });
-
-  test('gives a hint if assertions run before any fault', async () => {
-    const lines = [small, web, 'lab expect web.running = 2'];
-    expect((await campaign(lines, { seeds: ['1'] })).text).toContain('run before any fault');
-    expect((await search(lines)).text).toContain('run before any fault');
   });
 });
 

@@ -13,7 +13,6 @@ import { summaryOf } from '../../../tools/campaign/summary.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { optionsOf } from '../../../tools/project/source.ts';
-import { earlyAssertionsHint } from '../../../tools/run/early-assertions.ts';
 import { runName } from '../../../tools/sweep/run-name.ts';
 import { type Shard, seedSetOf, seedsOfShard, shardName, wholeSweep } from '../../../tools/sweep/shard.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
@@ -63,7 +62,6 @@ export function campaignCommand(file: string | undefined, flags: CampaignFlags):
     const { workload } = campaign.spec;
     if (workload?.kind === 'session' || (workload?.kind === 'plan' && workload.plan.until !== undefined))
       printError(`note: ${file} is a recording, so all runs begin alike and only their faults differ`);
-    if (campaign.hasEarlyAssertions) printError(`note: ${earlyAssertionsHint}`);
     return await runCampaign(
       campaign,
       { ...flags, ...caveatOptions },

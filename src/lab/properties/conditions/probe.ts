@@ -1,6 +1,6 @@
 // A probe evaluates a condition against the world of a session.
 
-import type { Outage } from '../result.ts';
+import type { Outage, PropertyCaveat } from '../result.ts';
 import type { Operator } from './condition.ts';
 import type { MarkerState } from './keeps-data.ts';
 import type { ProgramDataState } from './program-data.ts';
@@ -30,6 +30,8 @@ export interface Probe {
   readonly unavailable?: () => string | undefined;
   /** Why its value now is no evidence either way. A property that would fail now is not tested. */
   readonly untested?: () => string | undefined;
+  /** While it is false: the part of it that is true all the same, which its negation lets pass. */
+  readonly truePart?: () => string | undefined;
   /** Why it cannot become true, whatever happens to the machines. */
   readonly impossible?: () => string | undefined;
   /** Why it will not become true unless a user steps in. */
@@ -42,6 +44,8 @@ export interface Probe {
   readonly unconfirmed?: () => string | undefined;
   /** What its value has taken for granted so far. */
   readonly assumes?: () => string | undefined;
+  /** What its values so far leave out. */
+  readonly caveats?: () => readonly PropertyCaveat[];
   /** Stops making allowance for a service that has yet to start. */
   readonly endStartup?: () => void;
   /** For a condition that is measured by sending requests. The probe sends them from its creation on. */

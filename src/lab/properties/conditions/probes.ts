@@ -12,7 +12,7 @@ import { ManagerChanges } from '../../observe/manager-changes.ts';
 import { servicePrograms } from '../../observe/programs.ts';
 import { servicesOnPath } from '../../observe/request-routes.ts';
 import { ContainerTracker } from '../../observe/running.ts';
-import { noteFrozenManagers } from '../../observe/stale-records.ts';
+import { noteFrozenLeader } from '../../observe/stale-records.ts';
 import type { PropertyHost } from '../host.ts';
 import { type Condition, isAboutRequests } from './condition.ts';
 import { dataHistoryProbe, dataMarkerProbe, describedData } from './keeps-data.ts';
@@ -146,8 +146,7 @@ function leaderProbe(node: string | undefined, host: PropertyHost): Probe {
   const holds = (): boolean => {
     const leader = swarm.leader();
     if (leader === undefined || (node ?? leader) !== leader) return false;
-    // A frozen leader never steps down, and without a majority no other replaces it.
-    if (swarm.world.isPaused(leader) && leaderBlocker(swarm) !== undefined) noteFrozenManagers(host);
+    noteFrozenLeader(host);
     return true;
   };
   return {

@@ -125,6 +125,7 @@ export function imageProbe(condition: ConditionOf<'image'>, host: PropertyHost):
   return serviceProbe(service, swarm, {
     inputs: inputsOf(ManagerChanges.of(swarm)),
     holds: () => images().length > 0 && images().every(isWanted),
+    truePart: () => (images().some(isWanted) ? `some tasks of ${service} ran ${image}` : undefined),
     found: () => (images().length === 0 ? 'no task runs' : `the tasks run ${images().join(' and ')}`),
     stuck: () => {
       const { spec, updateStatus } = inspector.inspect(service);

@@ -130,6 +130,7 @@ export function respondsProbe(path: RequestPath, swarm: Swarm, use: ProbeUse, sa
       return holds();
     },
     ...commonProbe(state, path, swarm),
+    truePart: () => (state.last?.hasSuccess ? `${service} responded through some machines` : undefined),
     found: () => {
       if (holds()) return `${service} responds`;
       return series.isPersistent ? `${series.summary}: ${state.error}` : state.error;

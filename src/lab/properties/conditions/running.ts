@@ -38,6 +38,11 @@ export function runningProbe(
       const { healthy, total } = tracker.count(service);
       return compare(comparison, healthy - starting(), total, count);
     },
+    truePart: () => {
+      const { healthy, total } = tracker.count(service);
+      const isTrueOfAll = total > healthy && isCertain(comparison, total, total, count);
+      return isTrueOfAll ? `containers of ${service} ran that were not healthy` : undefined;
+    },
     found: () => {
       const { healthy, total } = tracker.count(service);
       const running = `${total} of ${service} ${total === 1 ? 'runs' : 'run'}`;

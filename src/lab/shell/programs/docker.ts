@@ -7,12 +7,14 @@ import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import type { Endpoint } from '../../../simulation/engine/http.ts';
 import { millisecond } from '../../../simulation/model/duration.ts';
 import { type Omission, omissionOf } from '../../../simulation/model/not-simulated.ts';
+import { noteCapturedListing } from '../../api/task-reads.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { scriptFolder } from '../../base/script-folder.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { wrapped } from '../../base/wrap.ts';
 import type { Node } from '../../bash/files.ts';
 import type { Call, Program } from '../../bash/shell.ts';
+import { Printer } from '../../bash/streams.ts';
 import { lab } from '../../commands/lab.ts';
 import { readOnlyDocker } from '../../commands/read-only-docker.ts';
 import { dockerHost, machineAt, omit, type Terminal } from '../../session/terminal.ts';
@@ -36,6 +38,16 @@ const socketActivation = {
 } as const;
 
 export function dockerProgram(surroundings: ProgramContext, system: LabSystem): Program {
+  const client = dockerClient(surroundings, system);
+  return function* (call) {
+    const status = yield* client(call);
+    if (status === 0 && !(call.output instanceof Printer))
+      noteCapturedListing(surroundings.session, call.args);
+    return status;
+  };
+}
+
+function dockerClient(surroundings: ProgramContext, system: LabSystem): Program {
   const { session } = surroundings;
   const emptyLogs = new EmptyLogs();
   return reporting('docker', surroundings, function* (args, terminal) {

@@ -17,6 +17,10 @@ export interface Flaw {
   };
   /** The stack check cannot show it: it runs no script, and takes a limit of attempts for a choice. */
   readonly skipsCheck?: true;
+  /** A search only crashes machines, and the flaw needs another kind of fault. */
+  readonly skipsSearch?: true;
+  /** What a run prints if the script's own check fails. Default: that the property is violated. */
+  readonly symptom?: string;
   /** Default faults leave the managers their quorum. */
   readonly costsQuorum?: true;
 }
@@ -44,6 +48,14 @@ function webAlone(system: System): System {
   const { web } = system.services;
   return withService({ ...system, services: {}, script: [] }, 'web', web && { ...web, environment: {} });
 }
+
+/** `web` alone on three workers, with a script. */
+function scripted(deploy: object, ...script: readonly string[]): Flaw['plant'] {
+  return (system) => ({ ...withWeb(deploy)(webAlone(system)), script });
+}
+
+/** Every front end has to find a flaw that the script shows by itself. */
+const withoutFault = { faults: () => 'none', caveat: 'none' };
 
 function withDatabase(system: System, deploy: object): System {
   const { web } = system.services;
@@ -221,5 +233,76 @@ export const flaws: readonly Flaw[] = [
     plant: (system) => withWeb(pinned('manager1'))(resized(system, 1)),
     witnesses: ['manager1'],
     costsQuorum: true,
+  },
+  {
+    name: 'a pinned database that only the stack file names',
+    property: 'app_web:8080 responds within 2m',
+    plant: (system) => ({
+      ...withDatabase(resized(system, system.managers), pinned('worker3')),
+      script: [],
+      isBareFile: true,
+    }),
+    witnesses: ['worker3'],
+  },
+  {
+    name: 'a rolling reboot that waits for the node, and not for its task',
+    property: 'app_web.running >= 1 within 20s',
+    plant: scripted(
+      {
+        placement: {
+          constraints: [...onWorkers.constraints, 'node.hostname != worker3'],
+          max_replicas_per_node: 1,
+        },
+      },
+      'lab image shop/web:1 --start 90s',
+      'for node in worker1 worker2; do lab reboot $node; lab wait node $node ready; done',
+    ),
+    witnesses: ['the script'],
+    other: withoutFault,
+    skipsCheck: true,
+  },
+  {
+    name: 'a health check that still fails after an update of its retries',
+    property: 'eventually converged app_web',
+    plant: scripted(
+      { update_config: { failure_action: 'continue' } },
+      "docker service update -d --health-cmd 'exit 1' --health-interval 5s app_web",
+      'sleep 30; docker service update -d --health-retries 5 app_web',
+    ),
+    witnesses: ['the script'],
+    other: withoutFault,
+    skipsCheck: true,
+  },
+  {
+    name: 'a pinned service that only the script checks',
+    property: 'eventually all converged',
+    plant: scripted(pinned('worker2'), 'lab faults begin', "sleep 5m; lab expect 'app_web.running >= 1'"),
+    witnesses: ['worker2'],
+    symptom: 'expected app_web.running >= 1',
+    skipsCheck: true,
+  },
+  {
+    name: 'an update that one failure pauses',
+    property: 'eventually image app_web shop/web:2',
+    plant: scripted(
+      { replicas: 3, update_config: { delay: '20s', monitor: '20s' } },
+      'docker service update -d --image shop/web:2 app_web',
+    ),
+    witnesses: anyWorker,
+    other: { faults: (witness) => `restart ${witness} at 15s`, caveat: 'open-obligation' },
+    skipsSearch: true,
+  },
+  {
+    name: 'a spare machine on which the image starts slowly',
+    property: running,
+    plant: scripted(
+      { replicas: 1 },
+      'docker node update --availability drain worker3; lab wait converged',
+      'lab image shop/web:1 --on worker3 --start 5m',
+      'docker node update --availability active worker3',
+    ),
+    witnesses: ['worker1,worker2'],
+    other: { faults: (witness) => `crash ${witness} for 10m`, caveat: 'never-moved' },
+    skipsCheck: true,
   },
 ];

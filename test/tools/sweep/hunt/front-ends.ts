@@ -63,21 +63,22 @@ export interface Answer {
 
 const scriptIn = (project: string) => join(project, 'deploy.sh');
 
-/** Whether one plain run violates a property. */
-export async function isViolatedBy(
+/** Whether one plain run fails with this message. */
+export async function failsWith(
   project: string,
-  property: string,
+  symptom: string,
   faults: string,
   seed: string,
 ): Promise<boolean> {
   const { err } = await captured(() => runCommand(scriptIn(project), { project, faults, seed, quiet: true }));
-  return err.includes(`${JSON.stringify(property)} is violated`);
+  return err.includes(symptom);
 }
 
 export async function answersOf(
   project: string,
   system: System,
   options: Options,
+  skipsSearch = false,
 ): Promise<readonly Answer[]> {
   const { by, ...rest } = options.narrowing;
   const narrowing = { ...rest, ...(by !== undefined && Object.keys(system.zones).length > 0 && { by }) };
@@ -88,8 +89,8 @@ export async function answersOf(
   const search = isCheckable ? stackCheck : options.search === 'tolerance' ? searchCommand : searchFunction;
   return [
     await campaign(project, given),
-    await predicate(project, given),
-    await search(project, system, given),
+    await predicate(project, system, given),
+    ...(skipsSearch ? [] : [await search(project, system, given)]),
   ];
 }
 
@@ -114,9 +115,14 @@ async function campaign(project: string, { narrowing, seeds, shards }: Options):
   return { frontEnd: 'campaign', verdict, caveats, text: `${err}${out.match(/"broken":\{.*?\}/g) ?? ''}` };
 }
 
-async function predicate(project: string, { narrowing, seeds }: Options): Promise<Answer> {
+async function predicate(
+  project: string,
+  { isBareFile }: System,
+  { narrowing, seeds }: Options,
+): Promise<Answer> {
   const check = holds();
-  const generated = plans({ project, file: scriptIn(project), faults: narrowing });
+  const files = isBareFile ? { file: join(project, 'app.yml') } : { project, file: scriptIn(project) };
+  const generated = plans({ ...files, faults: narrowing });
   let text = '';
   await captured(async () => {
     await check

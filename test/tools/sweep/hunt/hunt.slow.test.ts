@@ -10,7 +10,7 @@ import type { Caveat } from '../../../../src/tools/sweep/caveats.ts';
 import { isFullRun } from '../../../full-run.ts';
 import { temporaryFolder } from '../../tolerance/files.ts';
 import { type Flaw, flaws } from './flaws.ts';
-import { answersOf, isViolatedBy, someOptions } from './front-ends.ts';
+import { answersOf, failsWith, someOptions } from './front-ends.ts';
 import { filesOf, type System, soundSystems } from './system.ts';
 
 const { folder, write } = temporaryFolder();
@@ -57,7 +57,8 @@ test.each(cases)('$i: a sound system passes', async ({ i, sound, options }) => {
 });
 
 test.each(cases)('$i: $name does not pass in silence', async ({ i, sound, options, flaw }) => {
-  const { property, witnesses, costsQuorum, other, skipsCheck } = flaw;
+  const { property, witnesses, costsQuorum, other, skipsCheck, skipsSearch } = flaw;
+  const { symptom = `${JSON.stringify(property)} is violated` } = flaw;
   const flawed = { ...flaw.plant(sound), properties: [property] };
   const project = projectOf(`flawed-${i}`, flawed);
   let hasWitness = false;
@@ -65,13 +66,13 @@ test.each(cases)('$i: $name does not pass in silence', async ({ i, sound, option
   for (const runSeed of other ? ['1', '2', '3', '4'] : ['1'])
     for (const witness of witnesses) {
       const faults = other?.faults(witness) ?? `crash ${witness} for 10m`;
-      hasWitness ||= await isViolatedBy(project, property, faults, runSeed);
+      hasWitness ||= await failsWith(project, symptom, faults, runSeed);
     }
   expect(hasWitness, JSON.stringify(flawed)).toBe(true);
   const needsOneFault = !costsQuorum && witnesses.every((witness) => !witness.includes('='));
   const mustFail = needsOneFault && Object.keys(options.narrowing).length === 0;
   const search = skipsCheck && options.search === 'check' ? 'tolerance' : options.search;
-  for (const answer of await answersOf(project, flawed, { ...options, search })) {
+  for (const answer of await answersOf(project, flawed, { ...options, search }, skipsSearch)) {
     // The search is only asked about single machines.
     if (answer.frontEnd === 'tolerance' && witnesses.every((each) => each.includes(','))) continue;
     // A search tries one kind of fault, which is a crash by default. The stack check cuts nothing off.

@@ -22,6 +22,8 @@ export interface System {
   /** What runs once the stack is deployed. */
   readonly script: readonly string[];
   readonly properties: readonly string[];
+  /** Its settings name no needs, and `plans` gets only its stack file. It has neither a script nor zones. */
+  readonly isBareFile?: true;
 }
 
 export const onWorkers = { constraints: ['node.role == worker'] };
@@ -142,7 +144,7 @@ export function filesOf(system: System): Readonly<Record<string, string>> {
       managers,
       workers,
       images: { 'shop/web': image, postgres: { responds_after: '3s' }, traefik: { responds_after: '1s' } },
-      needs,
+      ...(!system.isBareFile && { needs }),
       properties,
     }),
     'deploy.sh': ['true', ...labels, ...script].join('\n'),
