@@ -59,6 +59,8 @@ export function fittedTable(lines: readonly string[], width: number): readonly s
   if (fits(lines) || !tableHeader.test(header)) return lines;
   // Other output may follow the table.
   const end = rows.findIndex((row) => !isRowOf(header, row));
+  // A table that wraps its own rows has been fitted already.
+  if (rows[end]?.startsWith(' ')) return lines;
   if (end >= 0) return [...fittedTable(lines.slice(0, end + 1), width), ...rows.slice(end)];
   const all = columnsOf(header, rows);
   if (fits(alignedRows(all))) return alignedRows(all);

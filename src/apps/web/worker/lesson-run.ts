@@ -17,6 +17,7 @@ import {
 import { clockTime } from '../../../tools/lessons/moments.ts';
 import { LessonError, parseLesson } from '../../../tools/lessons/parse.ts';
 import { LessonPlayer, stepTimeout, type Unmet } from '../../../tools/lessons/player.ts';
+import { fittedTable } from '../../../tools/lessons/table.ts';
 import { isTask } from '../../../tools/lessons/task.ts';
 import { conditionText, type UnmetText, unmetText } from '../../../tools/lessons/unmet-text.ts';
 import { hasVariants, variantOf } from '../../../tools/lessons/variant.ts';
@@ -46,6 +47,8 @@ const pollInterval = second;
 const unmetInterval = 500;
 /** Characters of output that are kept for each block. */
 const maxOutputLength = 8_000;
+/** The columns of the terminal on a laptop. */
+const tableWidth = 116;
 /** How deeply quotes, lists and emphasis may be nested, in levels of the parsed data. */
 const maxDepth = 60;
 
@@ -117,6 +120,7 @@ export class LessonRun {
     this.run = run;
     run.isEnglish = lesson.language === 'en';
     run.formatTime = clockTime;
+    run.formatOutput = (text) => fittedTable(text.split('\n'), tableWidth).join('\n');
     this.#player = new LessonPlayer(lesson, {
       session: run.session,
       terminals: run.terminals,

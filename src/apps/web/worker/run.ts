@@ -94,6 +94,8 @@ export class Run {
   isEnglish = false;
   /** Formats the time before a prompt. */
   formatTime = formatTime;
+  /** Adapts a piece of text to the terminal. */
+  formatOutput = (text: string): string => text;
   base: Base;
   lines: TypedLine[] = [];
   /** Set if this run only mirrors the run of a server. */
@@ -280,6 +282,6 @@ export class Run {
   print(machine: string, text: string): void {
     const transcript = this.transcripts.get(machine) ?? new Transcript();
     this.transcripts.set(machine, transcript);
-    transcript.append(this.now, text);
+    transcript.append(this.now, this.formatOutput(text));
   }
 }

@@ -28,6 +28,7 @@ test('an expected row comes with the header of its own table', () => {
 test('short text is shown in full, long text by its start, and an explanation by its summary', () => {
   const shown = (output: string) => excerptOf(output, []).lines.map(({ text }) => text);
   expect(shown('a\n\nb\n')).toEqual(['a', 'b']);
+  expect(shown('a:\n    b: 1\n'.repeat(4)).slice(0, 2)).toEqual(['a:', '    b: 1']);
   expect(shown([...'abcdefgh'].join('\n'))).toEqual([...'abcdef']);
   expect(shown(`Summary\n${'  00:01.000  An event.\n'.repeat(9)}`)).toEqual(['Summary']);
 });

@@ -100,6 +100,12 @@ test('the prompts of a lesson have whole seconds', async () => {
   expect(output()).not.toMatch(/\.\d{3} manager1:/);
 });
 
+test('the tables of a lesson fit the terminal of a laptop', async () => {
+  const { output, type } = await openLesson(scaling, 1);
+  await type('docker ps');
+  expect(output()).toMatch(/^CONTAINER ID .* NAMES\n\w{5}… .* web\.1\.\w{5}…\n/m);
+});
+
 test('a wait for a goal that is out of reach ends, and shows what was found', async () => {
   const { view, frame, act } = await openLesson(scaling, 1);
   await act({ do: 'wait' });

@@ -25,6 +25,11 @@ export function Properties(): JSX.Element | null {
     .flatMap((view, key) =>
       view.statedAt <= now.value ? { key, text: view.text, state: stateAt(view, now.value) } : [],
     )
+    // A script that is run again states its properties again.
+    .filter(
+      ({ text, state }, i, some) =>
+        i === some.findIndex((each) => each.text === text && each.state.is === state.is),
+    )
     .sort((one, other) => looks[one.state.is][0] - looks[other.state.is][0]);
   if (all.length === 0) return null;
   const most = phone.value ? 1 : 2;

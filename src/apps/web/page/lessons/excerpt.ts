@@ -84,6 +84,6 @@ function compactTable(header: string, rows: readonly string[]): string[] {
 
 function squeezed(line: string): string {
   return shortenIds(line)
-    .trim()
-    .replace(/\s{2,}/g, '  ');
+    .trimEnd()
+    .replace(/(\S)\s{2,}/g, '$1  ');
 }

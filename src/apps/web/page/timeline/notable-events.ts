@@ -28,7 +28,8 @@ export function notableEvents(timelineEvents: readonly TimelineEvent[]): readonl
       open = { entry: { at, what: 'stack', stack, change, services: 0 }, index: notable.length };
     }
     open = { ...open, entry: { ...open.entry, services: open.entry.services + 1 } };
-    notable[open.index] = open.entry;
+    // One service that is removed may have been pruned, so its stack may still exist.
+    notable[open.index] = change === 'removed' && open.entry.services === 1 ? timelineEvent : open.entry;
   }
   return notable;
 }
