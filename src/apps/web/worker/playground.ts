@@ -387,10 +387,10 @@ export class Playground {
       await (lesson ?? run).advance(run.now, () => !run.terminals.isComputing);
       return;
     }
-    const time = this.#branches.run.formatTime(run.now);
-    const echo = `${clicked ? clickMark : ''}${time} ${prompt ?? `${machine}:~$ `}${text}\n`;
-    if (isPresent) run.print(machine, echo + output);
-    else this.#terminals.showQuery(machine, echo + output);
+    const { formatTime, formatOutput } = this.#branches.run;
+    const echo = `${clicked ? clickMark : ''}${formatTime(run.now)} ${prompt ?? `${machine}:~$ `}${text}\n`;
+    if (isPresent) run.print(machine, echo + formatOutput(output));
+    else this.#terminals.showQuery(machine, echo + formatOutput(output));
   }
 
   #startBranch(run: Run, text: string): void {

@@ -94,7 +94,7 @@ export class Run {
   isEnglish = false;
   /** Formats the time before a prompt. */
   formatTime = formatTime;
-  /** Adapts a piece of text to the terminal. */
+  /** Adapts the output of a command to the terminal. */
   formatOutput = (text: string): string => text;
   base: Base;
   lines: TypedLine[] = [];
@@ -123,7 +123,7 @@ export class Run {
     this.terminals = new Terminals({
       session: this.session,
       print: (machine, text, isTyped) => {
-        if (!this.#isMuted) this.print(machine, text);
+        if (!this.#isMuted) this.print(machine, isTyped ? text : this.formatOutput(text));
         if (!isTyped) this.onOutput?.(text);
       },
       onFailure: (_machine, failure) => this.onFailure?.(failure),
@@ -282,6 +282,6 @@ export class Run {
   print(machine: string, text: string): void {
     const transcript = this.transcripts.get(machine) ?? new Transcript();
     this.transcripts.set(machine, transcript);
-    transcript.append(this.now, this.formatOutput(text));
+    transcript.append(this.now, text);
   }
 }
