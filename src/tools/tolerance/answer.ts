@@ -4,7 +4,7 @@ import { compareNames } from '../../lab/base/name-order.ts';
 import { count } from '../../lab/base/wording.ts';
 import { notSimulatedIn } from '../run/not-simulated.ts';
 import { caveatsMember, caveatsOf } from '../sweep/caveats.ts';
-import { ownCaveats, type Verdict } from '../sweep/judge.ts';
+import { ownCaveats, unexposedAssertions, type Verdict } from '../sweep/judge.ts';
 import { openObligations } from '../sweep/obligations.ts';
 import { isFailure, type RunOutcome } from '../sweep/outcome.ts';
 import { readRunName } from '../sweep/run-name.ts';
@@ -76,6 +76,7 @@ export function answerOf(
   const gaps = [
     ...answers.flatMap((each) => each.gaps),
     ...openObligations(evidence),
+    ...unexposedAssertions(made),
     ...ownCaveats(evidence, made),
   ];
   // A property that fails for some sets holds for others, so what it assumes still counts.

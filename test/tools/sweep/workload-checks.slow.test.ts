@@ -1,6 +1,6 @@
 // What a workload checks by itself, and the moments of its updates: found with one seed, or named by a caveat.
 
-import { assertScenario, holds, type Lab, plans } from 'swarmlab/testing';
+import { assertScenario, holds, type Lab, plans, tolerance } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
 import type { PlanOptions } from '../../../src/apps/testing/plan-options.ts';
 import { commandsOnScripts } from './commands.ts';
@@ -62,6 +62,9 @@ describe('a check after `lab faults begin`', () => {
     expect(
       await answerOf({ setup: script, faults: { spare: ['worker1'] } }, 'eventually all converged'),
     ).toContain('not-exposed');
+    const scenario = { title: 't', cluster, script };
+    const { files } = await tolerance(scenario, { seeds: ['1'], upTo: 1, spare: ['manager1', 'worker1'] });
+    expect(files[0]?.caveats).toContainEqual(expect.objectContaining({ id: 'not-exposed', subject: 'web' }));
   });
 });
 
