@@ -85,7 +85,7 @@ run_property_test() {
   echo "import fc from 'fast-check'; fc.configureGlobal({ seed: 1 });" >seed.mjs
   # The flags are those of test/node-flags.ts.
   echo "export default { test: { setupFiles: ['./seed.mjs'],
-    execArgv: ['--max-semi-space-size=64', '--single-threaded-gc', '--no-turbo-inlining'] } };" >vitest.config.mjs
+    execArgv: ['--max-semi-space-size=64', '--single-threaded-gc', '--import=$checkout/test/compiler-flags.js'] } };" >vitest.config.mjs
   node_modules/.bin/vitest run --silent --reporter=tap-flat
   # With a property that is false, the test fails and names a script that fails in the same way.
   sed -i 's/>= 1 within 2m/>= 3/' example.slow.test.ts

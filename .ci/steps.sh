@@ -18,7 +18,7 @@ export CHROMIUM=${CHROMIUM:-/usr/bin/chromium-headless-shell}
 export npm_config_audit=false npm_config_fund=false npm_config_update_notifier=false
 
 # The flags of test/node-flags.ts, as other steps keep the cores busy.
-swarmlab() { node --max-semi-space-size=64 --single-threaded-gc --no-turbo-inlining "$checkout/dist/cli.js" "$@"; }
+swarmlab() { node --max-semi-space-size=64 --single-threaded-gc --import "$checkout/test/compiler-flags.js" "$checkout/dist/cli.js" "$@"; }
 
 vitest() { NO_COLOR=1 node_modules/.bin/vitest run --config test/vitest.config.ts --root . "$@"; }
 

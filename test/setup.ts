@@ -3,6 +3,9 @@
 import process from 'node:process';
 import fc from 'fast-check';
 import './source-maps.ts';
+import { failOnStrayOutput } from './stray-output.ts';
+
+failOnStrayOutput();
 
 // With this variable, Node.js parses all root certificates when it starts, which triples its start time. No test uses TLS.
 Reflect.deleteProperty(process.env, 'NODE_EXTRA_CA_CERTS');

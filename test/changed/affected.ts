@@ -27,6 +27,7 @@ const settings = [
   'test/strip-types.js',
   'test/node-flags.ts',
   'test/busy-cores.js',
+  'test/compiler-flags.js',
 ];
 
 /** These name folders in order to choose among their files, and use none of them. */

@@ -118,10 +118,17 @@ function isIn(path: string, directory: string): boolean {
   return `${path}/`.startsWith(`${directory.replace(/\/$/, '')}/`);
 }
 
+const namePatterns = [...knownImages].flatMap(([kind, { names }]) =>
+  names.split(' ').map((name) => ({
+    kind,
+    pattern: new RegExp(`^${name.replaceAll('*', '.*')}$`),
+    hasPublisher: name.includes('/'),
+  })),
+);
+
 /** The kind of a repository, such as `postgres` for `bitnami/postgresql`; undefined if it is not known. */
 export function kindOf(repository: string): string | undefined {
   const last = repository.slice(repository.lastIndexOf('/') + 1);
-  const matches = (name: string): boolean =>
-    new RegExp(`^${name.replaceAll('*', '.*')}$`).test(name.includes('/') ? repository : last);
-  return [...knownImages].find(([, { names }]) => names.split(' ').some(matches))?.[0];
+  return namePatterns.find(({ pattern, hasPublisher }) => pattern.test(hasPublisher ? repository : last))
+    ?.kind;
 }
