@@ -3,8 +3,8 @@
 import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { BenchRow } from './budget.ts';
 import { measureCommand } from './cli-run.ts';
-import type { BenchRow } from './heap.ts';
 import { heapOperationSeconds } from './hold.ts';
 
 const shop = `set -e
@@ -28,34 +28,26 @@ interface Campaign {
   readonly what: string;
   readonly script: string;
   readonly seeds: number;
-  /** The heap operations that one seed may cost. In the default 100 seeds, startup and JIT compilation weigh much. */
-  readonly budget: number;
 }
 
 export async function benchCampaign(): Promise<BenchRow[]> {
   const what = 'on 3 managers and 4 workers';
-  return [
-    measure({ what, script: shop, seeds: 100, budget: 600_000 }),
-    measure({ what, script: shop, seeds: 500, budget: 400_000 }),
-  ];
+  return [measure({ what, script: shop, seeds: 100 }), measure({ what, script: shop, seeds: 500 })];
 }
 
-/** The budget is two thirds of what release 0.5.0 took: 1.6 seeds a CPU second, at 0.2 µs a heap operation. */
 export async function benchEightSites(): Promise<BenchRow[]> {
-  return [
-    measure({ what: 'of eight sites that respond', script: eightSites, seeds: 100, budget: 2_100_000 }),
-  ];
+  return [measure({ what: 'of eight sites that respond', script: eightSites, seeds: 100 })];
 }
 
-function measure({ what, script, seeds, budget }: Campaign): BenchRow {
+function measure({ what, script, seeds }: Campaign): BenchRow {
   const rate = seedsPerSecond(script, seeds);
   const operations = Math.round(1 / rate / heapOperationSeconds());
   return {
     name: `campaign: ${seeds} seeds ${what}`,
     figure: `${rate.toFixed(1)} seeds a CPU second`,
     ratio: `${operations} heap operations a seed`,
-    budget: `at most ${budget}`,
-    met: operations <= budget,
+    value: operations,
+    kind: 'relative cost',
   };
 }
 

@@ -5,10 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { BenchRow } from './heap.ts';
-
-/** Seconds. */
-const budget = 10;
+import type { BenchRow } from './budget.ts';
 
 const text = `
 services:
@@ -19,9 +16,6 @@ services:
   db: { image: 'postgres:16', volumes: ['data:/var/lib/postgresql/data'] }
 volumes: { data: {} }
 `;
-
-/** The most that 100 services may cost, relative to 10. */
-const maxGrowth = 15;
 
 /** Makes the process print its CPU time in microseconds as the last line of stderr. */
 const reportCpuTime =
@@ -89,8 +83,8 @@ export async function benchSites(): Promise<BenchRow[]> {
       name: 'sites: CPU time to check 100 services behind Traefik, with fixes',
       figure: `${large.toFixed(1)} s`,
       ratio: `${(large / small).toFixed(1)} times that for 10 (${small.toFixed(1)} s)`,
-      budget: `at most ${maxGrowth} times`,
-      met: large <= maxGrowth * small,
+      value: large / small,
+      kind: 'relative cost',
     },
   ];
 }
@@ -103,16 +97,15 @@ export async function benchCheck(): Promise<BenchRow[]> {
     {
       name: 'check: a stack of five services on six machines, with fixes',
       figure: `${wall.toFixed(1)} s`,
-      ratio: '',
-      budget: `at most ${budget} s`,
-      met: wall <= budget,
+      value: wall,
+      kind: 'time',
     },
     {
       name: 'check: CPU time for 100 services, with fixes',
       figure: `${large.toFixed(1)} s`,
       ratio: `${(large / small).toFixed(1)} times that for 10 (${small.toFixed(1)} s)`,
-      budget: `at most ${maxGrowth} times`,
-      met: large <= maxGrowth * small,
+      value: large / small,
+      kind: 'relative cost',
     },
   ];
 }

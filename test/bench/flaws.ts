@@ -3,7 +3,7 @@
 import type { FaultOptions } from '../../src/tools/campaign/fault-options.ts';
 import { runUnderFaults } from '../../src/tools/campaign/random-run.ts';
 import { scriptWorkload } from '../../src/tools/run/script-workload.ts';
-import type { BenchRow } from './heap.ts';
+import type { BenchRow } from './budget.ts';
 
 interface Flaw {
   readonly name: string;
@@ -129,8 +129,8 @@ export async function benchFlaws(): Promise<BenchRow[]> {
       name: `flaws: ${flaw.name}`,
       figure: seed === undefined ? 'not found' : `found by seed ${seed}`,
       ratio: `needs ${flaw.needs}`,
-      budget: `at most ${seedBudget(flaw)}`,
-      met: seed !== undefined && seed <= seedBudget(flaw),
+      value: seed ?? Number.MAX_SAFE_INTEGER,
+      kind: { atMost: seedBudget(flaw) },
     });
   }
   return rows;

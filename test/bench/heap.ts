@@ -1,18 +1,6 @@
 // The baseline for the benchmarks: a bare binary heap of event objects, popped and pushed in a loop. Any
 // time beyond that is the simulation's own overhead.
 
-/** One measured figure of a benchmark. */
-export interface BenchRow {
-  readonly name: string;
-  /** The measurement with its unit, formatted for display. */
-  readonly figure: string;
-  /** The measurement relative to the reference from the same run. */
-  readonly ratio: string;
-  /** The limit that `ratio` must meet. */
-  readonly budget: string;
-  readonly met: boolean;
-}
-
 interface Timed {
   readonly at: number;
   readonly seq: number;

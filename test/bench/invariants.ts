@@ -8,10 +8,7 @@ import { withProperties } from '../../src/lab/session/plan/with-properties.ts';
 import { generatePlan } from '../../src/tools/self-test/generate.ts';
 import { runAndCheck } from '../../src/tools/self-test/run-plan.ts';
 import { selfTestProperty } from '../../src/tools/self-test/self-test.ts';
-import type { BenchRow } from './heap.ts';
-
-/** The maximum slowdown from invariants, as a factor. */
-const budget = 2;
+import type { BenchRow } from './budget.ts';
 
 /** A campaign runs hundreds of seeds in one process, so seeds are measured after JIT warm-up. */
 const warmUp = 40;
@@ -38,8 +35,8 @@ async function rowOf(what: string, play: Play): Promise<BenchRow> {
     name: `invariants: all on, ${what}`,
     figure: `${((seeds * 1_000) / on).toFixed(1)} seeds /s`,
     ratio: `${(on / off).toFixed(2)} x without`,
-    budget: `at most ${budget}`,
-    met: on / off <= budget,
+    value: on / off,
+    kind: 'relative cost',
   };
 }
 

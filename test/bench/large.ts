@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Size } from '../../sim-scenarios/large/swarm3k.ts';
+import type { BenchRow } from './budget.ts';
 import { measureCommand, type Usage, usageText } from './cli-run.ts';
-import type { BenchRow } from './heap.ts';
 import { heapOperationSeconds } from './hold.ts';
 
 const cli = 'dist/cli.js';
@@ -14,12 +14,6 @@ const swarm3k = 'sim-scenarios/large/swarm3k.ts';
 /** The compiled scenario, which loads without tsx. */
 const compiled = new URL('../../sim-scenarios/large/swarm3k.js', import.meta.url);
 
-/** In millions of heap operations. */
-const timeBudget = 900;
-/** In MB. */
-const memoryBudget = 2_000;
-/** The maximum cost ratio of ten times the size. */
-const growthBudget = 15;
 const rounds = 3;
 
 export async function benchSwarm3k(): Promise<BenchRow[]> {
@@ -30,15 +24,14 @@ export async function benchSwarm3k(): Promise<BenchRow[]> {
       name: 'swarm3k: 4700 workers, 70000 tasks',
       figure: `${cpu.toFixed(1)} s`,
       ratio: `${operations} million heap operations`,
-      budget: `at most ${timeBudget}`,
-      met: operations <= timeBudget,
+      value: operations,
+      kind: 'relative cost',
     },
     {
       name: 'swarm3k: peak memory',
       figure: `${memory.toFixed(0)} MB`,
-      ratio: '-',
-      budget: `under ${memoryBudget} MB`,
-      met: memory < memoryBudget,
+      value: memory,
+      kind: 'size',
     },
   ];
 }
@@ -74,8 +67,8 @@ function growth(name: string, size: Size, change: Partial<Size>): BenchRow {
     name,
     figure: `${usageText(small)} to ${usageText(large)}`,
     ratio: `${ratio.toFixed(1)} times`,
-    budget: `at most ${growthBudget}`,
-    met: ratio <= growthBudget,
+    value: ratio,
+    kind: 'relative cost',
   };
 }
 

@@ -1,12 +1,13 @@
-// `npm run bench [-- SUITE ... --strict]`: runs the named suites, or all, on the compiled code and prints the
-// results. Machines differ in speed and load, so a missed budget fails the run only with --strict.
+// `npm run bench [-- SUITE ... --strict --record]`: runs the named suites, or all, on the compiled code and prints the
+// results. A busy machine can miss a budget, so that fails the run only with --strict. --record makes the results the
+// base of later budgets.
 
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
+import { type BenchRow, budgetOf, readRecorded, record } from './budget.ts';
 import { benchCampaign, benchEightSites } from './campaign.ts';
 import { benchCheck, benchSites } from './check.ts';
 import { benchFlaws } from './flaws.ts';
-import type { BenchRow } from './heap.ts';
 import { benchInvariants } from './invariants.ts';
 import { benchOverlay, benchSwarm3k, growthSuites } from './large.ts';
 import { benchPage } from './page.ts';
@@ -49,7 +50,7 @@ const suites: ReadonlyMap<string, () => Promise<BenchRow[]>> = new Map([
 
 const args = process.argv.slice(2);
 const strict = args.includes('--strict');
-const chosen = args.filter((arg) => arg !== '--strict');
+const chosen = args.filter((arg) => arg !== '--strict' && arg !== '--record');
 /** `growth` selects `growth/nodes`, `growth/tasks` and so on. */
 const selects = (arg: string, suite: string) => suite === arg || suite.startsWith(`${arg}/`);
 const unknown = chosen.filter((arg) => ![...suites.keys()].some((suite) => selects(arg, suite)));
@@ -58,6 +59,7 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 
+const recorded = readRecorded();
 const rows: BenchRow[] = [];
 for (const [name, run] of suites) {
   if (chosen.length === 0 || chosen.some((arg) => selects(arg, name)))
@@ -65,7 +67,8 @@ for (const [name, run] of suites) {
 }
 if (process.send) process.send(rows);
 else process.stdout.write(table(rows));
-if (strict && rows.some((row) => !row.met)) process.exitCode = 1;
+if (strict && rows.some((row) => !budgetOf(row, recorded).isMet)) process.exitCode = 1;
+if (args.includes('--record')) record(rows);
 
 /**
  * Runs a suite in its own process, so that the heap and JIT state of other suites cannot affect it. If it crashes, the
@@ -81,14 +84,17 @@ async function runInProcess(name: string): Promise<BenchRow[]> {
   process.stderr.write(`${name}: ${((performance.now() - start) / 1_000).toFixed(0)} s\n`);
   if (measured !== undefined) return measured;
   process.exitCode = 1;
-  return [{ name, figure: 'the suite has crashed', ratio: '-', budget: '-', met: false }];
+  return [{ name, figure: 'the suite has crashed', value: 1, kind: { atMost: 0 } }];
 }
 
 /** The rows in aligned columns. */
 function table(rows: readonly BenchRow[]): string {
   const lines = [
     ['BENCHMARK', 'FIGURE', 'RATIO', 'BUDGET', 'MET'],
-    ...rows.map((row) => [row.name, row.figure, row.ratio, row.budget, row.met ? 'yes' : 'NO']),
+    ...rows.map((row) => {
+      const { text, isMet } = budgetOf(row, recorded);
+      return [row.name, row.figure, row.ratio ?? '-', text, isMet ? 'yes' : 'NO'];
+    }),
   ];
   const widths =
     lines[0]?.map((_, column) => Math.max(...lines.map((line) => line[column]?.length ?? 0))) ?? [];

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { findChromium } from '../apps/web/page/browser.ts';
-import type { BenchRow } from './heap.ts';
+import type { BenchRow } from './budget.ts';
 
 const page = 'dist/web';
 const rounds = 5;
@@ -48,10 +48,10 @@ export async function benchPage(): Promise<BenchRow[]> {
     const thousands = world('thousands.json', planOf({ managers: 5, workers: 4_995 }, 10_000, '2m'));
     return [
       ...(await firstRender(browser)),
-      await drags(browser, small, '8 machines', 50),
-      await drags(browser, large, '57 machines', 100),
-      await frames(browser, large, '7 + 50 machines, 500 tasks, at 60 times real time', 60, 60),
-      await frames(browser, thousands, '5000 machines, 10,000 tasks, as a map', 1, 30),
+      await drags(browser, small, '8 machines'),
+      await drags(browser, large, '57 machines'),
+      await frames(browser, large, '7 + 50 machines, 500 tasks, at 60 times real time', 60),
+      await frames(browser, thousands, '5000 machines, 10,000 tasks, as a map', 1),
     ];
   } finally {
     await browser.close();
@@ -123,14 +123,14 @@ async function firstRender(browser: Browser): Promise<BenchRow[]> {
   ]);
   const time = median(times);
   return [
-    row('page: first render', `${time.toFixed(0)} ms`, 'at most 1000 ms', time <= 1_000),
-    row('page: download before the first render', `${early} kB`, 'at most 200 kB', early <= 200),
-    row('page: total download', `${all} kB`, 'at most 1700 kB', all <= 1_700),
+    row('page: first render', `${time.toFixed(0)} ms`, time, 'time'),
+    row('page: download before the first render', `${early} kB`, early, 'size'),
+    row('page: total download', `${all} kB`, all, 'size'),
   ];
 }
 
-function row(name: string, figure: string, budget: string, met: boolean): BenchRow {
-  return { name, figure, ratio: '', budget, met };
+function row(name: string, figure: string, value: number, kind: BenchRow['kind']): BenchRow {
+  return { name, figure, value, kind };
 }
 
 /** Opens the page and waits until the plan has been loaded. */
@@ -142,7 +142,7 @@ async function openAndLoad(opened: Page, address: string): Promise<void> {
 }
 
 /** Measures the time from a drag on the timeline until that moment is rendered. */
-async function drags(browser: Browser, file: string, what: string, budget: number): Promise<BenchRow> {
+async function drags(browser: Browser, file: string, what: string): Promise<BenchRow> {
   const times = await play(browser, file, async (opened, address) => {
     // The page's text does not change with every moment, so wait for the worker's frame messages instead.
     await opened.addInitScript(() => {
@@ -180,22 +180,11 @@ async function drags(browser: Browser, file: string, what: string, budget: numbe
     }, moments);
   });
   const time = median(times);
-  return row(
-    `page: dragging to a moment of ten minutes, ${what}`,
-    `${time.toFixed(0)} ms`,
-    `at most ${budget} ms`,
-    time <= budget,
-  );
+  return row(`page: dragging to a moment of ten minutes, ${what}`, `${time.toFixed(0)} ms`, time, 'time');
 }
 
 /** Measures the frame rate while the simulation plays. */
-async function frames(
-  browser: Browser,
-  file: string,
-  what: string,
-  speed: number,
-  minRate: number,
-): Promise<BenchRow> {
+async function frames(browser: Browser, file: string, what: string, speed: number): Promise<BenchRow> {
   const rate = await play(browser, file, async (opened, address) => {
     await openAndLoad(opened, address);
     await opened.locator('h1').first().click();
@@ -212,12 +201,7 @@ async function frames(
     });
   });
   // Allow one frame less, since a 60 Hz display measures slightly below 60.
-  return row(
-    `page: ${what}`,
-    `${rate.toFixed(0)} frames a second`,
-    `at least ${minRate}`,
-    rate >= minRate - 1,
-  );
+  return row(`page: ${what}`, `${rate.toFixed(0)} frames a second`, rate, 'speed');
 }
 
 function median(values: readonly number[]): number {

@@ -1,6 +1,6 @@
 // Committing entries one at a time through an in-process pump of 3, 5 and 7 nodes with storage in memory, as
 // heap operations. etcd's library in Go takes 12.4, 20 and 34 microseconds an entry on a machine where a heap
-// operation takes 0.25; the budget is half of that.
+// operation takes 0.25.
 
 import { Bench } from 'tinybench';
 import {
@@ -22,14 +22,10 @@ import {
   termAt,
   votersOnly,
 } from '../../src/simulation/raft/index.ts';
-import type { BenchRow } from './heap.ts';
+import type { BenchRow } from './budget.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
 
-const BUDGETS: readonly { readonly nodes: number; readonly operations: number }[] = [
-  { nodes: 3, operations: 25 },
-  { nodes: 5, operations: 40 },
-  { nodes: 7, operations: 68.5 },
-];
+const SIZES = [3, 5, 7];
 
 /** Entries in one call of a pump. */
 const ENTRIES = 200;
@@ -105,18 +101,18 @@ function compactIfDue(host: Host): void {
 export async function benchRaft(): Promise<BenchRow[]> {
   const bench = new Bench({ time: 1_000, warmupTime: 300 });
   bench.add('heap', heapReference());
-  for (const { nodes } of BUDGETS) bench.add(`raft ${nodes}`, pump(nodes));
+  for (const nodes of SIZES) bench.add(`raft ${nodes}`, pump(nodes));
   await bench.run();
   const heapOperation = medianOf(bench, 'heap') / OPERATIONS;
-  return BUDGETS.map(({ nodes, operations }) => {
+  return SIZES.map((nodes) => {
     const entry = medianOf(bench, `raft ${nodes}`) / ENTRIES;
     const taken = entry / heapOperation;
     return {
       name: `raft: commit an entry on ${nodes} nodes`,
       figure: `${(entry * 1_000).toFixed(2)} µs`,
       ratio: `${taken.toFixed(1)} heap operations`,
-      budget: `${operations} heap operations`,
-      met: taken <= operations,
+      value: taken,
+      kind: 'relative cost',
     };
   });
 }

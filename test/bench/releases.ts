@@ -5,14 +5,12 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
-import type { BenchRow } from './heap.ts';
+import type { BenchRow } from './budget.ts';
 
 interface Comparison {
   readonly commit: string;
   /** It runs in the folder of each build. */
   readonly command: () => readonly string[];
-  /** The most CPU time, as a share of the release's. */
-  readonly budget: number;
   /** Short runs vary most, so they are repeated. Default: 1. */
   readonly rounds?: number;
 }
@@ -21,7 +19,7 @@ const [release030, release060] = ['7aa0c83', '795f84e4'];
 const swarmlab = [process.execPath, 'dist/cli.js'];
 const sites = resolve('test/bench/eight-sites.yml');
 
-function search(name: string, flags: string): Pick<Comparison, 'commit' | 'command'> {
+function search(name: string, flags: string): Comparison {
   return {
     commit: release060,
     command: () => [...swarmlab, name, sites, '--processes', '1', ...flags.split(' ')],
@@ -37,12 +35,12 @@ export default workload({ workers: 2000, tasks: 28000, services: 7 });`;
 }
 
 const comparisons: Readonly<Record<string, Comparison>> = {
-  tolerance: { ...search('tolerance', '--up-to 1'), budget: 1 / 2.5 },
-  campaign: { ...search('campaign', '--seeds 1..20 --json'), budget: 1 / 2 },
-  counterexample: { ...search('campaign', '--seeds 2 --verbose'), budget: 1 / 3.5 },
-  start: { commit: release060, command: () => ['npm', 'start'], budget: 1 / 3.5, rounds: 3 },
-  check: { commit: release060, command: () => [...swarmlab, 'check', sites], budget: 1 },
-  large: { commit: release030, command: largeSwarm, budget: 1.08 },
+  tolerance: search('tolerance', '--up-to 1'),
+  campaign: search('campaign', '--seeds 1..20 --json'),
+  counterexample: search('campaign', '--seeds 2 --verbose'),
+  start: { commit: release060, command: () => ['npm', 'start'], rounds: 3 },
+  check: { commit: release060, command: () => [...swarmlab, 'check', sites] },
+  large: { commit: release030, command: largeSwarm },
 };
 
 export const releaseSuites = Object.entries(comparisons).map(
@@ -50,7 +48,7 @@ export const releaseSuites = Object.entries(comparisons).map(
 );
 
 async function compare(name: string, comparison: Comparison): Promise<BenchRow[]> {
-  const { commit, budget } = comparison;
+  const { commit } = comparison;
   const release = buildOf(commit);
   const words = comparison.command();
   const [before, now] = await Promise.all([
@@ -62,8 +60,8 @@ async function compare(name: string, comparison: Comparison): Promise<BenchRow[]
       name: `${name}, beside ${commit}`,
       figure: `${now.toFixed(1)} s, was ${before.toFixed(1)} s`,
       ratio: `${(now / before).toFixed(3)}: ${(before / now).toFixed(2)} times as fast`,
-      budget: `at most ${budget.toFixed(3)}`,
-      met: now / before <= budget,
+      value: now / before,
+      kind: 'side by side',
     },
   ];
 }

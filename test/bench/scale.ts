@@ -7,7 +7,7 @@ import { TaskState } from '../../src/simulation/model/state.ts';
 import { Client } from '../simulation/cluster/client.ts';
 import { ordinaryCluster } from '../simulation/cluster/shape.ts';
 import { serviceSpec } from '../simulation/model/specs.ts';
-import type { BenchRow } from './heap.ts';
+import type { BenchRow } from './budget.ts';
 
 const managers = 3;
 const workers = 997;
@@ -16,9 +16,6 @@ const replicas = 1_000;
 /** The update parallelism of each service. */
 const parallelism = 100;
 
-/** Budgets: total wall-clock time in seconds, and peak memory in MiB. */
-const timeBudget = 60;
-const memoryBudget = 1_024;
 /** The virtual time allowed for all tasks to be running. */
 const limit = 10 * minute;
 
@@ -52,11 +49,11 @@ export async function benchScale(): Promise<BenchRow[]> {
   return [
     {
       name: `scale: ${managers + workers} nodes, ${services * replicas} tasks, joined, deployed and rolled`,
-      figure: `${parts.join(' + ')} s, peak ${peak} MiB`,
-      ratio: `${(swarm.world.now / second / total).toFixed(1)} x real time`,
-      budget: `at most ${timeBudget} s, ${memoryBudget} MiB`,
-      met: total <= timeBudget && peak <= memoryBudget,
+      figure: `${parts.join(' + ')} s, ${(swarm.world.now / second / total).toFixed(1)} x real time`,
+      value: total,
+      kind: 'time',
     },
+    { name: 'scale: peak memory', figure: `${peak} MiB`, value: peak, kind: 'size' },
   ];
 }
 

@@ -17,7 +17,7 @@ import { TaskState } from '../../src/simulation/model/state.ts';
 import { apply, begin, createStore, reader, type Store } from '../../src/simulation/store/store.ts';
 import type { Transaction } from '../../src/simulation/store/transaction.ts';
 import { makeNode, makeService, makeTask } from '../simulation/manager/fixtures.ts';
-import type { BenchRow } from './heap.ts';
+import type { BenchRow } from './budget.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
 
 /** How the tasks are grouped. Picky ones reserve CPU and memory, fit on half of the nodes and spread over ten zones. */
@@ -63,9 +63,6 @@ const cells: readonly Cell[] = [
 
 /** Microseconds that one heap operation of the hold model takes where SwarmKit was measured. */
 const heapThere = 0.25;
-/** The budgets, as fractions of SwarmKit's time. */
-const totalBudget = 0.1;
-const choiceBudget = 0.5;
 
 const zones = 10;
 const gibibyte = 1024 ** 3;
@@ -74,7 +71,7 @@ const gibibyte = 1024 ** 3;
 export async function benchScheduler(): Promise<BenchRow[]> {
   // SwarmKit is compiled ahead of time, so warm up the JIT before measuring.
   for (const cell of cells) if (cell.tasks <= 1_000) for (let i = 0; i < 300; i++) measure(cell);
-  return cells.map((cell) => {
+  return cells.flatMap((cell) => {
     const runs = Array.from({ length: cell.tasks <= 1_000 ? 100 : cell.tasks <= 10_000 ? 7 : 3 }, () =>
       measure(cell),
     );
@@ -82,15 +79,18 @@ export async function benchScheduler(): Promise<BenchRow[]> {
     const speed = heapThere / Math.min(...runs.map((run) => run.heap));
     const total = Math.min(...runs.map((run) => run.total));
     const choice = Math.min(...runs.map((run) => run.choice));
-    const totalShare = (total * speed) / cell.total;
-    const choiceShare = cell.choice === undefined ? 0 : (choice * speed) / cell.choice;
-    return {
-      name: `scheduler: ${cell.nodes} nodes, ${cell.tasks} tasks, ${cell.load}`,
-      figure: `${total.toFixed(2)} ms, choice ${choice.toFixed(2)} ms`,
-      ratio: `${totalShare.toFixed(3)}${cell.choice === undefined ? '' : `, choice ${choiceShare.toFixed(3)}`} of SwarmKit's`,
-      budget: `at most ${totalBudget}, choice ${choiceBudget}`,
-      met: totalShare <= totalBudget && choiceShare <= choiceBudget,
+    const row = (part: string, time: number, theirs: number): BenchRow => {
+      const share = (time * speed) / theirs;
+      return {
+        name: `scheduler: ${cell.nodes} nodes, ${cell.tasks} tasks, ${cell.load}${part}`,
+        figure: `${time.toFixed(2)} ms`,
+        ratio: `${share.toFixed(3)} of SwarmKit's`,
+        value: share,
+        kind: 'relative cost',
+      };
     };
+    const whole = row('', total, cell.total);
+    return cell.choice === undefined ? [whole] : [whole, row(', choice', choice, cell.choice)];
   });
 }
 

@@ -12,15 +12,13 @@ import { minute } from '../../src/simulation/model/duration.ts';
 import { runScript } from '../run-script.ts';
 import { Client } from '../simulation/cluster/client.ts';
 import { serviceSpec } from '../simulation/model/specs.ts';
-import type { BenchRow } from './heap.ts';
+import type { BenchRow } from './budget.ts';
 
 const services = 1_000;
 const connections = 50;
 /** How long to send requests, in milliseconds. */
 const sendTime = 3_000;
 const commands = 100;
-/** The budget for the script, in milliseconds. */
-const scriptBudget = 2_000;
 
 export async function benchServe(): Promise<BenchRow[]> {
   const script = await timeScript();
@@ -51,24 +49,21 @@ export async function benchServe(): Promise<BenchRow[]> {
   return [
     {
       name: `serve: docker service ls, ${services} services`,
-      figure: `${listTime.toFixed(1)} ms`,
-      ratio: `${(listTime / bareListTime).toFixed(1)} x a bare server`,
-      budget: '-',
-      met: true,
+      figure: `${listTime.toFixed(1)} ms, ${(listTime / bareListTime).toFixed(1)} x a bare server`,
+      value: listTime,
+      kind: 'time',
     },
     {
       name: `serve: GET /nodes at ${connections} connections`,
-      figure: `${Math.round(rate)} a second`,
-      ratio: `${(rate / bareRate).toFixed(2)} of a bare server`,
-      budget: '-',
-      met: true,
+      figure: `${Math.round(rate)} a second, ${(rate / bareRate).toFixed(2)} of a bare server`,
+      value: rate,
+      kind: 'speed',
     },
     {
       name: `script: ${commands} docker commands`,
       figure: `${script.toFixed(0)} ms`,
-      ratio: '-',
-      budget: `under ${scriptBudget} ms`,
-      met: script < scriptBudget,
+      value: script,
+      kind: 'time',
     },
   ];
 }

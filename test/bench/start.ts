@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { BenchRow } from './heap.ts';
+import type { BenchRow } from './budget.ts';
 
 const rounds = 15;
 
@@ -28,9 +28,9 @@ export async function benchStart(): Promise<BenchRow[]> {
   };
   const swarmlab = ['--max-semi-space-size=64', 'dist/cli.js'];
   const starts = [
-    { what: '--help', args: [...swarmlab, '--help'], budget: 2.5 },
-    { what: 'a small .js scenario', args: [...swarmlab, 'run', write('small.js', scenario)], budget: 4 },
-    { what: 'a small .sh script', args: [...swarmlab, 'run', write('small.sh', script)], budget: 6 },
+    { what: '--help', args: [...swarmlab, '--help'] },
+    { what: 'a small .js scenario', args: [...swarmlab, 'run', write('small.js', scenario)] },
+    { what: 'a small .sh script', args: [...swarmlab, 'run', write('small.sh', script)] },
   ];
   const empty = ['-e', '0'];
   const ratios = starts.map((): number[] => []);
@@ -45,14 +45,14 @@ export async function benchStart(): Promise<BenchRow[]> {
     }
   }
   rmSync(folder, { recursive: true });
-  return starts.map(({ what, budget }, i) => {
+  return starts.map(({ what }, i) => {
     const ratio = median(ratios[i] ?? []);
     return {
       name: `start: ${what}`,
       figure: `${median(times[i] ?? []).toFixed(0)} ms`,
       ratio: `${ratio.toFixed(1)} x node -e 0`,
-      budget: `at most ${budget}`,
-      met: ratio <= budget,
+      value: ratio,
+      kind: 'relative cost',
     };
   });
 }

@@ -9,12 +9,7 @@ import { runScenario } from '../../src/tools/run/scenario.ts';
 import { Client } from '../simulation/cluster/client.ts';
 import { ordinaryCluster } from '../simulation/cluster/shape.ts';
 import { serviceSpec } from '../simulation/model/specs.ts';
-import type { BenchRow } from './heap.ts';
-
-/** The minimum speed of an idle swarm, as a multiple of real time. */
-const idleBudget = 20_000;
-/** The budget for the tour in milliseconds, excluding startup. */
-const tourBudget = 1_000;
+import type { BenchRow } from './budget.ts';
 
 /** 3 managers, 5 workers, 10 services of 3 replicas, all running. */
 function idleSwarm(): Swarm {
@@ -48,15 +43,14 @@ export async function benchSwarm(): Promise<BenchRow[]> {
       name: 'swarm: idle, 3 managers, 5 workers, 10 services of 3',
       figure: `${perHour.toFixed(1)} ms a virtual hour`,
       ratio: `${times} x real time`,
-      budget: `at least ${idleBudget}`,
-      met: times >= idleBudget,
+      value: times,
+      kind: 'speed',
     },
     {
       name: 'swarm: the tour, cold',
       figure: `${tourTime.toFixed(0)} ms`,
-      ratio: '-',
-      budget: `under ${tourBudget} ms`,
-      met: tourTime < tourBudget,
+      value: tourTime,
+      kind: 'time',
     },
   ];
 }

@@ -9,7 +9,7 @@ import { prepareSearch } from '../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../src/tools/tolerance/search.ts';
 import type { SearchOptions } from '../../src/tools/tolerance/search-options.ts';
 import { fromScratch } from '../tools/tolerance/naive.ts';
-import type { BenchRow } from './heap.ts';
+import type { BenchRow } from './budget.ts';
 
 const script = (workers: number): string => `lab cluster --managers 3 --workers ${workers}
 docker service create --name web --replicas 3 --publish 80:80 nginx
@@ -17,13 +17,8 @@ docker service create --name api --replicas 2 --constraint node.role==worker sho
 docker service create --name db --constraint node.hostname==worker2 --mount src=data,dst=/var/lib/postgresql/data postgres:17
 `;
 
-const searches: readonly (readonly [
-  name: string,
-  workers: number,
-  options: SearchOptions,
-  budget: number,
-])[] = [
-  ['all sets of up to 3 of 9 machines, 3 services, 5 seeds', 6, {}, 0.5],
+const searches: readonly (readonly [name: string, workers: number, options: SearchOptions])[] = [
+  ['all sets of up to 3 of 9 machines, 3 services, 5 seeds', 6, {}],
   [
     'sets of up to 2 of 6 machines, with responds, success and keeps its data',
     3,
@@ -31,9 +26,8 @@ const searches: readonly (readonly [
       upTo: 2,
       properties: ['web responds within 2m', 'web.success >= 50% over 1m within 2m', 'db keeps its data'],
     },
-    0.6,
   ],
-  ['reboots of up to 3 of 6 machines in turn, 1 seed', 3, { fault: 'reboot', inTurn: true, seeds: [1] }, 0.6],
+  ['reboots of up to 3 of 6 machines in turn, 1 seed', 3, { fault: 'reboot', inTurn: true, seeds: [1] }],
 ];
 
 async function cpuSeconds(action: () => Promise<unknown>): Promise<number> {
@@ -48,7 +42,7 @@ export async function benchTolerance(): Promise<BenchRow[]> {
   const file = join(folder, 'shop.sh');
   const rows: BenchRow[] = [];
   try {
-    for (const [name, workers, options, budget] of searches) {
+    for (const [name, workers, options] of searches) {
       writeFileSync(file, script(workers));
       let outcomes: readonly RunOutcome[] = [];
       // The search goes first, so it is the one that pays for JIT compilation.
@@ -63,8 +57,8 @@ export async function benchTolerance(): Promise<BenchRow[]> {
         name: `tolerance: ${name}`,
         figure: `${outcomes.length} runs, ${search.toFixed(1)} s of CPU`,
         ratio: `${(search / naive).toFixed(2)} of the same runs from scratch (${naive.toFixed(1)} s)`,
-        budget: `at most ${budget}`,
-        met: search <= budget * naive,
+        value: search / naive,
+        kind: 'relative cost',
       });
     }
     return rows;

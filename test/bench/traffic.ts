@@ -1,14 +1,13 @@
 // Traffic benchmark: heap operations per request for each route.
 
 import { runScenario } from '../../src/tools/run/scenario.ts';
-import type { BenchRow } from './heap.ts';
+import type { BenchRow } from './budget.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
 
-/** `budget` is in heap operations per request. */
 const ways = [
-  { name: 'a published port', requests: { to: 'worker1:8080' }, budget: 146 },
-  { name: 'a virtual IP', requests: { to: 'web', from: 'web.1' }, budget: 165 },
-  { name: 'a load balancer in front of the swarm', requests: { to: 'lb' }, budget: 195 },
+  { name: 'a published port', requests: { to: 'worker1:8080' } },
+  { name: 'a virtual IP', requests: { to: 'web', from: 'web.1' } },
+  { name: 'a load balancer in front of the swarm', requests: { to: 'lb' } },
 ] as const;
 
 const perSecond = 1_000;
@@ -28,7 +27,7 @@ export function benchTraffic(): Promise<BenchRow[]> {
         lab.untilConverged('web');
         lab.loadBalancer('lb', { backends: ['worker1:8080', 'worker2:8080', 'worker3:8080'] });
         lab.wait('10s');
-        for (const { name, requests, budget } of ways) {
+        for (const { name, requests } of ways) {
           const request = best(() => {
             const traffic = lab.traffic({ ...requests, perSecond });
             lab.wait('10s');
@@ -48,8 +47,8 @@ export function benchTraffic(): Promise<BenchRow[]> {
             name: `traffic: a request to ${name}`,
             figure: `${(request - idle).toFixed(1)} µs`,
             ratio: `${ratio.toFixed(0)} heap operations`,
-            budget: `at most ${budget}`,
-            met: ratio <= budget,
+            value: ratio,
+            kind: 'relative cost',
           });
         }
       },

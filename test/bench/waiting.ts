@@ -3,16 +3,12 @@
 
 import type { Lab } from '../../src/lab/api/lab.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
-import type { BenchRow } from './heap.ts';
+import type { BenchRow } from './budget.ts';
 
 const few = 1_000;
 const many = 10_000;
 const services = 100;
 const manyWorkers = 300;
-/** The maximum cost ratio of many tasks to few. */
-const growthBudget = 11;
-/** The maximum cost ratio of a stuck wait to an idle swarm. */
-const stuckBudget = 1.5;
 const warmUp = 2;
 const rounds = 9;
 /** Waits are stopped after this time. */
@@ -64,19 +60,14 @@ export async function benchWaiting(): Promise<BenchRow[]> {
     large((lab) => lab.wait('2m')),
   );
   return [
-    row(
-      `waiting: for ${services} services on ${manyWorkers} workers, beside letting the time pass`,
-      looking,
-      stuckBudget,
-    ),
-    row(`waiting: until ${many} tasks run, compared with ${few}`, growth, growthBudget),
-    row('waiting: a docker command stuck for two hours, compared with an idle swarm', stuck, stuckBudget),
+    row(`waiting: for ${services} services on ${manyWorkers} workers, beside letting the time pass`, looking),
+    row(`waiting: until ${many} tasks run, compared with ${few}`, growth),
+    row('waiting: a docker command stuck for two hours, compared with an idle swarm', stuck),
   ];
 }
 
-function row(name: string, ratio: number, budget: number): BenchRow {
-  const text = ratio.toFixed(1);
-  return { name, figure: '-', ratio: `${text} times`, budget: `at most ${budget}`, met: ratio <= budget };
+function row(name: string, ratio: number): BenchRow {
+  return { name, figure: '-', ratio: `${ratio.toFixed(1)} times`, value: ratio, kind: 'relative cost' };
 }
 
 /** The median ratio of two timings. They alternate, so that machine load affects both equally. */

@@ -4,11 +4,8 @@
 import { Bench } from 'tinybench';
 import type { Program } from '../../src/simulation/sim/context.ts';
 import { World } from '../../src/simulation/sim/world.ts';
-import type { BenchRow } from './heap.ts';
+import type { BenchRow } from './budget.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
-
-/** The minimum event rate, as a fraction of the heap's. */
-const budget = 0.4;
 
 const pending = 1_000;
 
@@ -66,8 +63,8 @@ export async function benchWorld(): Promise<BenchRow[]> {
       name: 'world: handle an event, 1,000 pending',
       figure: `${(world / 1e6).toFixed(2)} M/s`,
       ratio: `${ratio.toFixed(2)} of the heap`,
-      budget: `at least ${budget}`,
-      met: ratio >= budget,
+      value: ratio,
+      kind: 'relative speed',
     },
   ];
 }
