@@ -78,14 +78,25 @@ use_package() {
   node --import "$checkout/test/strip-types.js" "$checkout/test/apps/web/page/installed.ts" node_modules/.bin/swarmlab
 }
 
-# Needs vitest and fast-check in the project.
+# The versions of the lock file, without a second install.
+link_test_packages() {
+  ln -s "$checkout"/node_modules/{vitest,fast-check,dockerode,@types} node_modules
+  ln -s ../vitest/vitest.mjs node_modules/.bin/vitest
+}
+
+# configure_vitest [RUNS]: one seed, and the number of runs of each property that states none.
+configure_vitest() {
+  echo "import fc from 'fast-check'; fc.configureGlobal({ seed: 1, numRuns: ${1:-100} });" >seed.mjs
+  # The flags are those of test/node-flags.ts.
+  echo "export default { test: { setupFiles: ['./seed.mjs'], isolate: false, maxWorkers: 1, testTimeout: 120000,
+    execArgv: ['--max-semi-space-size=64', '--single-threaded-gc', '--import=$checkout/test/compiler-flags.js'] } };" >vitest.config.mjs
+}
+
+# run_property_test RUNS: needs vitest and fast-check in the project.
 run_property_test() {
   local replay
   cp "$checkout/test/apps/testing/example.slow.test.ts" .
-  echo "import fc from 'fast-check'; fc.configureGlobal({ seed: 1 });" >seed.mjs
-  # The flags are those of test/node-flags.ts.
-  echo "export default { test: { setupFiles: ['./seed.mjs'],
-    execArgv: ['--max-semi-space-size=64', '--single-threaded-gc', '--import=$checkout/test/compiler-flags.js'] } };" >vitest.config.mjs
+  configure_vitest "$1"
   node_modules/.bin/vitest run --silent --reporter=tap-flat
   # With a property that is false, the test fails and names a script that fails in the same way.
   sed -i 's/>= 1 within 2m/>= 3/' example.slow.test.ts
@@ -95,18 +106,24 @@ run_property_test() {
   exits_with 1 $replay 2>&1 | grep 'the property "web.running >= 3" is violated'
 }
 
-# The examples of the testing guide compile and pass, and each fails once its setup has a flaw.
-# Needs what run_property_test has left in the project, and the types of Node.js.
+# The examples of the testing guide compile and pass. Needs the packages of link_test_packages.
 run_typed_examples() {
+  cp -r "$checkout/test/apps/testing/examples" .
+  configure_vitest
+  "$checkout/node_modules/.bin/tsc" examples/*.ts --noEmit --strict --target es2023 --module preserve --types node --skipLibCheck
+  node_modules/.bin/vitest run --reporter=tap-flat examples/
+}
+
+# Each of them fails once its setup has a flaw.
+run_flawed_examples() {
   local failure
   cp -r "$checkout/test/apps/testing/examples" .
-  "$checkout/node_modules/.bin/tsc" examples/*.ts --noEmit --strict --target es2023 --module preserve --types node --skipLibCheck
-  node_modules/.bin/vitest run --no-isolate --testTimeout 120000 --reporter=tap-flat examples/
+  configure_vitest
   sed -i "s/'rollback'/'pause'/" examples/release.*
   sed -i "s/, spread: \['node.labels.zone'\]//" examples/zones.*
   sed -i "s/failureAction: 'continue'/&, delay: '2m'/" examples/deployment.*
   sed -i 's/replicas: 5/&, maxReplicasPerNode: 1/' examples/model.*
-  NO_COLOR=1 exits_with 1 node_modules/.bin/vitest run --no-isolate --testTimeout 120000 examples/ >report 2>&1
+  NO_COLOR=1 exits_with 1 node_modules/.bin/vitest run examples/ >report 2>&1
   for failure in 'Tests  4 failed' '^+ *"web:bad",' 'both zones run: violated' 'timed out after 5m' '^Counterexample: \[lab\.'; do
     grep -m 1 "$failure" report
   done

@@ -1,5 +1,5 @@
-// `npm run test:slow` runs the files named `*.slow.test.ts`: long random runs, and tests that need a browser,
-// Redis or a Docker client. `npm test` runs all others.
+// `npm run test:slow` runs the files named `*.slow.test.ts`: those that take more than three seconds, or need a build,
+// a browser, Redis or a Docker client. `npm test` runs all others.
 
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
@@ -9,10 +9,16 @@ import { nodeFlags } from './node-flags.ts';
 /** With forward slashes on Windows too, as Vitest names modules. */
 const sources = fileURLToPath(new URL('../src/', import.meta.url)).replaceAll('\\', '/');
 
+/** Files that take a minute or more. Vitest would order them by their size, which says little. */
+const longest = /\/test\/(?:apps\/web\/page|docs|scenarios|tools\/lessons)\/|\/stacks\.slow/;
+
 /** Quick files come last, so that no worker is idle while another finishes a long file. */
 class SlowFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification) => (moduleId.endsWith('.slow.test.ts') ? 0 : 1);
+    const rank = ({ moduleId }: TestSpecification): number => {
+      if (!moduleId.endsWith('.slow.test.ts')) return 2;
+      return longest.test(moduleId) ? 0 : 1;
+    };
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
   }
 }

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, expect } from 'vitest';
 import { cli } from '../built.ts';
+import { nodeFlags } from '../node-flags.ts';
 
 export function filesOf(release: string) {
   const released = join(import.meta.dirname, release);
@@ -16,7 +17,12 @@ export function filesOf(release: string) {
 
   function swarmlab(args: readonly string[], input = '') {
     const env = { ...process.env, TMPDIR: folder, XDG_STATE_HOME: folder };
-    return spawnSync(process.execPath, [cli, ...args], { cwd: released, env, input, encoding: 'utf8' });
+    return spawnSync(process.execPath, [...nodeFlags, cli, ...args], {
+      cwd: released,
+      env,
+      input,
+      encoding: 'utf8',
+    });
   }
 
   /** Loads a session and types `input`. Returns the output lines, with one space between columns. */

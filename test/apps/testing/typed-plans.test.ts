@@ -5,6 +5,7 @@ import { holds, type Lab, type PlanOptions, plans, tolerance, toleranceText } fr
 import { expect, test } from 'vitest';
 import type { LabProperty } from '../../../src/lab/api/custom-property.ts';
 import { formatTime } from '../../../src/lab/base/time.ts';
+import { isFullRun } from '../../full-run.ts';
 import { errorOf, inFolderWith } from './folder.ts';
 
 const create = 'docker service create --name web --replicas 3 nginx';
@@ -20,7 +21,9 @@ inFolderWith({
 
 const setup = (lab: Lab) => void lab.docker(create);
 const scenario = { title: 't', cluster: { managers: 1, workers: 1 }, script: setup };
-const few = { numRuns: 5 };
+const few = { numRuns: isFullRun ? 5 : 2 };
+/** The default sizes are larger, and shrinking them takes many runs. */
+const small = { managers: [3], workers: [1] };
 
 async function reportOf(test: Promise<void>) {
   return String((await errorOf(test)).cause);
@@ -50,11 +53,11 @@ test('a comment does not replace the default property, and a property does', asy
 });
 
 test.each<[string, PlanOptions]>([
-  ['lines', { setup: [create] }],
-  ['lines beside faults', { setup: [create], faults: { targets: ['workers'], kinds: ['crash'] } }],
-  ['a function', { setup }],
+  ['lines', { ...small, setup: [create] }],
+  ['lines beside faults', { ...small, setup: [create], faults: { targets: ['workers'], kinds: ['crash'] } }],
+  ['a function', { ...small, setup }],
   ['a scenario', { scenario }],
-  ['a script', { file: 'web.sh' }],
+  ['a script', { ...small, file: 'web.sh' }],
   ['a larger scenario file', { file: 'web.mjs', workers: [3] }],
 ])('the replay of a condition in TypeScript fails in the same way, for %s', async (_, options) => {
   const property = holds({
@@ -71,7 +74,9 @@ test.each<[string, PlanOptions]>([
 });
 
 test('the replay of a script has its generated swarm, whatever its comments say', async () => {
-  expect(await reportOf(holds('web.running >= 3').assert(plans({ file: 'web.sh' })))).toContain('--cluster');
+  expect(await reportOf(holds('web.running >= 3').assert(plans({ ...small, file: 'web.sh' })))).toContain(
+    '--cluster',
+  );
 });
 
 test.each<[PlanOptions, number]>([

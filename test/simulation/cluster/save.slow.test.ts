@@ -10,6 +10,7 @@ import { volumeSpec } from '../../../src/simulation/model/defaults.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import type { Mount } from '../../../src/simulation/model/spec.ts';
 import { World } from '../../../src/simulation/sim/world.ts';
+import { isFullRun } from '../../full-run.ts';
 import { plans, swarmAfter } from '../../tools/self-test/generated.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
@@ -48,7 +49,7 @@ test('a swarm that is saved and loaded at any event continues unchanged', async 
       swarm.world.catchUp(journal, handled);
       expect([swarm.world.digest, swarm.world.handled]).toEqual([digest, handled]);
     }),
-    { numRuns: 4 },
+    { numRuns: isFullRun ? 4 : 2 },
   );
 });
 
@@ -86,7 +87,7 @@ test('jobs, volumes in transition and log streams are saved too', () => {
       };
       expect(course(reload).world.digest).toBe(course((swarm) => swarm).world.digest);
     }),
-    { numRuns: 8 },
+    { numRuns: isFullRun ? 8 : 4 },
   );
 });
 
@@ -106,7 +107,7 @@ test('a fork and its original are independent', async () => {
       expect(twin.world.digest).toBe(original.world.digest);
       expect(fork.world.digest).not.toBe(original.world.digest);
     }),
-    { numRuns: 6 },
+    { numRuns: isFullRun ? 6 : 3 },
   );
 });
 
@@ -123,7 +124,7 @@ test('the seed and the journal determine a run', async () => {
       expect(again.digest).toBe(swarm.world.digest);
       expect(again.handled).toBe(swarm.world.handled);
     }),
-    { numRuns: 6 },
+    { numRuns: isFullRun ? 6 : 3 },
   );
 });
 
@@ -146,6 +147,6 @@ test('programs that restart at any event keep all invariants and all running con
       }
       expectRecovery(loaded);
     }),
-    { numRuns: 4 },
+    { numRuns: isFullRun ? 4 : 2 },
   );
 });

@@ -4,6 +4,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { propose, reportSnapshot } from '../../../src/simulation/raft/index.ts';
+import { isFullRun } from '../../full-run.ts';
 import type { Cluster, Raft } from './cluster.ts';
 import {
   act,
@@ -23,7 +24,7 @@ describe('figure 3', () => {
       fc.property(runOf(FIXED_MEMBERS), (run) => {
         checkedRun(run);
       }),
-      { numRuns: 600 },
+      { numRuns: isFullRun ? 600 : 150 },
     );
   });
 
@@ -32,7 +33,7 @@ describe('figure 3', () => {
       fc.property(runOf(LEADER_CHURN, 3), (run) => {
         checkedRun(run);
       }),
-      { numRuns: 2_000 },
+      { numRuns: isFullRun ? 2_000 : 500 },
     );
   });
 
@@ -41,7 +42,7 @@ describe('figure 3', () => {
       fc.property(runOf(CHANGING_MEMBERS), (run) => {
         checkedRun(run);
       }),
-      { numRuns: 600 },
+      { numRuns: isFullRun ? 600 : 150 },
     );
   });
 
@@ -81,7 +82,7 @@ test('after the faults end, one leader is elected and all logs become equal', ()
         expect(content.endsWith('at last')).toBe(true);
       }
     }),
-    { numRuns: 200 },
+    { numRuns: isFullRun ? 200 : 50 },
   );
 });
 
@@ -103,6 +104,6 @@ test('a state behaves the same after a JSON round trip', () => {
       expect(JSON.stringify(copied.hosts)).toBe(JSON.stringify(plain.hosts));
       expect(JSON.stringify(copied.sent)).toBe(JSON.stringify(plain.sent));
     }),
-    { numRuns: 300 },
+    { numRuns: isFullRun ? 300 : 75 },
   );
 });

@@ -93,7 +93,7 @@ test('with an empty schedule, a campaign has the verdict and the digest of swarm
       expect([checked.broken === undefined, checked.digest]).toEqual([passed, digest]);
       verdicts.add(passed);
     }),
-    { numRuns: 25 },
+    { numRuns: isFullRun ? 25 : 10 },
   );
   expect(verdicts.size).toBe(2);
 });
@@ -111,7 +111,7 @@ test('the recorded schedule of a random run repeats it exactly', async () => {
       const again = await checkSubject({ workload }, { seed, faults });
       expect([again.digest, again.broken]).toEqual([digest, broken]);
     }),
-    { numRuns: isFullRun ? 20 : 8 },
+    { numRuns: isFullRun ? 20 : 4 },
   );
 });
 
@@ -150,14 +150,14 @@ test('every shrunk counterexample replays as the same violation, and needs each 
       }
     }),
     {
-      numRuns: 15,
+      numRuns: isFullRun ? 15 : 6,
       examples: [
         [fragile, '1'],
         [fragile, '2'],
       ],
     },
   );
-  expect(shrunk).toBeGreaterThan(2);
+  expect(shrunk).toBeGreaterThan(isFullRun ? 2 : 1);
 });
 
 async function shrink(text: string, schedule: string) {

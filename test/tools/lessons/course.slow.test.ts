@@ -48,8 +48,8 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
     const causes = causesOf(en).map(({ wrongRepairs }) => wrongRepairs);
     expect(causes.flat().length).toBeGreaterThanOrEqual(2);
     for (const i of causes.keys()) {
-      // The gate tries those of the first cause, and `playProblems` those of one more.
-      for (const repair of i === 0 || isFullRun
+      // In the gate, `playProblems` tries those of one cause of each exercise.
+      for (const repair of number === 1 || isFullRun
         ? (variantOf(en, String(i + 1)).steps[0]?.wrongRepairs ?? [])
         : []) {
         const { player, type } = await open(en, undefined, String(i + 1));
@@ -76,7 +76,7 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
   });
 });
 
-describe.each(lessons)('$name', ({ folder }) => {
+describe.each(lessons)('$name', ({ number, folder }) => {
   test.each(['en', 'zh'])(
     'plays in %s',
     async (language) => {
@@ -84,7 +84,9 @@ describe.each(lessons)('$name', ({ folder }) => {
       expect(lesson.language).toBe(language);
       expect(lesson.steps.filter((step) => questionOf(step) !== undefined)).not.toHaveLength(0);
       expect(translationProblem(lesson, readLesson(join(folder, 'en.md')), 'en.md')).toBeUndefined();
-      const problems = [...shapeProblems(lesson), ...(await playProblems(lesson, ['1']))];
+      // A translation has the same commands. Only `.ci/full` compares the Chinese output of every lesson.
+      const isPlayed = isFullRun || language === 'en' || number === 1;
+      const problems = [...shapeProblems(lesson), ...(isPlayed ? await playProblems(lesson, ['1']) : [])];
       expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
     },
     60_000,

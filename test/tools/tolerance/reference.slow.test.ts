@@ -13,13 +13,13 @@ import { runsOf, setsIn } from '../../../src/tools/tolerance/plan.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../../src/tools/tolerance/search.ts';
 import { readSteps } from '../../../src/tools/tolerance/steps.ts';
-import { isFullRun } from '../../full-run.ts';
+import { isFullRun, sample } from '../../full-run.ts';
 import { temporaryFolder } from './files.ts';
 import { fromScratch } from './naive.ts';
 
 const { write } = temporaryFolder();
 
-test.each([1, 2, 3, 4, 5, ...(isFullRun ? [6, 7] : [])])(
+test.each(isFullRun ? [1, 2, 3, 4, 5, 6, 7] : [2, 3])(
   '%i managers keep their quorum without any minority',
   async (managers) => {
     const file = write('quorum.sh', `lab cluster --managers ${managers} --workers 0`);
@@ -62,13 +62,15 @@ function generated({ managers, workers, replicas, placement, detach }: Record<st
   );
 }
 
-test.each([
+const searches = [
   [counted, 'crash', false],
   [['eventually all converged within 1m', 'web.running >= 1'], 'crash', false],
   [measured, 'crash', false],
   [[...counted, 'web responds within 2m'], 'reboot', true],
   [['has quorum within 2m', 'web.success >= 1% over 2m'], 'isolate', true],
-] as const)(
+] as const;
+
+test.each(sample(searches, (_, i) => i % 3 === 0))(
   'a run from a fork is the one that its replay command makes: %j, %s',
   async (properties, fault, inTurn) => {
     const agrees = fc.asyncProperty(swarms, fc.nat(), async (swarm, offset) => {

@@ -1,7 +1,8 @@
 // The Raft view and the update view in the built page, with the mouse alone.
 
-import type { Page } from 'playwright-core';
+import type { BrowserContextOptions, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { first, sample } from '../../../full-run.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
 const laptop = { viewport: { width: 1366, height: 768 } };
@@ -109,24 +110,29 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     expect(await page.locator('.hands').textContent()).not.toMatch(/stopped|systemctl/);
   });
 
-  test.each([
-    ['a laptop', laptop],
+  const devices: [string, BrowserContextOptions][] = [
     ['a phone', phone],
-  ])('on %s, lesson 15 shows why a late crash is not rolled back', async (_, options) => {
-    const page = await open('/#lesson=15&step=5&what-if=1', { ...options, reducedMotion: 'reduce' });
-    await page
-      .getByRole('button', { name: /^Run the commands/ })
-      .first()
-      .click();
-    await press(page, 'Show all');
-    const view = page.getByRole('region', { name: 'Update of app' });
-    await view.getByText(/^app\.\d ended after 40 s, outside its monitor period/).waitFor();
-    expect(await view.locator('.states .present').textContent()).toBe('completed');
-    expect(await view.locator('.lane').count()).toBe(5);
-    expect(await barriers(page)).toEqual([]);
-    await press(page, 'Close the update view');
-    await view.waitFor({ state: 'detached' });
-    await choose(page, /^app /, /^Show its last update/);
-    await view.waitFor();
-  });
+    ['a laptop', laptop],
+  ];
+
+  test.each(sample(devices, first))(
+    'on %s, lesson 15 shows why a late crash is not rolled back',
+    async (_, options) => {
+      const page = await open('/#lesson=15&step=5&what-if=1', { ...options, reducedMotion: 'reduce' });
+      await page
+        .getByRole('button', { name: /^Run the commands/ })
+        .first()
+        .click();
+      await press(page, 'Show all');
+      const view = page.getByRole('region', { name: 'Update of app' });
+      await view.getByText(/^app\.\d ended after 40 s, outside its monitor period/).waitFor();
+      expect(await view.locator('.states .present').textContent()).toBe('completed');
+      expect(await view.locator('.lane').count()).toBe(5);
+      expect(await barriers(page)).toEqual([]);
+      await press(page, 'Close the update view');
+      await view.waitFor({ state: 'detached' });
+      await choose(page, /^app /, /^Show its last update/);
+      await view.waitFor();
+    },
+  );
 });

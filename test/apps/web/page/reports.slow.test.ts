@@ -1,12 +1,11 @@
 // The HTML reports in Chromium. Their files, properties and labels have names that look like markup.
 
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { cli } from '../../../built.ts';
+import { inProcess } from '../../cli/in-process.ts';
 import { barriers, hasBrowser, launchBrowser, phone } from './in-browser.ts';
 
 const hostile = '<img/src=x/onerror=alert(1)>';
@@ -18,9 +17,9 @@ function file(name: string, text: string): string {
   return name;
 }
 
-function reportOf(args: readonly string[]): string {
+async function reportOf(args: readonly string[]): Promise<string> {
   const html = file('report.html', '');
-  spawnSync(process.execPath, [cli, ...args, '--html', html], { cwd: folder });
+  await inProcess([...args, '--html', html], folder);
   return readFileSync(join(folder, html), 'utf8');
 }
 
@@ -72,7 +71,7 @@ describe.skipIf(!hasBrowser)('the report of', () => {
     const problems: string[] = [];
     page.on('request', (request) => problems.push(request.url()));
     page.on('console', (message) => problems.push(message.text()));
-    await page.setContent(reportOf(args));
+    await page.setContent(await reportOf(args));
     expect(await page.locator(part).count()).toBeGreaterThan(0);
     expect(await page.locator('script, img, link, [onerror]').count()).toBe(0);
     expect(await page.locator('main').textContent()).toContain(hostile);
