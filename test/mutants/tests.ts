@@ -9,12 +9,14 @@ export const testSources = readFolder('test');
 
 const testFiles = [...testSources.keys()].filter((file) => file.endsWith('.test.ts'));
 
-/** The test files that count for generated mutants: the quick tests of the simulation. */
+const longRuns = ['test/simulation/raft/properties.slow.test.ts', 'test/simulation/cluster/save.slow.test.ts'];
+
+/** The test files that count for generated mutants: the tests of the simulation, except its long random runs. */
 const simulationTests = testFiles.filter(
   (file) =>
     /^test\/(?:simulation\/(?:raft|store|manager|agent|container|cluster|engine|invariants)|lab\/api)\//.test(
       file,
-    ) && !file.endsWith('.slow.test.ts'),
+    ) && !longRuns.includes(file),
 );
 
 const caughtBefore = readCaughtBy();

@@ -7,7 +7,9 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { cli } from '../../built.ts';
+import { isFullRun } from '../../full-run.ts';
 import { isInstalled } from '../../installed.ts';
+import { nodeFlags } from '../../node-flags.ts';
 import { unwrapped } from '../../tools/brief/unwrapped.ts';
 
 const page = readFileSync('docs/guides/programs.md', 'utf8');
@@ -23,7 +25,7 @@ function run(line: string, script: string) {
   writeFileSync(join(folder, 'setup.sh'), setup);
   writeFileSync(join(folder, 'deploy.sh'), script);
   const [, ...args] = splitCommandLine(line.trim());
-  return spawnSync(process.execPath, [cli, ...args], { cwd: folder, encoding: 'utf8' });
+  return spawnSync(process.execPath, [...nodeFlags, cli, ...args], { cwd: folder, encoding: 'utf8' });
 }
 
 test.runIf(hasDocker)(
@@ -40,7 +42,7 @@ test.runIf(hasDocker)(
   180_000,
 );
 
-test.runIf(hasDocker)(
+test.runIf(hasDocker && isFullRun)(
   'the corrected script passes',
   () => {
     const { status, stdout } = run(command, corrected);
