@@ -9,7 +9,10 @@ export const testSources = readFolder('test');
 
 const testFiles = [...testSources.keys()].filter((file) => file.endsWith('.test.ts'));
 
-const longRuns = ['test/simulation/raft/properties.slow.test.ts', 'test/simulation/cluster/save.slow.test.ts'];
+const longRuns = [
+  'test/simulation/raft/properties.slow.test.ts',
+  'test/simulation/cluster/save.slow.test.ts',
+];
 
 /** The test files that count for generated mutants: the tests of the simulation, except its long random runs. */
 const simulationTests = testFiles.filter(

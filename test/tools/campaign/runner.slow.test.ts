@@ -93,7 +93,7 @@ test('with an empty schedule, a campaign has the verdict and the digest of swarm
       expect([checked.broken === undefined, checked.digest]).toEqual([passed, digest]);
       verdicts.add(passed);
     }),
-    { numRuns: isFullRun ? 25 : 10 },
+    { numRuns: 25 },
   );
   expect(verdicts.size).toBe(2);
 });
@@ -150,14 +150,14 @@ test('every shrunk counterexample replays as the same violation, and needs each 
       }
     }),
     {
-      numRuns: isFullRun ? 15 : 6,
+      numRuns: 15,
       examples: [
         [fragile, '1'],
         [fragile, '2'],
       ],
     },
   );
-  expect(shrunk).toBeGreaterThan(isFullRun ? 2 : 1);
+  expect(shrunk).toBeGreaterThan(2);
 });
 
 async function shrink(text: string, schedule: string) {

@@ -13,7 +13,7 @@ import { runsOf, setsIn } from '../../../src/tools/tolerance/plan.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../../src/tools/tolerance/search.ts';
 import { readSteps } from '../../../src/tools/tolerance/steps.ts';
-import { isFullRun, sample } from '../../full-run.ts';
+import { first, isFullRun, sample } from '../../full-run.ts';
 import { temporaryFolder } from './files.ts';
 import { fromScratch } from './naive.ts';
 
@@ -94,7 +94,7 @@ test.each(sample(searches, (_, i) => i % 3 === 0))(
   },
 );
 
-test.each([false, true])(
+test.each(sample([false, true], first))(
   'the minimal failures are those of a loop that skips nothing (in turn: %s)',
   async (inTurn) => {
     const verdicts = new Set();
