@@ -87,7 +87,7 @@ test('the first line agrees with the containers that run', async () => {
         }
       },
     ),
-    { numRuns: isFullRun ? 150 : 8 },
+    { numRuns: isFullRun ? 150 : 20 },
   );
   expect(checked).toBeGreaterThanOrEqual(20);
 });
