@@ -277,6 +277,11 @@ export class RunRecord implements Watcher<SwarmTypes> {
     return undefined;
   }
 
+  /** The events after the event `from`, up to and including `to`. */
+  eventsBetween(from: number, to: number): readonly Event[] {
+    return this.events.slice((this.#positions.get(from) ?? -1) + 1, (this.#positions.get(to) ?? -1) + 1);
+  }
+
   /** The last change before `change` that satisfies `test`. */
   lastChange(change: Change, test: (change: Change) => boolean): Change | undefined {
     for (let i = change.index - 1; i >= 0; i--) {

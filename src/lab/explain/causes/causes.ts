@@ -121,13 +121,16 @@ function containerExit(record: RunRecord, change: Change): Event | undefined {
   if (event.kind !== 'task' || event.action !== 'update') return undefined;
   const { state, err } = event.after.status;
   if (!isTerminal(state) || isTerminal(event.before.status.state)) return undefined;
-  const decisive = new Set(
-    record.notes.flatMap((each) => (each.note.kind === 'container.command-ended' ? each.seq : [])),
+  const endsCommand = (timer: number): boolean =>
+    record.notes.some((each) => each.seq === timer && each.note.kind === 'container.command-ended');
+  const created = record.lastChange(
+    change,
+    (earlier) => earlier.event.action === 'create' && earlier.event.id === event.id,
   );
-  const exit = record.lastEvent(seq, ({ body, seq: timer }) => {
+  const exit = record.eventsBetween(created?.seq ?? 0, seq).findLast(({ body, seq: timer }) => {
     if (!('taskId' in body) || body.taskId !== event.id) return false;
     if (body.kind !== 'agent.container') return body.kind === 'node.kill' || body.kind === 'node.stop';
-    if (decisive.has(timer) || memoryKills.some((kill) => kill === body.what)) return true;
+    if (endsCommand(timer) || memoryKills.some((kill) => kill === body.what)) return true;
     if (err.includes('unhealthy')) return body.what === 'probe' || body.what === 'probe-timeout';
     const exitsWithout = record.containers.get(timer)?.behaviour.needs?.without === 'exits';
     return body.what === 'ended' || (body.what === 'lacks' && exitsWithout);
@@ -147,13 +150,9 @@ function machineLoss(record: RunRecord, change: Change, { id, nodeId }: Task): E
       event.before.status.state !== event.after.status.state,
   );
   if (reported === undefined || change.origin?.job.reactor !== 'dispatcher') return undefined;
-  return record.events.find(
-    (event) =>
-      (event.body.kind === 'crash' || event.body.kind === 'stop') &&
-      event.body.host === host &&
-      record.isBefore(reported.seq, event.seq) &&
-      record.isBefore(event.seq, change.seq),
-  );
+  return record
+    .eventsBetween(reported.seq, record.previous(change.seq))
+    .find(({ body }) => (body.kind === 'crash' || body.kind === 'stop') && body.host === host);
 }
 
 /**
