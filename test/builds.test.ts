@@ -1,8 +1,9 @@
-import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { library, update } from './builds.ts';
+import { library, root, update } from './builds.ts';
+import { buildsFor } from './global-setup.ts';
 
 function builtCheckout() {
   const checkout = mkdtempSync(join(tmpdir(), 'builds-'));
@@ -55,4 +56,12 @@ test('a build during which a file changed is not used again', () => {
   buildsAgain(() => write('src/a.ts', 'third'));
   write('src/a.ts', 'second');
   expect(buildsAgain()).toBe(true);
+});
+
+test('only slow tests need a build', () => {
+  const folder = join(root, 'test');
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => join(folder, name));
+  const quick = files.filter((file) => /(?<!\.slow)\.test\.ts$/.test(file));
+  expect(quick.filter((file) => buildsFor([file]).length > 0)).toEqual([]);
+  expect(buildsFor(files.filter((file) => file.endsWith('.slow.test.ts')))).toContain(library);
 });

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { TestProject } from 'vitest/node';
-import { builds, root, update } from './builds.ts';
+import { type Build, builds, root, update } from './builds.ts';
 
 /** The texts of the test files, and of the modules in `test/` that they import, directly or not. */
 function textsOf(testFiles: readonly string[]): string[] {
@@ -22,9 +22,11 @@ function textsOf(testFiles: readonly string[]): string[] {
   return texts;
 }
 
+export function buildsFor(testFiles: readonly string[]): readonly Build[] {
+  const texts = textsOf(testFiles);
+  return builds.filter(({ neededBy }) => texts.some((text) => text.includes(neededBy)));
+}
+
 export function setup({ vitest }: TestProject): void {
-  const texts = textsOf(vitest.state.getPaths());
-  for (const build of builds) {
-    if (texts.some((text) => text.includes(build.neededBy))) update(build);
-  }
+  for (const build of buildsFor(vitest.state.getPaths())) update(build);
 }

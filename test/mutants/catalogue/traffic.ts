@@ -43,7 +43,7 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/members.ts`,
     anchor: "  storeRecord(context, state, { ...known, state: 'failed' });\n",
     replacement: '',
-    caughtIn: 'test/simulation/cluster/gossip.test.ts',
+    caughtIn: 'test/simulation/cluster/gossip.slow.test.ts',
   },
   {
     id: 'S-146',
@@ -51,7 +51,7 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/members.ts`,
     anchor: '    old.by.add(from);\n',
     replacement: '',
-    caughtIn: 'test/simulation/cluster/gossip.test.ts',
+    caughtIn: 'test/simulation/cluster/gossip.slow.test.ts',
   },
   {
     id: 'S-147',
@@ -59,7 +59,7 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/members.ts`,
     anchor: 'suspected.since + wait - context.now()',
     replacement: 'suspected.since - context.now()',
-    caughtIn: 'test/simulation/cluster/gossip.test.ts',
+    caughtIn: 'test/simulation/cluster/gossip.slow.test.ts',
   },
   {
     id: 'S-148',
@@ -67,7 +67,7 @@ export const traffic: readonly Mutant[] = [
     file: `${network}/gossip.ts`,
     anchor: '  if (version < (own?.version ?? 0)) return;\n',
     replacement: '  return;\n',
-    caughtIn: 'test/simulation/cluster/gossip.test.ts',
+    caughtIn: 'test/simulation/cluster/gossip.slow.test.ts',
   },
   {
     id: 'S-149',

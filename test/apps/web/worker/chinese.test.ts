@@ -1,14 +1,18 @@
 // The terminal of the Chinese page, and the terms of all Chinese texts.
 
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import type { ToPage, ToWorker } from '../../../../src/apps/web/protocol.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
+import { printIn } from '../../../../src/apps/web/worker/run.ts';
 import { widthOf } from '../../../../src/lab/base/wrap.ts';
 import type { LabCommand } from '../../../../src/lab/commands/command.ts';
 import { labCommands, labHelp } from '../../../../src/lab/commands/lab.ts';
 import { chinese as catalogue } from '../../../../src/lab/explain/catalogue/chinese.ts';
 import { chinese } from '../../../../src/lab/shell/catalogue/zh/help.ts';
 import { readSources } from '../../../architecture/source.ts';
+
+// A worker of the page has one language, which later test files of this process would inherit.
+afterAll(() => printIn('en'));
 
 async function openPage() {
   let heard: ToPage[] = [];

@@ -1,4 +1,4 @@
-// `all settled` for users. The exemptions have their tests in test/tools/self-test/exemptions.test.ts.
+// `all settled` for users. The exemptions have their tests in test/tools/self-test/exemptions.slow.test.ts.
 
 import { expect, test } from 'vitest';
 import { runLines, verdict } from '../run.ts';

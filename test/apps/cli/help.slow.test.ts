@@ -9,7 +9,7 @@ import { cli } from '../../built.ts';
 const swarmlab = (...args: readonly string[]) =>
   spawnSync(process.execPath, [cli, ...args], { encoding: 'utf8' });
 
-/** This page has the help of every command, and test/docs/cli-page.test.ts keeps it current. */
+/** This page has the help of every command, and test/docs/cli-page.slow.test.ts keeps it current. */
 const page = readFileSync('docs/reference/cli.md', 'utf8');
 const helpOf = (...words: readonly string[]): string =>
   page.split(`## ${['swarmlab', ...words].join(' ')}\n\n\`\`\`text\n`)[1]?.split('```')[0] ?? '';
