@@ -106,19 +106,18 @@ run_property_test() {
   exits_with 1 $replay 2>&1 | grep 'the property "web.running >= 3" is violated'
 }
 
-# The examples of the testing guide compile and pass. Needs the packages of link_test_packages.
+# run_typed_examples [NAME]: the examples of the testing guide compile, and all pass, or the named one.
+# Needs the packages of link_test_packages.
 run_typed_examples() {
   cp -r "$checkout/test/apps/testing/examples" .
   configure_vitest
   "$checkout/node_modules/.bin/tsc" examples/*.ts --noEmit --strict --target es2023 --module preserve --types node --skipLibCheck
-  node_modules/.bin/vitest run --reporter=tap-flat examples/
+  node_modules/.bin/vitest run --reporter=tap-flat "examples/${1:-}"
 }
 
-# Each of them fails once its setup has a flaw.
+# Each of them fails once its setup has a flaw. Needs what run_typed_examples has left in the project.
 run_flawed_examples() {
   local failure
-  cp -r "$checkout/test/apps/testing/examples" .
-  configure_vitest
   sed -i "s/'rollback'/'pause'/" examples/release.*
   sed -i "s/, spread: \['node.labels.zone'\]//" examples/zones.*
   sed -i "s/failureAction: 'continue'/&, delay: '2m'/" examples/deployment.*

@@ -15,6 +15,11 @@ import { open } from './lessons.ts';
 const lessons = course().filter(({ isExercise }) => !isExercise);
 const exercises = course().filter(({ isExercise }) => isExercise);
 
+/** The gate checks the form of every file, and plays a third of them. */
+function isPlayed(number: number, language: string): boolean {
+  return isFullRun || number === 1 || (language === 'en' && number % 3 === 0);
+}
+
 test('the lessons and the exercises are numbered from 1, each number once', () => {
   expect([lessons[0]?.id, exercises[0]?.id]).toEqual(['1', 'e1']);
   expect(new Set(course().map(({ id }) => id)).size).toBe(course().length);
@@ -39,7 +44,7 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
     const problems = [
       ...shapeProblems(en),
       ...shapeProblems(zh),
-      ...(await playProblems(en, [String(number)])),
+      ...(isPlayed(number, 'en') ? await playProblems(en, [String(number)]) : []),
     ];
     expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
   }, 60_000);
@@ -48,7 +53,6 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
     const causes = causesOf(en).map(({ wrongRepairs }) => wrongRepairs);
     expect(causes.flat().length).toBeGreaterThanOrEqual(2);
     for (const i of causes.keys()) {
-      // In the gate, `playProblems` tries those of one cause of each exercise.
       for (const repair of number === 1 || isFullRun
         ? (variantOf(en, String(i + 1)).steps[0]?.wrongRepairs ?? [])
         : []) {
@@ -84,9 +88,8 @@ describe.each(lessons)('$name', ({ number, folder }) => {
       expect(lesson.language).toBe(language);
       expect(lesson.steps.filter((step) => questionOf(step) !== undefined)).not.toHaveLength(0);
       expect(translationProblem(lesson, readLesson(join(folder, 'en.md')), 'en.md')).toBeUndefined();
-      // A translation has the same commands. Only `.ci/full` compares the Chinese output of every lesson.
-      const isPlayed = isFullRun || language === 'en' || number === 1;
-      const problems = [...shapeProblems(lesson), ...(isPlayed ? await playProblems(lesson, ['1']) : [])];
+      const played = isPlayed(number, language) ? await playProblems(lesson, ['1']) : [];
+      const problems = [...shapeProblems(lesson), ...played];
       expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
     },
     60_000,

@@ -115,7 +115,7 @@ describePage('the network view', 'vite.web.config.ts', (open) => {
     expect(await machinesUnder(page, '.net-service')).toEqual([]);
   });
 
-  test('after a step of lesson 9, a request is followed step by step', async () => {
+  test.runIf(isFullRun)('after a step of lesson 9, a request is followed step by step', async () => {
     const page = await open('/#lesson=9&step=5', laptop);
     await press(page, en.showAll);
     await page.locator('.net-step').getByText('wants to connect to').waitFor();
