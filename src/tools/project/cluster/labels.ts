@@ -62,13 +62,13 @@ export function labelsFor(
           labels.length
         );
       };
-      const named = new Set(nodesOf(each, scripted)).size;
-      const needed =
-        pinsFiles(each) || named > 0 ? users.map((one) => machinesOfPinned(one, users, allValues)) : [];
+      const share = Math.max(1, Math.floor(pool.length / values));
       // Each further value of the label needs a machine too.
-      const pinned = Math.min(Math.max(named, ...needed), Math.max(1, free.length - values + 1));
+      const available = Math.max(1, free.length - values + 1);
+      const needed = Math.min(machinesNeeded(each, scripted, allValues), available);
+      const isExact = pinsFiles(each) || nodesOf(each, scripted).length > 0;
       const wanted =
-        counts.get(`${label}=${value}`) ?? (pinned || Math.max(1, Math.floor(pool.length / values)));
+        counts.get(`${label}=${value}`) ?? (isExact && needed > 0 ? needed : Math.max(needed, share));
       for (const machine of eligible
         .toReversed()
         .sort((a, b) => rank(b) - rank(a))
@@ -90,6 +90,17 @@ export function labelsFor(
     assigned.set(own, [...new Set([...alike, ...preferred(free), ...free])].slice(0, wanted));
   }
   return new Map(machines.map((machine) => [machine.name, requestFor(labelsOn(machine))]));
+}
+
+/** The fewest machines that must have the label. @param values how many values its key has */
+function machinesNeeded(label: RequiredLabel, scripted: NodeLabels, values: number): number {
+  const { users } = label;
+  const named = new Set(nodesOf(label, scripted)).size;
+  if (pinsFiles(label) || named > 0)
+    return Math.max(named, ...users.map((user) => machinesOfPinned(user, users, values)));
+  return Math.max(
+    ...users.map(({ replicas = 1, maxPerMachine }) => Math.ceil(replicas / (maxPerMachine ?? Infinity))),
+  );
 }
 
 function nodesOf({ label, value }: RequiredLabel, scripted: NodeLabels): readonly string[] {

@@ -107,3 +107,22 @@ services:
   );
   expect(cluster).toMatchObject({ workers: 5, nodes: { worker5: { platform: 'linux/aarch64' } } });
 });
+
+test('a label is on enough machines for replicas that cannot share one', () => {
+  const { cluster } = generateSetup(
+    [
+      open(`
+services:
+  app:
+    image: app
+    deploy: { replicas: 2, placement: { max_replicas_per_node: 1, constraints: [node.labels.tier == app] } }
+  edge:
+    image: edge
+    deploy: { placement: { constraints: [node.labels.tier == edge] } }`),
+    ],
+    noSettings,
+  );
+  const tiers = Object.values(cluster.nodes).map(({ labels }) => labels?.tier);
+  expect(tiers.filter((tier) => tier === 'app')).toHaveLength(2);
+  expect(tiers).toContain('edge');
+});
