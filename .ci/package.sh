@@ -84,19 +84,18 @@ link_test_packages() {
   ln -s ../vitest/vitest.mjs node_modules/.bin/vitest
 }
 
-# configure_vitest [RUNS]: one seed, and the number of runs of each property that states none.
 configure_vitest() {
-  echo "import fc from 'fast-check'; fc.configureGlobal({ seed: 1, numRuns: ${1:-100} });" >seed.mjs
+  echo "import fc from 'fast-check'; fc.configureGlobal({ seed: 1 });" >seed.mjs
   # The flags are those of test/node-flags.ts.
   echo "export default { test: { setupFiles: ['./seed.mjs'], isolate: false, maxWorkers: 1, testTimeout: 120000,
     execArgv: ['--max-semi-space-size=64', '--single-threaded-gc', '--import=$checkout/test/compiler-flags.js'] } };" >vitest.config.mjs
 }
 
-# run_property_test RUNS: needs vitest and fast-check in the project.
+# Needs vitest and fast-check in the project.
 run_property_test() {
   local replay
   cp "$checkout/test/apps/testing/example.slow.test.ts" .
-  configure_vitest "$1"
+  configure_vitest
   node_modules/.bin/vitest run --silent --reporter=tap-flat
   # With a property that is false, the test fails and names a script that fails in the same way.
   sed -i 's/>= 1 within 2m/>= 3/' example.slow.test.ts
@@ -106,13 +105,13 @@ run_property_test() {
   exits_with 1 $replay 2>&1 | grep 'the property "web.running >= 3" is violated'
 }
 
-# run_typed_examples [NAME]: the examples of the testing guide compile, and all pass, or the named one.
+# The examples of the testing guide compile and pass.
 # Needs the packages of link_test_packages.
 run_typed_examples() {
   cp -r "$checkout/test/apps/testing/examples" .
   configure_vitest
   "$checkout/node_modules/.bin/tsc" examples/*.ts --noEmit --strict --target es2023 --module preserve --types node --skipLibCheck
-  node_modules/.bin/vitest run --reporter=tap-flat "examples/${1:-}"
+  node_modules/.bin/vitest run --reporter=tap-flat examples/
 }
 
 # Each of them fails once its setup has a flaw. Needs what run_typed_examples has left in the project.

@@ -10,7 +10,6 @@ import { readPlan } from '../../src/lab/session/plan/read.ts';
 import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
 import { runPlan } from '../../src/tools/run/plan.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
-import { first, sample } from '../full-run.ts';
 import { runScript } from '../run-script.ts';
 
 const folder = fileURLToPath(new URL('programs/', import.meta.url));
@@ -70,7 +69,7 @@ test.each(scenarioFiles.filter((name) => !(name in mistaken)))('%s', (name) => {
 });
 
 // With these seeds it picks a machine that is off, and groups that are empty.
-test.each(sample(['5', '6', '8'], first))('random-faults.ts with seed %s', (seed) => {
+test.each(['5', '6', '8'])('random-faults.ts with seed %s', (seed) => {
   const outcomes = loadScenarios(`${folder}random-faults.ts`).map((each) => runScenario(each, { seed }));
   expect(outcomes.map(({ failure }) => failure)).toEqual([undefined]);
 });

@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { first, isFullRun, sample } from '../full-run.ts';
+import { isFullRun } from '../full-run.ts';
 import { runScript } from '../run-script.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios', import.meta.url));
@@ -19,7 +19,7 @@ async function run(name: string, seed: string, invariants = false) {
 }
 
 describe.each(scripts)('%s', (name) => {
-  test.runIf(isFullRun || name === 'maintenance.sh')('passes, with or without observers', async () => {
+  test('passes, with or without observers', async () => {
     const first = await run(name, '1');
     expect(first.exitCode, first.said.slice(-500)).toBe(0);
     // Only a run with invariants can say which of them it has left unchecked.
@@ -27,7 +27,7 @@ describe.each(scripts)('%s', (name) => {
     expect(watched).toEqual(first);
   });
 
-  test.each(sample(['1', '2', '3'], first))('passes with seed %s', async (seed) => {
+  test.each(isFullRun ? ['2', '3'] : ['2'])('passes with seed %s', async (seed) => {
     const { exitCode, said } = await run(name, seed);
     expect(exitCode, said.slice(-500)).toBe(0);
   });

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { Outcome } from '../../src/lab/api/scenario.ts';
 import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
-import { first, isFullRun, sample } from '../full-run.ts';
+import { isFullRun } from '../full-run.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios/', import.meta.url));
 const scenarios = readdirSync(folder)
@@ -30,7 +30,7 @@ describe.each(scenarios)('%s', (name, scenario) => {
     return outcome;
   };
 
-  test.skipIf(name === long).each(sample(['1', 'any text', '2', '7'], first))(
+  test.skipIf(name === long).each(['1', 'any text', ...(isFullRun ? ['2', '7'] : [])])(
     'passes with seed %s',
     (seed) => {
       const outcome = alone(seed);
@@ -39,23 +39,20 @@ describe.each(scenarios)('%s', (name, scenario) => {
     },
   );
 
-  test.runIf(isFullRun || name === 'tour.ts')(
-    'gives the same run for the same seed, observed or not, and a different run for another seed',
-    () => {
-      const lines: string[] = [];
-      let told = 0;
-      const watched = runScenario(scenario, {
-        seed: '1',
-        trace: (line) => lines.push(line),
-        onLine: () => {
-          told += 1;
-        },
-      });
-      expect(watched.failure).toBeUndefined();
-      expect(alone('1')).toEqual(watched);
-      expect(alone('any text').digest).not.toBe(watched.digest);
-      expect(lines.length).toBeGreaterThan(watched.events);
-      expect(told).toBeGreaterThan(20);
-    },
-  );
+  test('gives the same run for the same seed, observed or not, and a different run for another seed', () => {
+    const lines: string[] = [];
+    let told = 0;
+    const watched = runScenario(scenario, {
+      seed: '1',
+      trace: (line) => lines.push(line),
+      onLine: () => {
+        told += 1;
+      },
+    });
+    expect(watched.failure).toBeUndefined();
+    expect(alone('1')).toEqual(watched);
+    expect(alone('any text').digest).not.toBe(watched.digest);
+    expect(lines.length).toBeGreaterThan(watched.events);
+    expect(told).toBeGreaterThan(20);
+  });
 });

@@ -7,7 +7,6 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { cli } from '../../built.ts';
-import { isFullRun } from '../../full-run.ts';
 import { isInstalled } from '../../installed.ts';
 import { nodeFlags } from '../../node-flags.ts';
 import { unwrapped } from '../../tools/brief/unwrapped.ts';
@@ -42,7 +41,7 @@ test.runIf(hasDocker)(
   180_000,
 );
 
-test.runIf(hasDocker && isFullRun)(
+test.runIf(hasDocker)(
   'the corrected script passes',
   () => {
     const { status, stdout } = run(command, corrected);

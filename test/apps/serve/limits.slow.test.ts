@@ -1,7 +1,6 @@
 // Lines of the shell that would take all time or memory end with a result or a message, and the server goes on.
 
 import { expect, test } from 'vitest';
-import { isFullRun } from '../../full-run.ts';
 import { serve } from './served.ts';
 
 const words = 'shop web replica one two three four five six seven eight nine ten eleven!';
@@ -35,8 +34,7 @@ test.each([
   [`${large}; while :; do printf -v "v$((i++))" %s "$x"; done`, memory],
   [`${large}; f() { f "$x"; }; f`, memory],
   [`${large}; f() { y=$x; (f); }; f`, memory],
-  // It takes twenty seconds.
-  ...(isFullRun ? [[`${large}; awk -v x="$x" 'BEGIN { while (1) a[i++] = x }'`, memory]] : []),
+  [`${large}; awk -v x="$x" 'BEGIN { while (1) a[i++] = x }'`, memory],
   [`${large}; echo "$x" > f; for i in {1..20}; do cp f f$i; done`, 'No space left on device'],
   ["jq -n '[1] | until(false; . + .)'", 'holding more than 4000000 elements'],
   ["docker run --name box alpine sh -c 'while :; do :; done'", busy],

@@ -5,7 +5,6 @@ import { holds, type Lab, type PlanOptions, plans, tolerance, toleranceText } fr
 import { expect, test } from 'vitest';
 import type { LabProperty } from '../../../src/lab/api/custom-property.ts';
 import { formatTime } from '../../../src/lab/base/time.ts';
-import { isFullRun } from '../../full-run.ts';
 import { errorOf, inFolderWith } from './folder.ts';
 
 const create = 'docker service create --name web --replicas 3 nginx';
@@ -21,7 +20,7 @@ inFolderWith({
 
 const setup = (lab: Lab) => void lab.docker(create);
 const scenario = { title: 't', cluster: { managers: 1, workers: 1 }, script: setup };
-const few = { numRuns: isFullRun ? 5 : 2 };
+const few = { numRuns: 5 };
 /** The default sizes are larger, and shrinking them takes many runs. */
 const small = { managers: [3], workers: [1] };
 

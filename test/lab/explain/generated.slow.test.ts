@@ -15,7 +15,7 @@ import { sessionAfter } from '../shell/run.ts';
 import { explainIn, play } from './harness.ts';
 import { checkPredictions } from './predictions.ts';
 
-const runs = Number(process.env.RUNS ?? (isFullRun ? 20 : 2));
+const runs = Number(process.env.RUNS ?? (isFullRun ? 20 : 4));
 const timeout = runs * 60_000;
 const machines = ['manager1', 'manager2', 'manager3', 'worker1', 'worker2'];
 

@@ -9,7 +9,6 @@ import type { Explanation, NodeRow } from '../../../src/lab/explain/explanation.
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
 import { filterNames } from '../../../src/simulation/manager/scheduler/filter.ts';
-import { isFullRun } from '../../full-run.ts';
 import { explain, explained, explainIn, linkOf, play, sentences } from './harness.ts';
 
 function rowOf(explanation: Explanation | undefined, node: string): NodeRow {
@@ -279,7 +278,7 @@ test('every other node gets a remedy, in any swarm', () => {
         }
       },
     ),
-    { numRuns: isFullRun ? 15 : 5 },
+    { numRuns: 15 },
   );
 });
 

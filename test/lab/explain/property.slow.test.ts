@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { minute, second } from '../../../src/simulation/model/duration.ts';
-import { isFullRun, sample } from '../../full-run.ts';
+import { isFullRun } from '../../full-run.ts';
 import { explainIn, playUntil, shippedScenarios } from './harness.ts';
 import { styleViolations } from './style-rules.ts';
 
@@ -53,7 +53,7 @@ test('every event of every run is ultimately caused by a command or a fault', ()
         handled.add(seq);
       }
     }),
-    { numRuns: isFullRun ? 20 : 2 },
+    { numRuns: isFullRun ? 20 : 4 },
   );
 });
 
@@ -67,13 +67,11 @@ test('every explanation at any time follows the style rules and has a root', () 
         expect(styleViolations(record, explainIn(record, subject)), subject).toEqual([]);
       }
     }),
-    { numRuns: isFullRun ? 40 : 5 },
+    { numRuns: isFullRun ? 40 : 10 },
   );
 });
 
-const someScenarios = sample(scenarios, (_, i) => i % 8 === 0);
-
-test.each(someScenarios.map((scenario) => [scenario.title, scenario] as const))(
+test.each(scenarios.map((scenario) => [scenario.title, scenario] as const))(
   'everything that can be explained at the end of: %s',
   (_title, scenario) => {
     const record = RunRecord.of(playUntil(scenario, '1', 60 * minute).world);

@@ -120,7 +120,7 @@ test("the drawn logs are the managers' logs", async () => {
       },
     ),
     {
-      numRuns: isFullRun ? 100 : 3,
+      numRuns: isFullRun ? 100 : 6,
       examples: [[1, 3, [lose, many, 'lab heal', 'true']]],
       endOnFailure: true,
     },
@@ -220,7 +220,7 @@ test('the lanes are the tasks, and the past is shown as it was', async () => {
       },
     ),
     {
-      numRuns: isFullRun ? 200 : 5,
+      numRuns: isFullRun ? 200 : 12,
       examples: [
         [1, [updateTo('soon'), updateTo('late'), updateTo('soon', '--update-failure-action continue')]],
       ],

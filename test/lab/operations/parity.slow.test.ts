@@ -145,7 +145,7 @@ test('methods and commands have the same effects and the same refusals', () => {
       counts[err === '' ? 'done' : 'refused'] += 1;
     }
   });
-  fc.assert(property, { numRuns: isFullRun ? 300 : 10 });
+  fc.assert(property, { numRuns: isFullRun ? 300 : 20 });
   expect(Math.min(counts.done, counts.refused)).toBeGreaterThan(50);
 });
 

@@ -186,7 +186,7 @@ test.each(Object.entries(conditions))(
     );
     const entries = Object.entries(forms);
     await fc.assert(check, {
-      numRuns: isFullRun ? 1 + entries.length : Math.min(entries.length, 3),
+      numRuns: 1 + entries.length,
       endOnFailure: true,
       examples: kind === 'running' ? entries.slice(0, 1).map((form) => [whileStarting, form]) : [],
     });

@@ -17,7 +17,7 @@ import { isFullRun } from '../../full-run.ts';
 import { type PollingCase, pollingCases } from './polling-cases.ts';
 
 const seed = Number(process.env.FIRST_SEED ?? 1);
-const cases = fc.sample(fc.noBias(pollingCases), { seed, numRuns: isFullRun ? 300 : 2 });
+const cases = fc.sample(fc.noBias(pollingCases), { seed, numRuns: isFullRun ? 300 : 4 });
 
 function subjectOf({ files, script }: PollingCase) {
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-polling-'));

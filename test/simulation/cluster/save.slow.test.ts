@@ -10,7 +10,6 @@ import { volumeSpec } from '../../../src/simulation/model/defaults.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import type { Mount } from '../../../src/simulation/model/spec.ts';
 import { World } from '../../../src/simulation/sim/world.ts';
-import { isFullRun } from '../../full-run.ts';
 import { plans, swarmAfter } from '../../tools/self-test/generated.ts';
 import { serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
@@ -49,7 +48,7 @@ test('a swarm that is saved and loaded at any event continues unchanged', async 
       swarm.world.catchUp(journal, handled);
       expect([swarm.world.digest, swarm.world.handled]).toEqual([digest, handled]);
     }),
-    { numRuns: isFullRun ? 4 : 2 },
+    { numRuns: 4 },
   );
 });
 
@@ -87,7 +86,7 @@ test('jobs, volumes in transition and log streams are saved too', () => {
       };
       expect(course(reload).world.digest).toBe(course((swarm) => swarm).world.digest);
     }),
-    { numRuns: isFullRun ? 8 : 4 },
+    { numRuns: 8 },
   );
 });
 
@@ -107,7 +106,7 @@ test('a fork and its original are independent', async () => {
       expect(twin.world.digest).toBe(original.world.digest);
       expect(fork.world.digest).not.toBe(original.world.digest);
     }),
-    { numRuns: isFullRun ? 6 : 3 },
+    { numRuns: 6 },
   );
 });
 
@@ -124,7 +123,7 @@ test('the seed and the journal determine a run', async () => {
       expect(again.digest).toBe(swarm.world.digest);
       expect(again.handled).toBe(swarm.world.handled);
     }),
-    { numRuns: isFullRun ? 6 : 3 },
+    { numRuns: 6 },
   );
 });
 
@@ -147,6 +146,6 @@ test('programs that restart at any event keep all invariants and all running con
       }
       expectRecovery(loaded);
     }),
-    { numRuns: isFullRun ? 4 : 2 },
+    { numRuns: 4 },
   );
 });

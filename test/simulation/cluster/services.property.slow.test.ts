@@ -17,7 +17,6 @@ import type { Service, Task } from '../../../src/simulation/model/objects.ts';
 import type { Mount, ServiceMode, ServiceSpec } from '../../../src/simulation/model/spec.ts';
 import { isTerminal, TaskState } from '../../../src/simulation/model/state.ts';
 import type { Reader } from '../../../src/simulation/store/reader.ts';
-import { isFullRun } from '../../full-run.ts';
 import { portConfig, serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
 
@@ -350,6 +349,6 @@ it('under random actions and faults, services stay within their bounds and conve
         if (!kept) expect(overlong(state, each, drawn.historyLimit)).toEqual([]);
       }
     }),
-    { numRuns: isFullRun ? 25 : 8 },
+    { numRuns: 25 },
   );
 });

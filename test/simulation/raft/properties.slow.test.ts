@@ -4,7 +4,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { propose, reportSnapshot } from '../../../src/simulation/raft/index.ts';
-import { isFullRun } from '../../full-run.ts';
 import type { Cluster, Raft } from './cluster.ts';
 import {
   act,
@@ -24,7 +23,7 @@ describe('figure 3', () => {
       fc.property(runOf(FIXED_MEMBERS), (run) => {
         checkedRun(run);
       }),
-      { numRuns: isFullRun ? 600 : 150 },
+      { numRuns: 600 },
     );
   });
 
@@ -33,7 +32,7 @@ describe('figure 3', () => {
       fc.property(runOf(LEADER_CHURN, 3), (run) => {
         checkedRun(run);
       }),
-      { numRuns: isFullRun ? 2_000 : 500 },
+      { numRuns: 2_000 },
     );
   });
 
@@ -42,7 +41,7 @@ describe('figure 3', () => {
       fc.property(runOf(CHANGING_MEMBERS), (run) => {
         checkedRun(run);
       }),
-      { numRuns: isFullRun ? 600 : 150 },
+      { numRuns: 600 },
     );
   });
 
@@ -82,7 +81,7 @@ test('after the faults end, one leader is elected and all logs become equal', ()
         expect(content.endsWith('at last')).toBe(true);
       }
     }),
-    { numRuns: isFullRun ? 200 : 50 },
+    { numRuns: 200 },
   );
 });
 
@@ -104,6 +103,6 @@ test('a state behaves the same after a JSON round trip', () => {
       expect(JSON.stringify(copied.hosts)).toBe(JSON.stringify(plain.hosts));
       expect(JSON.stringify(copied.sent)).toBe(JSON.stringify(plain.sent));
     }),
-    { numRuns: isFullRun ? 300 : 75 },
+    { numRuns: 300 },
   );
 });

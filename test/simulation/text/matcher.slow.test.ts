@@ -6,7 +6,6 @@ import { compileExpression } from '../../../src/simulation/text/matcher/compile.
 import { Matcher } from '../../../src/simulation/text/matcher/matcher.ts';
 import { parseExpression } from '../../../src/simulation/text/matcher/parse.ts';
 import { Run } from '../../../src/simulation/text/matcher/run.ts';
-import { isFullRun } from '../../full-run.ts';
 
 /** The span of each group, from our engine and from JavaScript's. */
 function both(source: string, flags: string, text: string) {
@@ -52,7 +51,7 @@ describe("agrees with JavaScript's engine", () => {
       fc.pre(!(hasGroupInLoop && source.includes('\\1')));
       expect(ours?.map((at, i) => (hasGroupInLoop && native?.[i] === -1 ? -1 : at))).toEqual(native);
     });
-    fc.assert(agrees, { seed: 1, numRuns: isFullRun ? 3_000 : 750 });
+    fc.assert(agrees, { seed: 1, numRuns: 3_000 });
   });
 
   test('on where a match begins, if a loop can be empty', () => {
@@ -60,7 +59,7 @@ describe("agrees with JavaScript's engine", () => {
       const { ours, native } = both(source, given, text);
       expect(ours?.[0]).toBe(native?.[0]);
     });
-    fc.assert(agrees, { seed: 1, numRuns: isFullRun ? 3_000 : 750 });
+    fc.assert(agrees, { seed: 1, numRuns: 3_000 });
   });
 
   test.each([

@@ -111,7 +111,7 @@ test('the recorded schedule of a random run repeats it exactly', async () => {
       const again = await checkSubject({ workload }, { seed, faults });
       expect([again.digest, again.broken]).toEqual([digest, broken]);
     }),
-    { numRuns: isFullRun ? 20 : 4 },
+    { numRuns: isFullRun ? 20 : 8 },
   );
 });
 

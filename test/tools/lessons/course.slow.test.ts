@@ -15,11 +15,6 @@ import { open } from './lessons.ts';
 const lessons = course().filter(({ isExercise }) => !isExercise);
 const exercises = course().filter(({ isExercise }) => isExercise);
 
-/** The gate checks the form of every file, and plays a third of them. */
-function isPlayed(number: number, language: string): boolean {
-  return isFullRun || number === 1 || (language === 'en' && number % 3 === 0);
-}
-
 test('the lessons and the exercises are numbered from 1, each number once', () => {
   expect([lessons[0]?.id, exercises[0]?.id]).toEqual(['1', 'e1']);
   expect(new Set(course().map(({ id }) => id)).size).toBe(course().length);
@@ -44,7 +39,7 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
     const problems = [
       ...shapeProblems(en),
       ...shapeProblems(zh),
-      ...(isPlayed(number, 'en') ? await playProblems(en, [String(number)]) : []),
+      ...(await playProblems(en, [String(number)])),
     ];
     expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
   }, 60_000);
@@ -53,7 +48,8 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
     const causes = causesOf(en).map(({ wrongRepairs }) => wrongRepairs);
     expect(causes.flat().length).toBeGreaterThanOrEqual(2);
     for (const i of causes.keys()) {
-      for (const repair of number === 1 || isFullRun
+      // The gate tries those of the first cause, and `playProblems` those of one more.
+      for (const repair of i === 0 || isFullRun
         ? (variantOf(en, String(i + 1)).steps[0]?.wrongRepairs ?? [])
         : []) {
         const { player, type } = await open(en, undefined, String(i + 1));
@@ -80,7 +76,7 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
   });
 });
 
-describe.each(lessons)('$name', ({ number, folder }) => {
+describe.each(lessons)('$name', ({ folder }) => {
   test.each(['en', 'zh'])(
     'plays in %s',
     async (language) => {
@@ -88,8 +84,7 @@ describe.each(lessons)('$name', ({ number, folder }) => {
       expect(lesson.language).toBe(language);
       expect(lesson.steps.filter((step) => questionOf(step) !== undefined)).not.toHaveLength(0);
       expect(translationProblem(lesson, readLesson(join(folder, 'en.md')), 'en.md')).toBeUndefined();
-      const played = isPlayed(number, language) ? await playProblems(lesson, ['1']) : [];
-      const problems = [...shapeProblems(lesson), ...played];
+      const problems = [...shapeProblems(lesson), ...(await playProblems(lesson, ['1']))];
       expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
     },
     60_000,

@@ -21,7 +21,6 @@ import {
   tables,
 } from '../../../src/tools/self-test/templates.ts';
 import { featureWorkloads } from '../../../src/tools/self-test/workloads/features.ts';
-import { isFullRun } from '../../full-run.ts';
 import { failedCommandsOf } from '../campaign/harness.ts';
 
 test('a plan depends only on its seed', () => {
@@ -62,7 +61,7 @@ test.each([...workloads, ...featureWorkloads])(
   },
 );
 
-test.each(Array.from({ length: isFullRun ? 15 : 3 }, (_, i) => String(i + 1)))(
+test.each(Array.from({ length: 15 }, (_, i) => String(i + 1)))(
   'the swarm of seed %s keeps all invariants and comes to rest',
   async (seed) => {
     const { broken } = await runAndCheck(withProperties(generatePlan(seed), [selfTestProperty]));

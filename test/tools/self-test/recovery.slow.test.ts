@@ -15,6 +15,6 @@ test.each([
 ])('a swarm keeps its invariants and recovers from %s', async (_what, workload, fullRuns) => {
   await fc.assert(
     fc.asyncProperty(plans(workload), async (plan) => expectRecovery(await swarmAfter(plan))),
-    { numRuns: isFullRun ? fullRuns : Math.ceil(fullRuns / 5) },
+    { numRuns: isFullRun ? fullRuns : Math.ceil(fullRuns / 2) },
   );
 });

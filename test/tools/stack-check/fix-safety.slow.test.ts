@@ -18,7 +18,7 @@ import { isInstalled } from '../../installed.ts';
 import { checkAndFix } from './checks.ts';
 import { type GeneratedStack, stackFiles } from './stack-generator.ts';
 
-const numRuns = Number(process.env.SWARMLAB_FIX_RUNS ?? (isFullRun ? 8 : 2));
+const numRuns = Number(process.env.SWARMLAB_FIX_RUNS ?? (isFullRun ? 8 : 4));
 const seed = Number(process.env.SWARMLAB_FIX_SEED ?? 1);
 /** A small swarm keeps the test quick. */
 const settings = { managers: 3, workers: 1 };

@@ -7,7 +7,6 @@ import { expect, test } from 'vitest';
 import { noColour } from '../../../src/lab/base/screen.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { reportText } from '../../../src/tools/stack-check/report/text.ts';
-import { sample } from '../../full-run.ts';
 import { checkAndFix } from './checks.ts';
 import { chineseReport, englishLines } from './chinese.ts';
 
@@ -39,10 +38,7 @@ test.each(filesIn('weak'))('%s has the expected findings, each with a fix or adv
   );
 });
 
-const isTypical = ([file = '']: readonly string[]) =>
-  ['application-with-database', 'jobs-and-schedules', 'proxy-and-applications'].includes(file);
-
-test.each(sample(filesIn('sound'), isTypical))('%s has no findings', async (_, text) => {
+test.each(filesIn('sound'))('%s has no findings', async (_, text) => {
   expect(await weaknessesOf(text)).toEqual([]);
 });
 

@@ -8,7 +8,6 @@ import { Terminals } from '../../../src/lab/shell/terminals.ts';
 import { randomRounds } from '../../../src/tools/campaign/fault-rounds.ts';
 import { maxFaultsOf } from '../../../src/tools/campaign/fault-targets.ts';
 import { campaignProgram } from '../../../src/tools/lessons/campaign-program.ts';
-import { isFullRun } from '../../full-run.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const { write, run, campaign } = commandsOnScripts();
@@ -81,7 +80,7 @@ test('a campaign, the course, holds() and the replay of its schedule agree', asy
       verdict === 'violated',
     ]);
   });
-  await fc.assert(agree, { numRuns: isFullRun ? 8 : 4, endOnFailure: true });
+  await fc.assert(agree, { numRuns: 8, endOnFailure: true });
   expect(seen.size).toBeGreaterThan(1);
 });
 
@@ -116,7 +115,7 @@ test('a search and `swarmlab run` agree about each set', async () => {
       seen.add(isBroken);
     }
   });
-  await fc.assert(agree, { numRuns: isFullRun ? 5 : 3, endOnFailure: true });
+  await fc.assert(agree, { numRuns: 5, endOnFailure: true });
   expect(seen.size).toBe(2);
 });
 
@@ -152,7 +151,7 @@ test('`success` and `responds` see what `lab load` sees on the same route', asyn
     seen.add(Math.sign(failed) + Number(failed >= 300));
   });
   await fc.assert(agree, {
-    numRuns: isFullRun ? 6 : 3,
+    numRuns: 6,
     endOnFailure: true,
     examples: [
       [['via lb', 'lb:80'], 'true', 1],

@@ -13,13 +13,13 @@ import { runsOf, setsIn } from '../../../src/tools/tolerance/plan.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../../src/tools/tolerance/search.ts';
 import { readSteps } from '../../../src/tools/tolerance/steps.ts';
-import { first, isFullRun, sample } from '../../full-run.ts';
+import { isFullRun } from '../../full-run.ts';
 import { temporaryFolder } from './files.ts';
 import { fromScratch } from './naive.ts';
 
 const { write } = temporaryFolder();
 
-test.each(isFullRun ? [1, 2, 3, 4, 5, 6, 7] : [2, 3])(
+test.each([1, 2, 3, 4, 5, ...(isFullRun ? [6, 7] : [])])(
   '%i managers keep their quorum without any minority',
   async (managers) => {
     const file = write('quorum.sh', `lab cluster --managers ${managers} --workers 0`);
@@ -62,15 +62,13 @@ function generated({ managers, workers, replicas, placement, detach }: Record<st
   );
 }
 
-const searches = [
+test.each([
   [counted, 'crash', false],
   [['eventually all converged within 1m', 'web.running >= 1'], 'crash', false],
   [measured, 'crash', false],
   [[...counted, 'web responds within 2m'], 'reboot', true],
   [['has quorum within 2m', 'web.success >= 1% over 2m'], 'isolate', true],
-] as const;
-
-test.each(sample(searches, (_, i) => i % 3 === 0))(
+] as const)(
   'a run from a fork is the one that its replay command makes: %j, %s',
   async (properties, fault, inTurn) => {
     const agrees = fc.asyncProperty(swarms, fc.nat(), async (swarm, offset) => {
@@ -94,7 +92,7 @@ test.each(sample(searches, (_, i) => i % 3 === 0))(
   },
 );
 
-test.each(sample([false, true], first))(
+test.each([false, true])(
   'the minimal failures are those of a loop that skips nothing (in turn: %s)',
   async (inTurn) => {
     const verdicts = new Set();

@@ -20,7 +20,7 @@ import {
   whatIfsOf,
 } from '../../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
-import { first, isFullRun, sample } from '../../../full-run.ts';
+import { isFullRun } from '../../../full-run.ts';
 import { exerciseText } from '../../../tools/lessons/lessons.ts';
 import { barriers, describePage } from './in-browser.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
@@ -113,18 +113,23 @@ echo '<img src=x onerror="window.hacked=1">'
 
 type Play = readonly [lesson: number, how: string, visitor: Visitor];
 
-const plays: readonly Play[] = [
+const somePlays: readonly Play[] = [
   [1, 'by keyboard alone', keyboard],
   [1, 'on a phone, in Chinese', thumb],
-  [10, 'by keyboard alone', keyboard],
+  [10, 'by mouse', mouse],
   [20, 'by keyboard alone', keyboard],
+];
+
+const allPlays: readonly Play[] = [
+  ...somePlays.filter(([, , visitor]) => visitor !== mouse),
+  [10, 'by keyboard alone', keyboard],
   ...course()
     .filter(({ isExercise }) => !isExercise)
     .map(({ number }): Play => [number, 'by mouse', mouse]),
 ];
 
 describePage('lessons', 'vite.web.config.ts', (open) => {
-  test.each(sample(plays, first))(
+  test.each(isFullRun ? allPlays : somePlays)(
     'lesson %i %s',
     async (number, how, visitor) => {
       const w = visitor.texts === t ? en : zh;

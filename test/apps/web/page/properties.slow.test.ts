@@ -4,7 +4,6 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
-import { isFullRun } from '../../../full-run.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
 const property = 'web.running >= 1 within 5s';
@@ -75,7 +74,7 @@ describePage('properties', 'vite.web.config.ts', (open) => {
     await page.getByRole('heading', { level: 1, name: `“${violated}” is violated.` }).waitFor();
   });
 
-  test.runIf(isFullRun)('a Chinese phone shows it too', async () => {
+  test('a Chinese phone shows it too', async () => {
     const page = await open('/', { ...phone, locale: 'zh-CN', colorScheme: 'dark' });
     await drop(page, 'out.json', JSON.stringify(plan));
     await page.getByRole('heading', { level: 1, name: `属性“${property}”被违反。` }).waitFor();

@@ -1,8 +1,7 @@
 // The Raft view and the update view in the built page, with the mouse alone.
 
-import type { BrowserContextOptions, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { first, isFullRun, sample } from '../../../full-run.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
 const laptop = { viewport: { width: 1366, height: 768 } };
@@ -64,29 +63,26 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     expect(await barriers(page)).toEqual([]);
   });
 
-  test.runIf(isFullRun)(
-    'lesson 23 tells a committed entry from one that can be lost, and its terms apart',
-    async () => {
-      const page = await open('/#lesson=23&step=2', { ...laptop, reducedMotion: 'reduce' });
-      await page.locator('.choices button').first().click();
-      await page.locator('button.typed').click();
-      await page.locator('.lesson[data-phase="done"]').waitFor();
-      await press(page, 'Show all');
-      const colourOf = (term: RegExp) =>
-        page
-          .locator('.log .copy', { hasText: term })
-          .first()
-          .evaluate((cell) => getComputedStyle(cell).getPropertyValue('--term-fill'));
-      expect(await colourOf(/^2 /)).not.toBe(await colourOf(/^[3-9] /));
-      await page.locator('.evidence > summary').click();
-      await page.locator('.evidence .when').last().click();
-      await page.getByText(/is committed, but manager2 does not know/).waitFor();
-      expect(await page.locator('.log .unconfirmed').count()).toBe(2);
-      expect(await page.locator('.log .uncommitted').count()).toBe(0);
-    },
-  );
+  test('lesson 23 tells a committed entry from one that can be lost, and its terms apart', async () => {
+    const page = await open('/#lesson=23&step=2', { ...laptop, reducedMotion: 'reduce' });
+    await page.locator('.choices button').first().click();
+    await page.locator('button.typed').click();
+    await page.locator('.lesson[data-phase="done"]').waitFor();
+    await press(page, 'Show all');
+    const colourOf = (term: RegExp) =>
+      page
+        .locator('.log .copy', { hasText: term })
+        .first()
+        .evaluate((cell) => getComputedStyle(cell).getPropertyValue('--term-fill'));
+    expect(await colourOf(/^2 /)).not.toBe(await colourOf(/^[3-9] /));
+    await page.locator('.evidence > summary').click();
+    await page.locator('.evidence .when').last().click();
+    await page.getByText(/is committed, but manager2 does not know/).waitFor();
+    expect(await page.locator('.log .unconfirmed').count()).toBe(2);
+    expect(await page.locator('.log .uncommitted').count()).toBe(0);
+  });
 
-  test.runIf(isFullRun)('lesson 15 keeps an update apart from its automatic rollback', async () => {
+  test('lesson 15 keeps an update apart from its automatic rollback', async () => {
     const page = await open('/#lesson=15&step=5', { ...laptop, reducedMotion: 'reduce' });
     await page.locator('button.typed').click();
     await page.locator('.lesson[data-phase="done"]').waitFor();
@@ -113,29 +109,24 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     expect(await page.locator('.hands').textContent()).not.toMatch(/stopped|systemctl/);
   });
 
-  const devices: [string, BrowserContextOptions][] = [
-    ['a phone', phone],
+  test.each([
     ['a laptop', laptop],
-  ];
-
-  test.each(sample(devices, first))(
-    'on %s, lesson 15 shows why a late crash is not rolled back',
-    async (_, options) => {
-      const page = await open('/#lesson=15&step=5&what-if=1', { ...options, reducedMotion: 'reduce' });
-      await page
-        .getByRole('button', { name: /^Run the commands/ })
-        .first()
-        .click();
-      await press(page, 'Show all');
-      const view = page.getByRole('region', { name: 'Update of app' });
-      await view.getByText(/^app\.\d ended after 40 s, outside its monitor period/).waitFor();
-      expect(await view.locator('.states .present').textContent()).toBe('completed');
-      expect(await view.locator('.lane').count()).toBe(5);
-      expect(await barriers(page)).toEqual([]);
-      await press(page, 'Close the update view');
-      await view.waitFor({ state: 'detached' });
-      await choose(page, /^app /, /^Show its last update/);
-      await view.waitFor();
-    },
-  );
+    ['a phone', phone],
+  ])('on %s, lesson 15 shows why a late crash is not rolled back', async (_, options) => {
+    const page = await open('/#lesson=15&step=5&what-if=1', { ...options, reducedMotion: 'reduce' });
+    await page
+      .getByRole('button', { name: /^Run the commands/ })
+      .first()
+      .click();
+    await press(page, 'Show all');
+    const view = page.getByRole('region', { name: 'Update of app' });
+    await view.getByText(/^app\.\d ended after 40 s, outside its monitor period/).waitFor();
+    expect(await view.locator('.states .present').textContent()).toBe('completed');
+    expect(await view.locator('.lane').count()).toBe(5);
+    expect(await barriers(page)).toEqual([]);
+    await press(page, 'Close the update view');
+    await view.waitFor({ state: 'detached' });
+    await choose(page, /^app /, /^Show its last update/);
+    await view.waitFor();
+  });
 });

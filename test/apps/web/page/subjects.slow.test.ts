@@ -106,11 +106,16 @@ async function problemsAt(page: Page, { name, section }: Stop, language: Languag
 
 type Tour = readonly [lesson: string, language: Language, steps: readonly number[] | 'all'];
 
-const someTours: readonly Tour[] = [['10', 'en', [3]]];
+const someTours: readonly Tour[] = [
+  ['10', 'en', [3]],
+  ['14', 'en', [1]],
+  ['22', 'zh', [3]],
+  ['23', 'en', [2]],
+];
 
 const allTours = [
   ...course().map(({ id }): Tour => [id, 'en', 'all']),
-  ...['1', '9', '22', '23', '24'].map((id): Tour => [id, 'zh', 'all']),
+  ...['1', '9', '23', '24'].map((id): Tour => [id, 'zh', 'all']),
 ];
 
 test('every step of the course has a subject, and every question the claims of its answer', () => {

@@ -6,21 +6,18 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { ToPage } from '../../../../src/apps/web/protocol.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
-import { first, sample } from '../../../full-run.ts';
 import { barriers, describePage } from './in-browser.ts';
 import { compareAllPrograms } from './programs.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
 
 const { SHOTS: shots } = process.env;
 
-const visitors: readonly (readonly [how: string, visitor: Visitor])[] = [
-  ['by mouse', mouse],
-  ['by keyboard alone', keyboard],
-  ['on a phone, in Chinese', thumb],
-];
-
 describePage('a visit', 'vite.web.config.ts', (open) => {
-  test.each(sample(visitors, first))(
+  test.each([
+    ['by mouse', mouse],
+    ['by keyboard alone', keyboard],
+    ['on a phone, in Chinese', thumb],
+  ])(
     '%s',
     async (how, visitor) => {
       const { texts: t } = visitor;

@@ -4,13 +4,11 @@ import { join } from 'node:path';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
-import type { Texts } from '../../../../src/apps/web/page/texts/texts.ts';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
 import { openWorld } from '../../../../src/apps/web/worker/worlds.ts';
 import { release } from '../../../../src/lab/base/release.ts';
 import { linkText } from '../../../../src/lab/session/plan/link.ts';
 import type { Plan } from '../../../../src/lab/session/plan/plan.ts';
-import { sample } from '../../../full-run.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
 const { SHOTS: shots } = process.env;
@@ -89,7 +87,7 @@ describePage('the Why panel', 'vite.web.config.ts', (open) => {
     await page.getByText(/the dispatcher marks worker1 down/).waitFor();
   });
 
-  const readers: [name: string, texts: Texts, options: BrowserContextOptions, title: string][] = [
+  test.each([
     ['in English', en, {}, 'The updater pauses web: 1 of 5 tasks failed (20%), above the limit of 0%.'],
     [
       'in Chinese',
@@ -98,16 +96,11 @@ describePage('the Why panel', 'vite.web.config.ts', (open) => {
       '更新器暂停了 web 的更新：5 个任务中有 1 个失败（20%），超过上限 0%。',
     ],
     ['on a phone', zh, { ...phone, locale: 'zh-CN' }, '更新器暂停了 web 的更新'],
-  ];
-
-  test.each(sample(readers, ([name]) => name === 'on a phone'))(
-    '"Why?" in the menu of a service opens the panel %s',
-    async (name, texts, options, title) => {
-      const page = await openPaused(failedUpdate, options);
-      await page.locator('button.svc').first().click();
-      await page.getByRole('menuitem', { name: texts.actions.why('web') }).click();
-      await page.getByRole('heading', { level: 2, name: title }).waitFor();
-      expect((await chainOf(page, name))[0]).toContain(update);
-    },
-  );
+  ])('"Why?" in the menu of a service opens the panel %s', async (name, texts, options, title) => {
+    const page = await openPaused(failedUpdate, options);
+    await page.locator('button.svc').first().click();
+    await page.getByRole('menuitem', { name: texts.actions.why('web') }).click();
+    await page.getByRole('heading', { level: 2, name: title }).waitFor();
+    expect((await chainOf(page, name))[0]).toContain(update);
+  });
 });

@@ -6,7 +6,6 @@ import { Swarm } from '../../../../src/simulation/cluster/swarm.ts';
 import type * as api from '../../../../src/simulation/engine/api.ts';
 import { createEngine } from '../../../../src/simulation/engine/engine.ts';
 import type { ImageBehaviour } from '../../../../src/simulation/model/images/image-behaviour.ts';
-import { isFullRun } from '../../../full-run.ts';
 import { Client } from '../../cluster/client.ts';
 import { drive, EngineHarness } from '../drive.ts';
 
@@ -107,7 +106,7 @@ test('R-R203: every manager reports each committed change once and in order', ()
         expect(expected.slice(expected.length - written.length), name).toEqual(written);
       }
     }),
-    { numRuns: isFullRun ? 25 : 8 },
+    { numRuns: 25 },
   );
 });
 

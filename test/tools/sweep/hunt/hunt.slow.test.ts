@@ -14,7 +14,7 @@ import { answersOf, failsWith, someOptions } from './front-ends.ts';
 import { filesOf, type System, soundSystems } from './system.ts';
 
 const { folder, write } = temporaryFolder();
-const count = Number(process.env.HUNT_CASES ?? (isFullRun ? 300 : 1));
+const count = Number(process.env.HUNT_CASES ?? (isFullRun ? 300 : 2));
 const seed = Number(process.env.PROPERTY_SEED ?? 1);
 
 // A system of ten machines takes a minute.
