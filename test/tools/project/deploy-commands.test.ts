@@ -26,6 +26,7 @@ test.each<[string, Files]>([
   ],
   ['a path of the server', { 'go.sh': `cd /opt/infra/apps\n${exported}\ndocker stack deploy -c a.yml shop` }],
   ['ssh', { 'go.sh': `ssh -i key me@host "cd /opt/infra && SITE=x.example ${deploy}"` }],
+  ['docker exec', { 'go.sh': `${exported}\ndocker container exec -it manager ${deploy}` }],
   ['envsubst', { 'go.sh': 'SITE=x.example envsubst < apps/a.yml | docker stack deploy -c - shop' }],
   [
     'a temporary file',

@@ -14,6 +14,7 @@ test.each<[string, Files, string, string]>([
   ['.env', { 'a/.env': 'SITE=one', 'a/.env.example': 'SITE=no', 'b/.env.sample': 'SITE=two' }, 'one', 'two'],
   ['a folder above', { '.env': 'if true; then\nSITE=all\nfi', 'b/.env': 'SITE=two' }, 'all', 'two'],
   ['nothing', {}, 'a-site', 'b-site'],
+  ['stack.env', { 'a/stack.env': 'SITE=one', 'b/stack.env': 'SITE=no', 'b/.env': 'SITE=two' }, 'one', 'two'],
   ['blanks', { 'a/.env': 'SITE=', 'b/.env.example': 'SITE=<your domain>' }, 'a-site', 'b-site'],
   [
     'equal examples',

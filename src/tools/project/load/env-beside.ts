@@ -34,10 +34,12 @@ export function valuesBeside(
   path: string,
   stack: string,
 ): ReadonlyMap<string, FoundValue> {
+  // Portainer keeps the variables of a stack in `stack.env`.
+  const names = ['stack.env', '.env', `${stack}.env`];
   const steps = path.split('/');
   const wanted = steps
     .map((_, i) => steps.slice(0, i).join('/'))
-    .flatMap((each) => ['.env', `${stack}.env`].map((name) => below(each, name)));
+    .flatMap((each) => names.map((name) => below(each, name)));
   const real = wanted.filter((each) => folder.paths.includes(each));
   const examples = wanted
     .filter((each) => !real.includes(each))

@@ -84,6 +84,9 @@ export class DockerRecorder {
   *#docker(call: Call, words: readonly string[]): Fiber<number> {
     const [command, action, ...args] = words;
     const line = words.join(' ');
+    // A swarm for practice runs in containers: `docker exec manager docker stack deploy`.
+    if (/^(?:container )?exec /.test(line) && words.includes('docker'))
+      return yield* this.#docker(call, words.slice(words.indexOf('docker') + 1));
     if (/^stack (?:deploy|up) /.test(line)) yield* this.#deploy(call, optionsOf(args, 'deploy'));
     else if (line.startsWith('stack config '))
       this.#render(call, optionsOf(args, 'deploy').values('c'), call.env);
