@@ -220,13 +220,11 @@ export class DockerClients {
   }
 
   #noteStaleStates(command: readonly string[], output: string): void {
-    if (this.#isPolling || !output.includes('Running')) return;
+    if (this.#isPolling || !/running/i.test(output)) return;
     const { session } = this.#driver;
-    const { services, hasDesiredState } = listedStates(command, this.swarm);
-    for (const name of services) {
-      const tasks = session.inspector.tasks(name);
-      noteStaleTasks(session, name, hasDesiredState ? tasks : tasks.map(asDesired));
-    }
+    const listed = listedStates(command, this.swarm, session.inspector);
+    for (const [name, tasks] of listed.tasks)
+      noteStaleTasks(session, name, listed.hasDesiredState ? tasks : tasks.map(asDesired));
   }
 
   #onStderr(host: string, message: string): void {

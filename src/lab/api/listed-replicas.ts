@@ -1,10 +1,12 @@
 // The services whose running replicas or task states a docker command prints. The managers' count can be out of date.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
+import type { Inspector } from '../observe/inspector.ts';
 import { stackOf } from '../observe/view-model/service-view.ts';
+import type { TaskView } from '../observe/views.ts';
 
-/** A filter other than `name` counts as leaving out every service. */
 export function servicesWithListedReplicas(
   [group, command, ...options]: readonly string[],
   swarm: Swarm,
@@ -12,40 +14,84 @@ export function servicesWithListedReplicas(
   const isOfStack = group === 'stack' && command === 'services';
   const isOfAll = group === 'service' && (command === 'ls' || command === 'list');
   if (!(isOfStack || isOfAll) || !printsReplicas(options)) return [];
-  const filters = valuesOf(options, '--filter', '-f');
-  if (!filters.every((filter) => filter.startsWith('name='))) return [];
-  const names = servicesWhere(swarm, (spec) => isOfAll || options.includes(stackOf(spec) ?? ''));
-  if (filters.length === 0) return names;
-  return names.filter((name) => filters.some((filter) => `name=${name}`.startsWith(filter)));
+  const passes = (spec: ServiceSpec): boolean =>
+    passesFilter(options, 'name', (name) => spec.name.startsWith(name)) &&
+    passesFilter(options, 'mode', (mode) => spec.mode.kind.startsWith(mode)) &&
+    filterValues(options, 'label').every((label) => hasLabel(spec, label));
+  return servicesWhere(swarm, (spec) => (isOfAll || options.includes(stackOf(spec) ?? '')) && passes(spec));
+}
+
+/** @param label `KEY` or `KEY=VALUE` */
+function hasLabel({ labels }: ServiceSpec, label: string): boolean {
+  const [key = ''] = label.split('=');
+  const value = lookupLabel(labels, key);
+  return value !== undefined && (label === key || label === `${key}=${value}`);
 }
 
 interface ListedStates {
-  readonly services: readonly string[];
+  /** By service. Those that Swarm has given up are included, also if `isFiltered`. */
+  readonly tasks: ReadonlyMap<string, readonly TaskView[]>;
   /** It leaves out the tasks that Swarm has given up. */
   readonly isFiltered: boolean;
   /** It leaves them out, or tells them from the others. */
   readonly hasDesiredState: boolean;
 }
 
-/** For `service ps` and `stack ps`. */
-export function listedStates([group, command, ...options]: readonly string[], swarm: Swarm): ListedStates {
-  const formats = valuesOf(options, '--format');
-  const filters = valuesOf(options, '--filter', '-f');
-  const isQuiet = options.includes('-q') || options.includes('--quiet');
-  const prints = (field: string): boolean =>
-    formats.every((format) => format.includes(field) || isWhole(format));
-  const isListed = (spec: ServiceSpec): boolean =>
+/** For `service ps`, `stack ps`, `node ps`, and `inspect` of a task. */
+export function listedStates(words: readonly string[], swarm: Swarm, inspector: Inspector): ListedStates {
+  const [group, command] = words;
+  const formats = group === 'inspect' ? valuesOf(words, '--format', '-f') : valuesOf(words, '--format');
+  const prints = (field: RegExp): boolean => formats.every((format) => field.test(format) || isWhole(format));
+  const isQuiet = words.includes('-q') || words.includes('--quiet');
+  const printsState =
+    group === 'inspect'
+      ? prints(/\.Status(?:\.State|\s*}})/)
+      : command === 'ps' && !isQuiet && prints(/\.CurrentState/);
+  const showsRunning = passesFilter(words, 'desired-state', (state) => state === 'running');
+  const isFiltered = filterValues(words, 'desired-state').join() === 'running';
+  return {
+    tasks: printsState && showsRunning ? selectedTasks(words, swarm, inspector) : new Map(),
+    isFiltered,
+    hasDesiredState: isFiltered || prints(/\.DesiredState/),
+  };
+}
+
+function selectedTasks(
+  [group, ...options]: readonly string[],
+  swarm: Swarm,
+  inspector: Inspector,
+): ListedStates['tasks'] {
+  const isNamed = (spec: ServiceSpec): boolean =>
     (group === 'service' && options.includes(spec.name)) ||
     (group === 'stack' && options.includes(stackOf(spec) ?? ''));
-  const showsRunning = filters.every((filter) => filter === 'desired-state=running');
-  return {
-    services:
-      command === 'ps' && !isQuiet && prints('.CurrentState') && showsRunning
-        ? servicesWhere(swarm, isListed)
-        : [],
-    isFiltered: filters.length > 0,
-    hasDesiredState: filters.length > 0 || prints('.DesiredState'),
+  const isSelected = ({ id, name, node }: TaskView): boolean => {
+    if (group === 'inspect') return options.some((word) => word.length > 3 && id.startsWith(word));
+    const nodeId = swarm.state()?.get('task', id)?.nodeId;
+    const isItsNode = (word: string): boolean => word === node || word === nodeId;
+    return (
+      (group !== 'node' || options.some(isItsNode)) &&
+      passesFilter(options, 'node', isItsNode) &&
+      passesFilter(options, 'name', (prefix) => name.startsWith(prefix)) &&
+      passesFilter(options, 'id', (prefix) => id.startsWith(prefix))
+    );
   };
+  const isOfAnyService = group === 'node' || group === 'inspect';
+  const found = servicesWhere(swarm, (spec) => isOfAnyService || isNamed(spec)).map(
+    (service) => [service, inspector.tasks(service).filter(isSelected)] as const,
+  );
+  return new Map(found.filter(([, tasks]) => !isOfAnyService || tasks.length > 0));
+}
+
+/** Filters with one key are alternatives. */
+function passesFilter(options: readonly string[], key: string, test: (value: string) => boolean): boolean {
+  const values = filterValues(options, key);
+  return values.length === 0 || values.some(test);
+}
+
+function filterValues(options: readonly string[], key: string): readonly string[] {
+  return valuesOf(options, '--filter', '-f').flatMap((filter) =>
+    filter.startsWith(`${key}=`) ? filter.slice(key.length + 1) : [],
+  );
 }
 
 function servicesWhere(swarm: Swarm, test: (spec: ServiceSpec) => boolean): readonly string[] {

@@ -2,6 +2,7 @@
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { desiredTaskCount } from '../observe/converged.ts';
+import { isListedAsRunning } from '../observe/inspector.ts';
 import { runsOn } from '../observe/running.ts';
 import type { TaskView } from '../observe/views.ts';
 import type { PropertyCaveat } from '../properties/result.ts';
@@ -23,19 +24,21 @@ export function withWatchedStates(
   return tasks.map((task) => (isDeadButListed(task, swarm) ? watched(task, count) : task));
 }
 
+const listingCommands = ['service', 'stack', 'node', 'inspect'];
+
 /** For a docker command whose output a script reads. Only the latest listing of a service counts, as a loop ends with it. */
 export function noteCapturedListing(
   { swarm, inspector, properties }: Session,
   args: readonly string[],
 ): void {
-  const command = args.slice(args.findIndex((word) => word === 'service' || word === 'stack'));
-  const { services, isFiltered } = listedStates(command, swarm);
+  const command = args.slice(args.findIndex((word) => listingCommands.includes(word)));
+  const listed = listedStates(command, swarm, inspector);
   const { unqualifiedReads } = properties.assertions.state;
   const note = (service: string, tasks: readonly TaskView[]) =>
     unqualifiedReads.set(service, Number(tasks.some((task) => isDeadButListed(task, swarm))));
   for (const service of servicesWithListedReplicas(command, swarm)) note(service, inspector.running(service));
-  for (const service of services)
-    note(service, isFiltered ? inspector.running(service) : inspector.tasks(service));
+  for (const [service, tasks] of listed.tasks)
+    note(service, listed.isFiltered ? tasks.filter(isListedAsRunning) : tasks);
 }
 
 function isDeadButListed({ id, node, state }: TaskView, swarm: Swarm): boolean {

@@ -75,18 +75,28 @@ export class Waiter extends Inspector {
 
   override running(service: string): readonly TaskView[] {
     const tasks = super.tasks(service).filter(isListedAsRunning);
+    this.#noteRead('running', service);
     if (!this.clients.isPolling) noteStaleTasks(this.driver.session, service, tasks);
     return tasks;
   }
 
   override alive(service: string): readonly AliveTask[] {
     const healthy = super.alive(service);
+    this.#noteRead('alive', service);
     const all = ContainerTracker.of(this.#swarm).list(service);
     if (all.length === healthy.length || this.clients.isPolling) return healthy;
     const { condition } = this.clients;
     if (condition === undefined) noteHiddenContainers(this.driver.session, service, all.length);
     else condition.unhealthyOf = service;
     return condition?.countsUnhealthy === true ? aliveTasks(all) : healthy;
+  }
+
+  #noteRead(method: string, service: string): void {
+    if (this.clients.isPolling || this.clients.condition !== undefined) return;
+    this.driver.session.properties.assertions.addRead({
+      text: `lab.${method}('${service}')`,
+      condition: { kind: 'converged', service },
+    });
   }
 
   override managers(): readonly string[] {

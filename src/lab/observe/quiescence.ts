@@ -2,6 +2,8 @@
 
 import type { Container } from '../../simulation/agent/container.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { Program } from '../../simulation/container/state.ts';
+import { mainSession } from '../../simulation/container/system.ts';
 import { isConnected } from '../../simulation/manager/peers.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 import type { Node, Service, Task } from '../../simulation/model/objects.ts';
@@ -166,6 +168,21 @@ export function isSetToFail({ phase, healthCheck, behaviour: { run, health } }: 
   const turnsUnhealthy =
     healthCheck !== undefined && (health?.kind === 'never' || health?.until !== undefined);
   return phase === 'running' && (turnsUnhealthy || (run !== undefined && run.kind !== 'forever'));
+}
+
+/** A sleep that ends later than this stands for an endless one. */
+const endlessSleep = 12 * 60 * minute;
+
+/** Whether the command of a container does nothing but sleep for a limited time, outside a loop. */
+export function sleepsBeforeExit({ commands }: Container, now: number): boolean {
+  const programs = [...(commands?.table.processes.values() ?? [])]
+    .filter(({ session }) => session === mainSession)
+    .map(({ program }) => program);
+  const willEnd = (program: Program): boolean => {
+    if (program.kind === 'sleep') return program.until !== undefined && program.until < now + endlessSleep;
+    return program.kind === 'shell' && program.stack.every(({ kind }) => kind !== 'while' && kind !== 'turn');
+  };
+  return programs.some(({ kind }) => kind === 'sleep') && programs.every(willEnd);
 }
 
 /** The managers do not see the startup of a service's program, which may be longer than the quiet period. */

@@ -11,6 +11,14 @@ export interface Assertion {
   readonly condition?: Condition;
 }
 
+/** A query of a scenario, whose result an assertion of the test runner may have checked. */
+export interface Read extends Assertion {
+  /** Virtual time, microseconds. */
+  readonly at: number;
+  /** The length of the journal then. */
+  readonly position: number;
+}
+
 /** As plain data. */
 export interface AssertionLogState {
   /** Those that held before `lab faults begin`, by their text. */
@@ -41,11 +49,14 @@ export class AssertionLog {
   #spared: ReadonlySet<string> | undefined;
   /** Called for each assertion that holds after `lab faults begin`. */
   onLateAssertion: (assertion: Assertion) => void = () => {};
+  /** The last one before faults began. */
+  lastRead: Read | undefined;
 
   constructor(host: PropertyHost) {
     this.#host = host;
     host.onWorldReplaced(() => {
       this.#spared = undefined;
+      this.lastRead = undefined;
     });
   }
 
@@ -67,6 +78,12 @@ export class AssertionLog {
     const wasHit = services.some((service) => this.#spared?.has(service) === false);
     for (const service of services.slice(0, 1)) exposed.set(service, exposed.get(service) === true || wasHit);
     this.onLateAssertion(assertion);
+  }
+
+  addRead(read: Assertion): void {
+    const { swarm, faults } = this.#host;
+    if (faults.beganAt !== undefined) return;
+    this.lastRead = { ...read, at: swarm.world.now, position: swarm.world.journal.length };
   }
 
   addCaveat(caveat: PropertyCaveat): void {

@@ -193,9 +193,11 @@ function moves({ swarm, bounds, base, hosts, service: { spec } }: Subject): read
 }
 
 /** One failure more than the limit, in each slot. The condition `none` allows no attempt at all. */
-function restartAttempts({ bounds, base, hosts, service, replicas }: Subject): Target | undefined {
+function restartAttempts({ result, bounds, base, hosts, service, replicas }: Subject): Target | undefined {
   const { condition, maxAttempts = 0 } = service.spec.task.restart ?? {};
-  if (bounds.atLeast === 0 || (condition !== 'none' && !canRunOutOfAttempts(service.spec))) return undefined;
+  // Data that no container reads again counts as lost.
+  if (bounds.atLeast === 0 && result.condition?.kind !== 'keeps its data') return undefined;
+  if (condition !== 'none' && !canRunOutOfAttempts(service.spec)) return undefined;
   const perSlot = condition === 'none' ? 1 : maxAttempts + 1;
   return { obligation: { ...base, kind: 'attempts', needed: perSlot * replicas }, hosts };
 }

@@ -1,8 +1,9 @@
 // Notices the assertions of a workload that no injected fault can reach.
 
-import type { Assertion } from '../../lab/properties/assertion-log.ts';
+import type { Assertion, Read } from '../../lab/properties/assertion-log.ts';
 import { type Condition, isAboutRequests } from '../../lab/properties/conditions/condition.ts';
 import { isAboutManagers } from '../../lab/properties/dependencies.ts';
+import { isMutation } from '../../lab/session/plan/changes.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { TestRun } from './test.ts';
 
@@ -19,14 +20,32 @@ export function hasEarlyAssertions({ session, addedProperties }: TestRun): boole
  * The assertions that came before the faults of a run, and were probably meant to see them: no property is about the
  * same thing, or the time of a fault falls before the last assertion, if it is counted from the start of the workload.
  */
-export function missedAssertions({ assertedAt = 0, faults, properties }: Session): readonly Assertion[] {
+export function missedAssertions(session: Session): readonly Assertion[] {
+  const { faults, properties } = session;
   const [first] = faults.schedule.faults;
   if (first === undefined) return [];
-  const { early } = properties.assertions;
+  const read = checkedRead(session);
+  const early = read === undefined ? properties.assertions.early : [read];
+  const assertedAt = read?.at ?? session.assertedAt ?? 0;
   if (faults.isGivenSchedule && first.start > 0 && first.start < assertedAt) return early;
   const stated = properties.results.filter(({ operator }) => operator !== 'sometimes');
   const watched = new Set(stated.flatMap(({ condition }) => topicsOfProperty(condition)));
   return early.filter(({ condition }) => !watched.has(topicOf(condition)));
+}
+
+/**
+ * The assertions of a test runner cannot be seen. In a scenario without others, a query after its last change stands
+ * for one, because its result has no other use.
+ */
+function checkedRead({ assertedAt, faults, properties, swarm }: Session): Read | undefined {
+  const { lastRead } = properties.assertions;
+  if (lastRead === undefined || assertedAt !== undefined || faults.isRequested) return undefined;
+  const injected = new Set(faults.ownChanges.injectedPositions);
+  const isUsed = swarm.world.journal.some(({ at, input }, position) => {
+    if (position < lastRead.position || at > (faults.beganAt ?? at) || injected.has(position)) return false;
+    return input.kind === 'fault' || isMutation(input.body);
+  });
+  return isUsed ? undefined : lastRead;
 }
 
 /** A service that responds also runs. */

@@ -3,8 +3,9 @@
 import { listOf } from '../../lab/base/wording.ts';
 import { isYetToComplete, jobProgress } from '../../lab/observe/converged.ts';
 import { servicePrograms } from '../../lab/observe/programs.ts';
-import { isSetToFail } from '../../lab/observe/quiescence.ts';
+import { isSetToFail, sleepsBeforeExit } from '../../lab/observe/quiescence.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
+import { boundsOf } from '../../lab/properties/bounds.ts';
 import type { PropertyCaveat } from '../../lab/properties/result.ts';
 import { loopLength } from '../../lab/properties/service-history.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -24,6 +25,7 @@ export function workloadCaveats({
     ...needsIgnoredByRequests(session),
     ...dataIgnoredByAssertions(session),
     ...laterFailures(session),
+    ...laterExits(session),
     ...stuckJobs(session),
     ...assertionCaveats(session),
   ];
@@ -96,6 +98,24 @@ function laterFailures({ swarm }: Session): readonly PropertyCaveat[] {
       subject: name,
       text: `whether ${name} stays up: the run ended before a container that is set to exit or turn unhealthy`,
       remedy: `state "eventually converged ${name}"`,
+    };
+  });
+}
+
+/** For each service that a property needs, whose command will end, and which Swarm may not start again. */
+function laterExits({ swarm, properties }: Session): readonly PropertyCaveat[] {
+  const needing = properties.results.filter((result) => boundsOf(result).atLeast > 0);
+  return (swarm.state()?.list('service') ?? []).flatMap(({ spec: { name, mode, task } }) => {
+    if (isJob(mode) || servicePrograms(swarm.world).get(name)?.endsAfter !== undefined) return [];
+    if ((task.restart?.condition ?? 'any') === 'any') return [];
+    if (!needing.some(({ service = name }) => service === name)) return [];
+    const running = ContainerTracker.of(swarm).list(name);
+    if (!running.some(({ container }) => sleepsBeforeExit(container, swarm.world.now))) return [];
+    return {
+      id: 'ends-later',
+      subject: name,
+      text: `whether ${name} stays up: the run ended before the sleep in its command did`,
+      remedy: 'wait until that sleep is over, or use `sleep infinity`',
     };
   });
 }

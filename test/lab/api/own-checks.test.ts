@@ -47,6 +47,16 @@ test('a dead task in the text of `service ps` is a caveat without its desired st
   await ps('--format {{.CurrentState}} -f desired-state=running');
 });
 
+test('a dead task in the text of `node ps` or `inspect` is a caveat without its desired state', async () => {
+  const ps = (node: string) => run(lose, (lab) => lab.docker(`node ps --format {{.CurrentState}} ${node}`));
+  await expect(ps('worker1')).rejects.toThrow('stale-records');
+  await ps('worker2');
+  const inspect = (format: string) =>
+    run(lose, (lab) => lab.docker(['inspect', '-f', format, ...lab.service.ps('web').map(({ id }) => id)]));
+  await expect(inspect('{{.Status.State}}')).rejects.toThrow('stale-records');
+  await inspect('{{.Status.State}} {{.DesiredState}}');
+});
+
 describe('a container that is starting', () => {
   const update: Step = (lab) => {
     lab.image('web:2', { health: { after: '1h' } });

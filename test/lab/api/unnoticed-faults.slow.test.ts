@@ -21,6 +21,7 @@ describe.each<[string, 'reboot' | 'crash' | 'isolate' | 'pause', Step]>([
   ['a wait on service ls', 'crash', (lab) => lab.until('up', () => lab.docker('service ls').includes('1/1'))],
   ['service ls with a format', 'crash', (lab) => lab.docker('service ls --format {{.Replicas}}')],
   ['service ls with a filter', 'crash', (lab) => lab.docker('service ls -f name=web')],
+  ['service ls with another filter', 'crash', (lab) => lab.docker('service ls -f mode=replicated')],
   ['service.ls', 'crash', (lab) => lab.service.ls()],
   ['a wait on service.ps', 'crash', (lab) => lab.until('up', () => lab.service.ps('web').length > 0)],
   ['lab.containers', 'pause', (lab) => ['worker1', 'worker2'].map((name) => lab.containers(name))],
@@ -34,7 +35,7 @@ describe.each<[string, 'reboot' | 'crash' | 'isolate' | 'pause', Step]>([
   test('has none if the service runs elsewhere', () => run((lab) => lab[fault]('worker2'), read));
 });
 
-test.each(['-q', '--format {{.Name}}', '--filter=name=db'])(
+test.each(['-q', '--format {{.Name}}', '--filter=name=db', '-f label=tier=back', '-f mode=global'])(
   'service ls %s shows no stale replicas, and has no caveat',
   (flags) =>
     run((lab) => {

@@ -188,6 +188,16 @@ test('a container that exits after the run is a caveat', async () => {
   ]);
 });
 
+test.each([
+  ['none', 'sleep 1200; exit 1', ['ends-later']],
+  ['none', 'sleep 1d', []],
+  ['none', 'while true; do sleep 300; done', []],
+  ['any', 'sleep 3600', []],
+])('with the restart condition %s, the command `%s` has the caveats %j', async (condition, command, ids) => {
+  const service = create(`--restart-condition ${condition}`, `alpine sh -c '${command}'`);
+  expect(await run([small, service, runs, 'sleep 10'])).toEqual(ids);
+});
+
 test('a global service that converges on no node is a caveat', async () => {
   const lines = [small, create(`--mode global ${onWorker1}`), property('converged web within 1m')];
   expect(await run([...lines, 'lab crash worker1; sleep 2m; lab repair'])).toEqual(['runs-nowhere']);
@@ -260,6 +270,12 @@ describe('an obligation', () => {
   ])('is one failure more than %s allows', async (flags) => {
     expect(await campaign([small, create(flags), runs])).toBe('failed');
     expect(await search([small, create(flags), runs])).toEqual(['restart-attempts']);
+  });
+
+  test('of `keeps its data` is one failure more than the restart policy allows', async () => {
+    const service = create(`${onWorker1} --mount src=rows,dst=/data --restart-max-attempts 5`);
+    const lines = [small, service, property('web keeps its data')];
+    expect(await campaign(lines, { faultKinds: ['crash', 'kill'] })).toBe('failed');
   });
 
   test('of the quorum is the loss of a majority', async () => {

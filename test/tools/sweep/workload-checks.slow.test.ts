@@ -138,6 +138,21 @@ describe('a machine that differs in a way that the scheduler does not see', () =
   });
 });
 
+test('a query at the end of a scenario stands for an assertion of the test runner', async () => {
+  const run = (last: (lab: Lab) => void) => {
+    const script = setupOf(pinned, (lab) => {
+      lab.wait('30s');
+      last(lab);
+    });
+    return assertScenario(
+      { title: 't', cluster, script },
+      { properties: ['eventually converged web'], faults: 'crash worker1 at 10s for 1m', failOn: 'caveat' },
+    );
+  };
+  await expect(run((lab) => expect(lab.alive('web')).toHaveLength(1))).rejects.toThrow('unchecked-fault');
+  await run((lab) => lab.service.scale('web', lab.alive('web').length + 1));
+});
+
 test('the obligations of `holds` try each kind of fault that was asked for', async () => {
   const setup = setupOf(create(`--mode global ${onWorkers}`), () => {});
   const predicate = holds('web.running >= 1 within 1m');
@@ -154,6 +169,7 @@ test.each([
   ['sleep 60; docker service ps web | grep -q Running', true],
   ['sleep 60; ! docker service ps -f desired-state=running web | grep -q Running', false],
   ['until docker service ls | grep -q 0/1; do sleep 1; done', false],
+  ['sleep 60; docker node ps worker1 | grep -q Running', true],
   ['docker service ls', false],
 ])('after a crash, `%s` rests on stale records: %s', async (check, isStale) => {
   const { out } = await commands.run([small, pinned, 'lab crash worker1', check], { json: true });
