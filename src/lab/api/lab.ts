@@ -205,6 +205,7 @@ export class Lab extends LabAssertions {
    * `lab.request('db', { from: 'web.1' })`.
    */
   request(to: string, options: RequestOptions = {}): Reply {
+    if (typeof to === 'string') this.#session.properties.assertions.onLateRequest(to.replace(/:.*/, ''));
     return this.#requests.request(to, options);
   }
 

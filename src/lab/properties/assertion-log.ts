@@ -49,6 +49,8 @@ export class AssertionLog {
   #spared: ReadonlySet<string> | undefined;
   /** Called for each assertion that holds after `lab faults begin`. */
   onLateAssertion: (assertion: Assertion) => void = () => {};
+  /** Called for each single request to a host after that line. The workload may check its reply. */
+  onLateRequest: (host: string) => void = () => {};
   /** The last one before faults began. */
   lastRead: Read | undefined;
 

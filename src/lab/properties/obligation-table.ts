@@ -11,8 +11,10 @@ import { groupsOf } from '../base/groups.ts';
 import { compareNames } from '../base/name-order.ts';
 import { allowedMachinesOf } from '../observe/allowed-machines.ts';
 import { desiredTaskCount, isYetToComplete, jobProgress, shouldRun } from '../observe/converged.ts';
+import { balancedMachines } from '../observe/request-routes.ts';
 import { layoutOf, zonesOf } from '../setup/layout.ts';
 import { type Bounds, boundsOf } from './bounds.ts';
+import { isAboutRequests } from './conditions/condition.ts';
 import { type Dependency, isAboutManagers, managersOf, serviceDependencies } from './dependencies.ts';
 import { hiddenTraits } from './machine-traits.ts';
 import { classesOf, eligibleMachines, fatalSet } from './placement.ts';
@@ -70,6 +72,7 @@ export function targetsOf(
   const lost = limitsOutages(result) ? [...dependencies, ...unnamed] : dependencies;
   return [
     ...lost.flatMap((each) => machineLosses(swarm, each)),
+    ...lossOfManagerBackends(swarm, result),
     ...zoneLosses(swarm, dependencies),
     ...lossOfMajority(swarm, result),
     ...ofServices,
@@ -121,6 +124,15 @@ function machineLosses(swarm: Swarm, dependency: Dependency): readonly Target[] 
       ? { obligation, hosts: occupied }
       : { obligation, hosts: candidates, isVacant: true };
   });
+}
+
+/** Default faults spare one or two managers, so a balancer that has no other backend would never be cut off. */
+function lossOfManagerBackends(swarm: Swarm, { condition }: PropertyResult): readonly Target[] {
+  if (condition === undefined || !isAboutRequests(condition)) return [];
+  const managers = managersOf(swarm);
+  const hosts = balancedMachines(condition, swarm);
+  if (managers.size >= 3 || !hosts.every((host) => managers.has(host))) return [];
+  return machineLosses(swarm, { hosts });
 }
 
 /** The class of a machine stands for a zone that has no other, and nothing survives the loss of all machines. */

@@ -5,6 +5,7 @@ import { meetsConstraints } from '../../simulation/manager/orchestrator/placemen
 import type { Node, Service, Task } from '../../simulation/model/objects.ts';
 import { groupsOf } from '../base/groups.ts';
 import { compareNames } from '../base/name-order.ts';
+import { allowedMachinesOf } from '../observe/allowed-machines.ts';
 import { eligibleNodesOf, shouldRun } from '../observe/converged.ts';
 
 interface Room {
@@ -88,6 +89,20 @@ function takesRoom({ spec: { task, endpoint } }: Service): boolean {
   const { nanoCpus, memoryBytes, generic } = task.reservations;
   const hasHostPort = endpoint?.ports.some(({ publishMode }) => publishMode === 'host') === true;
   return nanoCpus > 0 || memoryBytes > 0 || generic.length > 0 || hasHostPort;
+}
+
+/** The services that can take all spare machines of this one, if they lose a machine on which it may not run. */
+export function rivalsFromElsewhere(swarm: Swarm, service: Service, replicas: number): readonly string[] {
+  if (!takesRoom(service)) return [];
+  const own = allowedMachinesOf(swarm, service.spec.name);
+  const isRival = ({ spec: { name, mode } }: Service): boolean => {
+    if (mode.kind !== 'replicated') return false;
+    const machines = allowedMachinesOf(swarm, name);
+    const shared = machines.filter((machine) => own.includes(machine)).length;
+    return shared > 0 && shared < machines.length && own.length <= replicas + Math.min(shared, mode.replicas);
+  };
+  const rivals = (swarm.state()?.list('service') ?? []).filter(takesRoom).filter(isRival);
+  return rivals.map(({ spec }) => spec.name).sort(compareNames);
 }
 
 /** The machines that are alike to a service, or to all services. The loss of one stands for that of any other. */

@@ -140,6 +140,7 @@ function* sendRequest(options: Options, session: Session, terminal: Terminal): F
   const to = isSite ? url.origin + url.pathname : `${host}:${port}`;
   const site = { host: (headers.get('host') ?? url.hostname).toLowerCase().replace(/:\d+$/, ''), port };
   const http = { method, path: url.pathname + url.search, agent: headers.get('user-agent') ?? agent, site };
+  session.properties.assertions.onLateRequest(host ?? url.hostname);
   const ended = session.outside.sendHttp(
     to,
     { from: here, timeout: `${seconds}ms` },

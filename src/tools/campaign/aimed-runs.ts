@@ -1,26 +1,35 @@
 // The obligations of a workload. What it checks and what it updates depends on single moments, which the rounds of one
-// run cannot all hit. So each such moment gets a run of its own, with one fault.
+// run cannot all hit. So each such moment gets a run of its own, with one fault, or as many as an update tolerates and one more.
 
 import { isUpdating } from '../../lab/observe/quiescence.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
+import type { Condition } from '../../lab/properties/conditions/condition.ts';
+import { isAboutManagers, servicesBehind } from '../../lab/properties/dependencies.ts';
 import { addCaveat, type PropertyCaveat, type PropertyResult } from '../../lab/properties/result.ts';
 import type { FaultSource } from '../../lab/session/faults/injector.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { layoutOf } from '../../lab/setup/layout.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { sleepUntil } from '../../simulation/engine/fiber.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
-import { millisecond, second } from '../../simulation/model/duration.ts';
+import { millisecond, minute, second } from '../../simulation/model/duration.ts';
+import type { Service, Task } from '../../simulation/model/objects.ts';
+import { TaskState } from '../../simulation/model/state.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
 import { type FaultOptions, parseDurationRange } from './fault-options.ts';
 import { kindsOf } from './fault-rounds.ts';
-import { firstTargets } from './fault-targets.ts';
+import { firstTargets, mayFailTogether } from './fault-targets.ts';
 import { machineClasses } from './machine-classes.ts';
 
 /** Times are in microseconds since faults began. */
 interface Aim {
   readonly kind: FaultKind;
   readonly start: number;
-  readonly container: PlacedContainer;
+  readonly machines: readonly string[];
+  /** The one whose container a kill hits. */
+  readonly service?: string;
+  /** How many further new containers of its update are killed too. */
+  readonly furtherKills?: number;
 }
 
 interface PlacedContainer {
@@ -28,6 +37,8 @@ interface PlacedContainer {
   readonly machine: string;
   /** Set while its service is being updated: whether it has the new spec. */
   readonly isNew?: boolean;
+  /** Set likewise: how many failed tasks the update puts up with. */
+  readonly toleratedFailures?: number;
 }
 
 interface Placement {
@@ -40,12 +51,22 @@ interface Timeline {
   readonly placements: Placement[];
   /** When each assertion held, by its text. */
   readonly assertions: Map<string, readonly number[]>;
+  /** The first time of each assertion about machines or containers, and of a request to each host. */
+  readonly firstChecks: Map<string, FirstCheck>;
+}
+
+interface FirstCheck {
+  readonly time: number;
+  /** Each is a set of machines that the check needs, apart from the single hosts of containers. */
+  readonly needs: readonly (readonly string[])[];
 }
 
 /** A fault this long before a check is in force at it, and Swarm has not reacted yet. */
 const leadTime = second;
 /** Within the shortest useful `monitor` of an update, and after the task was reported as running. */
 const monitorTime = 200 * millisecond;
+/** An update that starts no container for this long is stuck. */
+const updateWait = 10 * minute;
 /** These bound the work for a long workload and a large swarm. */
 const maxCoveringFaults = 5;
 const maxRuns = 40;
@@ -62,7 +83,7 @@ export async function withAimedRuns(
 ): Promise<CheckedRun> {
   const { session } = checked.run;
   if (!session.faults.isDuringWorkload && !hadUpdate(session)) return checked;
-  const timeline: Timeline = { placements: [], assertions: new Map() };
+  const timeline: Timeline = { placements: [], assertions: new Map(), firstChecks: new Map() };
   const { run } = await checkSubject(subject, { seed, faults: recording(timeline) });
   const { faults, swarm } = run.session;
   const duration =
@@ -79,8 +100,15 @@ export async function withAimedRuns(
   const moments = checkMoments([...timeline.assertions.values()], length);
   const needed = [...updateAims(placements, options), ...aimsAt(moments)];
   const covering = aimsAt(coveringMoments(length, duration).filter((time) => !moments.includes(time)));
+  const firstChecks = [...timeline.firstChecks.values()];
+  const further = [
+    ...firstChecks.flatMap((check) => neededMachineAims(check, swarm, options)),
+    ...aimsAt(
+      checkMoments([firstChecks.map(({ time }) => time)], length).filter((time) => !moments.includes(time)),
+    ),
+  ];
   const alsoExposed: string[] = [];
-  for (const aim of [...needed, ...covering].slice(0, maxRuns)) {
+  for (const aim of [...needed, ...covering, ...further].slice(0, maxRuns)) {
     const aimed = await checkSubject(subject, { seed, faults: sourceOf(aim, duration, options) });
     if (aimed.broken !== undefined) return aimed;
     const { properties } = aimed.run.session;
@@ -115,7 +143,7 @@ function hadUpdate({ swarm, faults }: Session): boolean {
 }
 
 /** A source that injects nothing. */
-function recording({ placements, assertions }: Timeline): FaultSource {
+function recording({ placements, assertions, firstChecks }: Timeline): FaultSource {
   return function* (injector, { swarm, properties }) {
     const tracker = ContainerTracker.of(swarm);
     let seen = -1;
@@ -127,13 +155,56 @@ function recording({ placements, assertions }: Timeline): FaultSource {
     // Faults begin again in a new world.
     placements.length = 0;
     assertions.clear();
+    firstChecks.clear();
     handled();
     swarm.watch({ handled });
-    properties.assertions.onLateAssertion = ({ text }) => {
+    properties.assertions.onLateAssertion = ({ text, condition }) => {
+      if (condition !== undefined && !firstChecks.has(text))
+        firstChecks.set(text, { time: injector.elapsed, needs: machinesBehind(condition, swarm) });
       assertions.set(text, [...(assertions.get(text) ?? []), injector.elapsed].slice(0, maxRuns + 1));
+    };
+    properties.assertions.onLateRequest = (host) => {
+      if (firstChecks.has(host)) return;
+      firstChecks.set(host, {
+        time: injector.elapsed,
+        needs: host === swarm.machines[0]?.name ? [] : [[host]],
+      });
     };
     yield* injector.play([]);
   };
+}
+
+/** The leader, the node that it names, or all hosts of a service. The commands of a workload need the first machine. */
+function machinesBehind(condition: Condition, swarm: Swarm): FirstCheck['needs'] {
+  if (isAboutManagers(condition)) return [[swarm.leader() ?? '']];
+  if (condition.kind === 'node') return [[condition.node]];
+  return (servicesBehind(condition, swarm) ?? []).flatMap((service) => {
+    const hosts = new Set(
+      ContainerTracker.of(swarm)
+        .list(service)
+        .map(({ machine }) => machine),
+    );
+    hosts.delete(swarm.machines[0]?.name ?? '');
+    return hosts.size > 1 ? [[...hosts]] : [];
+  });
+}
+
+/** Just before a check, as many of the machines that it needs crash as may fail together. */
+function neededMachineAims({ time, needs }: FirstCheck, swarm: Swarm, options: FaultOptions): readonly Aim[] {
+  if (!kindsOf(options).includes('crash')) return [];
+  const layout = layoutOf(swarm);
+  return needs.flatMap((needed) => {
+    const machines: string[] = [];
+    for (const machine of needed)
+      if (mayFailTogether(layout, options, [...machines, machine])) machines.push(machine);
+    // The loss of one host of a service has a run already.
+    if (machines.length < Math.min(needed.length, 2)) return [];
+    return { kind: 'crash', start: Math.max(0, time - leadTime), machines };
+  });
+}
+
+function toleratedFailuresOf({ spec: { mode, update } }: Service): number {
+  return mode.kind === 'replicated' ? Math.floor((update?.maxFailureRatio ?? 0) * mode.replicas) : 0;
 }
 
 function placedContainers(swarm: Swarm): readonly PlacedContainer[] {
@@ -143,7 +214,10 @@ function placedContainers(swarm: Swarm): readonly PlacedContainer[] {
       .map(({ machine, task }) => ({
         service: service.spec.name,
         machine,
-        ...(isUpdating(service) && { isNew: task.specVersion === service.specVersion }),
+        ...(isUpdating(service) && {
+          isNew: task.specVersion === service.specVersion,
+          toleratedFailures: toleratedFailuresOf(service),
+        }),
       })),
   );
 }
@@ -188,9 +262,13 @@ function checkAims(
       if (lost.has(keyOf(container))) return [];
       const alike = kind === 'kill' ? [container] : containers.filter((c) => c.machine === container.machine);
       for (const each of alike) lost.add(keyOf(each));
-      return { kind, start, container };
+      return aimAt(container, kind, start);
     });
   });
+}
+
+function aimAt({ machine, service }: PlacedContainer, kind: FaultKind, start: number): Aim {
+  return { kind, start, machines: [machine], ...(kind === 'kill' && { service }) };
 }
 
 /** The commands of a workload fail with the first machine, which is hit only for a service that has no other. */
@@ -210,10 +288,10 @@ function updateAims(placements: readonly Placement[], options: FaultOptions): re
       const key = `${container.service} ${container.isNew}`;
       if (container.isNew === undefined || aims.has(key)) continue;
       const kinds = [...(container.isNew ? allowed('kill', 'restart') : []), ...allowed('crash')];
-      aims.set(
-        key,
-        kinds.map((kind) => ({ kind, start: since + monitorTime, container })),
-      );
+      const single = kinds.map((kind) => aimAt(container, kind, since + monitorTime));
+      const { toleratedFailures: furtherKills = 0 } = container;
+      const repeated = single.filter(({ kind }) => kind === 'kill' && furtherKills > 0);
+      aims.set(key, [...single, ...repeated.map((aim) => ({ ...aim, furtherKills }))]);
     }
   return [...aims.values()].flat();
 }
@@ -225,10 +303,36 @@ function targetsFor(machine: string, swarm: Swarm, options: FaultOptions): reado
   return singles.includes(machine) ? [machine] : [];
 }
 
-function sourceOf({ kind, start, container }: Aim, duration: number, options: FaultOptions): FaultSource {
+function sourceOf(aim: Aim, duration: number, options: FaultOptions): FaultSource {
+  const { kind, service, furtherKills = 0 } = aim;
   return function* (injector, { swarm }) {
-    const targets = () => targetsFor(container.machine, swarm, options);
-    const service = kind === 'kill' && { service: container.service };
-    yield* injector.play([{ kind, start, duration, targets, ...service }]);
+    const hit = (machines: readonly string[], start: number) => {
+      const targets = () => [...new Set(machines.flatMap((each) => targetsFor(each, swarm, options)))];
+      return injector.play([{ kind, start, duration, targets, ...(service !== undefined && { service }) }]);
+    };
+    yield* hit(aim.machines, aim.start);
+    if (service === undefined || furtherKills === 0) return;
+    const record = () => swarm.state()?.findByName('service', service);
+    const isOver = (): boolean => {
+      const current = record();
+      return current === undefined || !isUpdating(current);
+    };
+    const isNew = ({ specVersion }: Task): boolean => specVersion === record()?.specVersion;
+    // An update counts one failure for each slot.
+    const started = swarm.state()?.tasksOfService(record()?.id ?? '') ?? [];
+    const seen = new Set(
+      started.filter((task) => isNew(task) && task.status.state >= TaskState.Running).map(({ slot }) => slot),
+    );
+    const next = () =>
+      ContainerTracker.of(swarm)
+        .list(service)
+        .find(({ task }) => isNew(task) && !seen.has(task.slot));
+    for (let kills = 0; kills < furtherKills; kills++) {
+      yield* sleepUntil(swarm.world.now + updateWait, () => isOver() || next() !== undefined);
+      const container = next();
+      if (container === undefined || isOver()) return;
+      seen.add(container.task.slot);
+      yield* hit([container.machine], injector.elapsed + monitorTime);
+    }
   };
 }

@@ -3,14 +3,16 @@
 
 import { compareStrings } from '../../lab/base/wording.ts';
 import { withNeeds } from '../../lab/observe/addresses.ts';
+import { allowedMachinesOf } from '../../lab/observe/allowed-machines.ts';
 import { balancedMachines } from '../../lab/observe/request-routes.ts';
+import { ContainerTracker } from '../../lab/observe/running.ts';
 import { boundsOf } from '../../lab/properties/bounds.ts';
 import { isAboutRequests } from '../../lab/properties/conditions/condition.ts';
 import { managersOf, serviceDependencies, servicesBehind } from '../../lab/properties/dependencies.ts';
-import { fatalSet } from '../../lab/properties/placement.ts';
-import { limitsOutages, type PropertyResult } from '../../lab/properties/result.ts';
+import { fatalSet, rivalsFromElsewhere } from '../../lab/properties/placement.ts';
+import { limitsOutages, type PropertyResult, reactionTime } from '../../lab/properties/result.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { layoutOf } from '../../lab/setup/layout.ts';
+import { groupsBy, type Layout, layoutOf } from '../../lab/setup/layout.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { type FaultKind, faultKindRecords, faultKinds } from '../../simulation/faults/kinds.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
@@ -34,21 +36,87 @@ const unnoticedKinds = faultKinds
 export function hardFaults(session: Session, options: FaultOptions): readonly HardFault[] {
   const layout = layoutOf(session.swarm);
   const kinds = kindsOf(options);
-  // The machines of such a fault are all those with one value of the label.
-  if (options.by !== undefined) return [];
-  return session.properties.inForce
+  const { swarm } = session;
+  const results = session.properties.inForce
     .map(({ monitor }) => monitor.result)
-    .filter((result) => limitsOutages(result) && boundsOf(result).atLeast > 0)
-    .flatMap((result) => [...ofTasks(session, result), ...ofBalancers(session.swarm, result)])
-    .filter(({ kind, machines }) => kinds.includes(kind) && mayFailTogether(layout, options, machines));
+    .filter((result) => limitsOutages(result) && boundsOf(result).atLeast > 0);
+  const { by } = options;
+  const faults =
+    by === undefined
+      ? [
+          ...results.flatMap((result) => [...ofTasks(session, result), ...ofBalancers(swarm, result)]),
+          ...results.flatMap((result) => ofPlacement(swarm, result)),
+        ]
+      : results
+          .flatMap((result) => ofBalancers(swarm, result))
+          .map((fault) => withWholeGroups(fault, layout, by));
+  return faults.filter(
+    ({ kind, machines }) => kinds.includes(kind) && mayFailTogether(layout, options, machines),
+  );
 }
 
-function ofTasks(session: Session, { condition }: PropertyResult): readonly HardFault[] {
-  const { swarm } = session;
-  const services =
+/** With `by`, a fault hits all machines that have a value of the label. */
+function withWholeGroups(fault: HardFault, { machines }: Layout, label: string): HardFault {
+  const others = [...groupsBy(machines, label).values()]
+    .map((group) => group.map(({ name }) => name))
+    .filter((group) => group.some((name) => fault.machines.includes(name)));
+  return { ...fault, machines: [...new Set([...fault.machines, ...others.flat()])] };
+}
+
+function servicesOf(swarm: Swarm, { condition }: PropertyResult): readonly string[] {
+  return (
     (condition && servicesBehind(condition, swarm)) ??
-    serviceDependencies(swarm).flatMap(({ service }) => service ?? []);
-  return services.flatMap((service) =>
+    serviceDependencies(swarm).flatMap(({ service }) => service ?? [])
+  );
+}
+
+/** The losses that depend on where tasks are now, or on a count that we do not know. */
+function ofPlacement(swarm: Swarm, result: PropertyResult): readonly HardFault[] {
+  // Just after a repair, the managers still list the dead tasks, and the machine as down.
+  const hostsOf = (name: string): readonly string[] => [
+    ...new Set(
+      ContainerTracker.of(swarm)
+        .list(name)
+        .map(({ machine }) => machine),
+    ),
+  ];
+  return servicesOf(swarm, result).flatMap((name) => {
+    const service = swarm.state()?.findByName('service', name);
+    if (service?.spec.mode.kind !== 'replicated') return [];
+    const { replicas } = service.spec.mode;
+    const [host, ...otherHosts] = hostsOf(name);
+    if (host === undefined) return [];
+    const faults: HardFault[] = [];
+    const crash = (key: string, machines: readonly string[]): void => {
+      if (machines.length > 0) faults.push({ key: `${name} ${key}`, kind: 'crash', machines });
+    };
+    // A condition in TypeScript may need any number of the replicas.
+    if (result.condition === undefined)
+      for (let count = replicas; count > 1; count--) {
+        const machines = fatalSet(swarm, service, count);
+        if (machines.length > 1) crash(`without ${machines.join()}`, machines);
+      }
+    // Swarm does not spread replicas again, and this limit leaves no time to replace them all.
+    if (replicas > 1 && otherHosts.length === 0 && result.within < reactionTime) crash('crowded', [host]);
+    // A rival that has lost its machine takes the spare room, and stays there.
+    const eligible = allowedMachinesOf(swarm, name);
+    for (const rival of rivalsFromElsewhere(swarm, service, replicas)) {
+      const key = `${rival} ${allowedMachinesOf(swarm, rival).includes(host) ? 'blocked' : 'free'}`;
+      crash(
+        `rival ${key}`,
+        hostsOf(rival)
+          .filter((each) => !eligible.includes(each))
+          .slice(0, 1),
+      );
+      crash(`after ${key}`, [host]);
+    }
+    return faults;
+  });
+}
+
+function ofTasks(session: Session, result: PropertyResult): readonly HardFault[] {
+  const { swarm } = session;
+  return servicesOf(swarm, result).flatMap((service) =>
     [...taskCounts(session, [service]).keys()].flatMap((host) => [
       ...unnoticedKinds.map((kind) => ({ key: `${service} ${kind}`, kind, machines: [host] })),
       ...lossWith(`${service} quorum`, host, restOfQuorum(swarm, host)),

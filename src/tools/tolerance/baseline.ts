@@ -3,6 +3,7 @@
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { allowedMachinesOf } from '../../lab/observe/allowed-machines.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
+import { serviceDependencies } from '../../lab/properties/dependencies.ts';
 import type { PropertyResult } from '../../lab/properties/result.ts';
 import type { FaultSource } from '../../lab/session/faults/injector.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -78,6 +79,7 @@ function observe(session: Session): Sight {
 export interface Placement {
   /** A property of the service. */
   readonly property: string;
+  readonly service: string;
   /** The machine of each running task. */
   readonly tasks: readonly string[];
   readonly allowed: readonly string[];
@@ -85,11 +87,16 @@ export interface Placement {
 
 function placementsIn({ swarm, properties }: Session): readonly Placement[] {
   return properties.inForce.flatMap(({ monitor }) => {
-    const { text: property, service } = monitor.result;
-    if (service === undefined) return [];
-    const tasks = ContainerTracker.of(swarm)
-      .list(service)
-      .map(({ machine }) => machine);
-    return { property, tasks, allowed: allowedMachinesOf(swarm, service) };
+    const { text: property, service: named, condition } = monitor.result;
+    // A condition in TypeScript may be about any service.
+    const services =
+      condition === undefined ? serviceDependencies(swarm).map(({ service }) => service) : [named];
+    return services.flatMap((service) => {
+      if (service === undefined) return [];
+      const tasks = ContainerTracker.of(swarm)
+        .list(service)
+        .map(({ machine }) => machine);
+      return { property, service, tasks, allowed: allowedMachinesOf(swarm, service) };
+    });
   });
 }

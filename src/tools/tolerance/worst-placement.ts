@@ -26,7 +26,7 @@ export class WorstLosses {
       const lost = new Set(set.flatMap((name) => machinesOf(this.#plan, name, seedPlan.settled ?? seedPlan)));
       const managers = layout.machines.filter(({ name, role }) => role === 'manager' && lost.has(name));
       for (const placement of placements) {
-        const key = `${set.length} ${managers.length} ${placement.property}`;
+        const key = `${set.length} ${managers.length} ${placement.service} ${placement.property}`;
         const { seen = 0, possible = 0 } = this.#losses.get(key) ?? {};
         const now = placement.tasks.filter((name) => lost.has(name)).length;
         if (now > seen) worse.set(key, set);
