@@ -122,7 +122,7 @@ services:
     ],
     noSettings,
   );
-  const tiers = Object.values(cluster.nodes).map(({ labels }) => labels?.tier);
+  const tiers = Object.values(cluster.nodes ?? {}).map(({ labels }) => labels?.tier);
   expect(tiers.filter((tier) => tier === 'app')).toHaveLength(2);
   expect(tiers).toContain('edge');
 });
