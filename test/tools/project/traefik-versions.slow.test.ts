@@ -24,6 +24,7 @@ const secure = ['--entrypoints=Name:http Address::80', '--entryPoints=Name:https
 test.each([
   ['http://a.test', [], site],
   ['http://a.test', secure, site],
+  ['http://a.test', [], [...site, 'enable=port']],
   ['https://a.test', [...secure, '--defaultentrypoints=http,https'], site],
   ['https://a.test', secure, [...site, 'frontend.entryPoints=https']],
   [

@@ -274,6 +274,23 @@ test.each([
   expect(tableNotes(result.addresses).filter((note) => note.includes(server))).toHaveLength(notes);
 });
 
+test('the server of a shared path is said to be untested', async () => {
+  const notesFor = async (path: string) => {
+    const db = { image: 'app:1', ports: ['81:80'], volumes: [`${path}:/data`] };
+    return tableNotes((await check(load({ db }), 'deploy')).addresses);
+  };
+  expect(await notesFor('/mnt/nfs/db')).toEqual([expect.stringContaining('serves /mnt/nfs/db')]);
+  expect(await notesFor('/srv/db')).toEqual([]);
+});
+
+test('with two managers, no address survives by the luck of its placement', async () => {
+  const on = (port: number, deploy = {}) => ({ image: 'app:1', ports: [`${port}:80`], deploy });
+  const onWorkers = { placement: { constraints: ['node.role == worker'] } };
+  const stacks = load({ a: on(81), b: on(82), c: on(83), d: on(84, onWorkers) });
+  const { addresses } = await check(stacks, 'machine lost', { managers: 2, workers: 2 });
+  expect(addresses.map(({ faults }) => faults.state)).toEqual(['down', 'down', 'down', 'up']);
+});
+
 test('aliases leave room for other sites, and a long address keeps the table in its width', async () => {
   const hosts = Array.from({ length: 11 }, (_, i) => `Host(\`${'a'.repeat(70)}${i}.test\`)`);
   const wiki = pinned('routers.k.rule=Host(`wiki.test`)', 'services.k.loadbalancer.server.port=80');

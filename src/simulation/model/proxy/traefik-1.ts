@@ -112,7 +112,10 @@ export function traefik1Exposure(
 ): Exposure | undefined {
   const all = new Map(labels);
   const [, tag] = settings.constraint ?? [];
-  if (!isTrue(all.get('traefik.enable'), settings.exposesByDefault)) return undefined;
+  // A value that is no boolean counts as absent (label.GetBoolValue).
+  const enable = all.get('traefik.enable') ?? '';
+  const isEnabled = isBoolean(enable) ? isTrue(enable) : settings.exposesByDefault;
+  if (!isEnabled) return undefined;
   if (tag !== undefined && !listIn(all.get(tagsLabel)).includes(tag)) return undefined;
   const frontends = [...segmentsOf(labels)].flatMap(([segment, own]) => {
     const rule = own.get('frontend.rule') || defaultRule(service, own, settings);

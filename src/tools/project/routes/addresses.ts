@@ -34,6 +34,8 @@ export interface RouteStop extends Pick<StackService, 'name' | 'key' | 'fullName
   readonly keepsCertificates?: true;
   /** The single hosts from which it mounts its data over NFS or CIFS. */
   readonly fileServers?: readonly string[];
+  /** The host paths with its data that all machines share. The files do not say which machine serves them. */
+  readonly sharedPaths?: readonly string[];
 }
 
 export function addressesOf(all: readonly StackService[]): readonly ProjectAddress[] {
@@ -84,6 +86,9 @@ export function addressesOf(all: readonly StackService[]): readonly ProjectAddre
 function stopOf(service: StackService): RouteStop {
   const { name, key, fullName, replicas, routing, role, storage } = service;
   const fileServers = fileServersOf(service);
+  const sharedPaths = storage
+    .filter(({ type, scope, holdsData }) => type === 'bind' && scope === 'shared' && holdsData)
+    .map(({ name }) => name);
   const keepsCertificates = role === 'proxy' && storage.some(({ holdsData }) => holdsData);
   return {
     name,
@@ -93,6 +98,7 @@ function stopOf(service: StackService): RouteStop {
     needs: routing?.needs ?? [],
     ...(keepsCertificates && { keepsCertificates }),
     ...(fileServers.length > 0 && { fileServers }),
+    ...(sharedPaths.length > 0 && { sharedPaths }),
   };
 }
 

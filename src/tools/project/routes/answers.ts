@@ -118,7 +118,7 @@ function faultsText(answer: AddressAnswer, catalogue: Catalogue): string {
 }
 
 /**
- * The lines below the table: its file servers, and whether a time is about a program that calls another.
+ * The lines below the table: its file servers and shared paths, and whether a time is about a program that calls another.
  * @internal
  */
 export function tableNotes(
@@ -133,7 +133,11 @@ export function tableNotes(
   const servers = groupsOf(mounts, ({ server }) => server).map((alike) =>
     catalogue.fileServer(alike[0].server, catalogue.list([...new Set(alike.map(({ hop }) => hop))], 3)),
   );
-  return [...servers, ...(hasCaller ? [catalogue.swarmTimes()] : [])];
+  const paths = new Set(answers.flatMap(({ route }) => route.flatMap(({ sharedPaths = [] }) => sharedPaths)));
+  const notes = [...servers];
+  if (paths.size > 0) notes.push(catalogue.sharedPaths(catalogue.list([...paths], 1)));
+  if (hasCaller) notes.push(catalogue.swarmTimes());
+  return notes;
 }
 
 function availabilityText(

@@ -26,11 +26,13 @@ import { acceptedGuess } from './guesses.ts';
 import { hasMountSource } from './paths.ts';
 import type { Surroundings, Violation } from './violation.ts';
 
+/** @param criticalManagers those whose loss costs the quorum, if chance decides which tasks run on them */
 export function addressAnswers(
   services: readonly StackService[],
   results: readonly TrialResult[],
   cells: readonly Cell[],
   swarm: Surroundings,
+  criticalManagers: readonly string[] = [],
 ): readonly AddressAnswer[] {
   const withData = cells.filter(({ data }) => data !== undefined);
   const stuck = cells
@@ -61,10 +63,12 @@ export function addressAnswers(
         data === 'lost' && (!tied.includes(service) || findings.includes('data-not-in-volume')),
     );
     const lost = [...new Set(losses.map(({ service }) => service))];
+    const machineLosses = episodes('machine lost');
     return {
       ...address,
       faults: under([
-        ...episodes('machine lost'),
+        ...machineLosses,
+        ...unluckyLosses(address, machineLosses, services, criticalManagers),
         ...lossOfOnlyMachine(results),
         ...lossOfFileServers(address, results),
       ]),
@@ -92,6 +96,30 @@ function blindEntry(
   return isBlind && isOnWorker && isWebAddress(address)
     ? { isDown: true, seconds: 0, hop: entry }
     : undefined;
+}
+
+/**
+ * Without a quorum no task is replaced. So an address survives the loss of such a manager only by luck, if the one
+ * task of a service that it needs may run there.
+ */
+function unluckyLosses(
+  address: ProjectAddress,
+  tried: readonly Episode[],
+  services: readonly StackService[],
+  criticalManagers: readonly string[],
+): readonly Episode[] {
+  const singles = services.filter(
+    ({ name, spec, replicas }) =>
+      spec.mode.kind === 'replicated' && replicas === 1 && indispensable(address).includes(name),
+  );
+  const survived = criticalManagers.filter((manager) => {
+    const own = tried.filter(({ machine }) => machine === manager);
+    return own.length > 0 && own.every(({ isDown }) => !isDown);
+  });
+  return survived.flatMap((machine) => {
+    const hop = singles.find(({ allowedHosts }) => allowedHosts.includes(machine))?.name;
+    return hop === undefined ? [] : { machine, isDown: true, seconds: 0, hop };
+  });
 }
 
 /** On one machine, the power cut is the trial of its loss. */

@@ -115,13 +115,15 @@ export async function runTrials(
   // A part of the trials, as in the search for a fix, says nothing about `sometimes`.
   const { cells, findings } = evaluate(settled, settings.groups ? results : withUnmet(results), swarm);
   const down = findings.find(({ service }) => failed.has(service));
+  // The tasks of a real swarm are where they are.
+  const criticalManagers = managers < 3 && !swarm.isReal ? topology.managers : [];
 
   return {
     managers,
     workers,
     tried: results.length - 1,
     comesUp: down === undefined ? { after: took } : { not: `${down.breaks}: ${down.why}`, waited: took },
-    addresses: addressAnswers(services, results, cells, swarm),
+    addresses: addressAnswers(services, results, cells, swarm, criticalManagers),
     services,
     cells,
     findings: findings.map((finding) =>
