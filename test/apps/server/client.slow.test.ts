@@ -56,9 +56,9 @@ test('an exception fails the workload, with its place', async () => {
   const error = new Error('the tool is broken');
   const { report, cause } = await failureOf('all converged', { client: () => Promise.reject(error) });
   expect(report).toMatch(
-    /^the workload succeeds: violated at .*client\.test\.ts: line \d+ fails without an injected fault: the tool is broken\n.*none was injected/s,
+    /^the workload succeeds: violated at .*client\.slow\.test\.ts: line \d+ fails without an injected fault: the tool is broken\n.*none was injected/s,
   );
-  const [, line] = /client\.test\.ts: line (\d+)/.exec(report) ?? [];
+  const [, line] = /client\.slow\.test\.ts: line (\d+)/.exec(report) ?? [];
   expect(readFileSync(new URL(import.meta.url), 'utf8').split('\n')[Number(line) - 1]).toContain(
     'const error =',
   );

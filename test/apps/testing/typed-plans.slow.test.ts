@@ -115,7 +115,7 @@ test('the error of a setup is the cause of its report', async () => {
     },
   });
   await expect(Promise.all(fc.sample(swarms, 1).map(holds()))).rejects.toMatchObject({
-    message: expect.stringMatching(/typed-plans\.test\.ts: line \d+ fails without an injected fault/),
+    message: expect.stringMatching(/typed-plans\.slow\.test\.ts: line \d+ fails without an injected fault/),
     cause: thrown,
   });
 });

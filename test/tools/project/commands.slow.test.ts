@@ -275,11 +275,13 @@ test('the fix for on-failure states the outage of an engine restart, not that of
 test('the shell, the server and the playground start with all stacks', async () => {
   const root = folderWith(site);
   const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
-  await enterProject(session, root, {});
-  const { session: replayed } = await runTest({
-    workload: planWorkload(readPlan((await recordFile(root)).text)),
-    seed: '1',
+  let plan = '';
+  await captured(async () => {
+    await enterProject(session, root, {});
+    plan = (await recordFile(root)).text;
+    return 0;
   });
+  const { session: replayed } = await runTest({ workload: planWorkload(readPlan(plan)), seed: '1' });
   for (const { swarm } of [session, replayed])
     expect(['data_db', 'shop_web'].map((name) => startedContainers(swarm, name).length)).toEqual([1, 2]);
 });

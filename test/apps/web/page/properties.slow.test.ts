@@ -58,9 +58,9 @@ describePage('properties', 'vite.web.config.ts', (open) => {
   });
 
   test.each([
-    ["run shop.yml --faults 'crash worker1'", 'shop_db.running >= 1 within 2m'],
-    ['check shop.yml --play 1', 'shop_db keeps its data'],
-  ])('`swarmlab %s` is shown on a new branch', async (command, violated) => {
+    ["run shop.yml --faults 'crash worker1'", '“shop_db.running >= 1 within 2m” is violated.'],
+    ['check shop.yml --play 1', /^shop_db has started empty on \w+, and its data stays behind on \w+\.$/],
+  ])('`swarmlab %s` is shown on a new branch', async (command, heading) => {
     const placement = command.startsWith('run')
       ? ', deploy: {placement: {constraints: [node.hostname == worker1]}}'
       : '';
@@ -71,7 +71,7 @@ describePage('properties', 'vite.web.config.ts', (open) => {
     await page.locator('.screen').getByText('> shop.yml').first().waitFor();
     await page.getByRole('textbox', { name: 'Terminal input' }).focus();
     await page.keyboard.type(`swarmlab ${command}\n`);
-    await page.getByRole('heading', { level: 1, name: `“${violated}” is violated.` }).waitFor();
+    await page.getByRole('heading', { level: 1, name: heading }).waitFor();
   });
 
   test('a Chinese phone shows it too', async () => {
