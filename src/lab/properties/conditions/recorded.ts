@@ -27,7 +27,7 @@ function readsFrozenRecords(condition: Condition, { swarm, properties }: Propert
   return properties.inForce.some(({ property }) => conditionOf(property) === condition);
 }
 
-/** Whether a property's limit is so short that its verdict can depend on when the managers detect a loss. */
+/** Whether the verdict of a property can depend on when the managers detect a loss, because its limit is short. */
 function hasShortLimit(condition: Condition, { properties }: PropertyHost): boolean {
   return properties.inForce.some(
     ({ monitor: { result } }) =>
