@@ -2,7 +2,7 @@
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { BenchRow } from './budget.ts';
@@ -66,16 +66,20 @@ async function compare(name: string, comparison: Comparison): Promise<BenchRow[]
   ];
 }
 
-/** Builds a commit of this repository once, with today's packages. */
+/** Builds a commit of this repository once, with the packages of its own lock file. */
 function buildOf(commit: string): string {
   const folder = resolve('build/releases', commit);
-  if (existsSync(`${folder}/dist/cli.js`)) return folder;
+  const stamp = `${folder}/dist/complete`;
+  if (existsSync(stamp)) return folder;
+  rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   const input = execFileSync('git', ['archive', commit, '.', ':!test'], { maxBuffer: 2 ** 30 });
   execFileSync('tar', ['-x'], { cwd: folder, input });
-  if (!existsSync(`${folder}/node_modules`)) symlinkSync(resolve('node_modules'), `${folder}/node_modules`);
+  execFileSync('npm', ['ci', '--ignore-scripts', '--silent'], { cwd: folder });
   if (commit === release060) liftShrinkTime(`${folder}/src/apps/cli/campaign/findings.ts`);
   execFileSync('node_modules/.bin/vite', ['build', '--logLevel', 'error'], { cwd: folder });
+  // A build that fails leaves a part of its output behind.
+  writeFileSync(stamp, '');
   return folder;
 }
 
