@@ -53,18 +53,21 @@ export function* runSelect(
   const values = words === null ? shell.positional : yield* fieldsOf(shell, words);
   const menu = values.map((value, i) => `${i + 1}) ${value}\n`).join('');
   shell.status = 0;
-  for (let isAsked = false; values.length > 0; isAsked = true) {
-    yield* shell.write(2, `${isAsked ? '' : menu}${shell.variables.text('PS3') ?? '#? '}`);
+  let showsMenu = true;
+  while (values.length > 0) {
+    yield* shell.write(2, `${showsMenu ? menu : ''}${shell.variables.text('PS3') ?? '#? '}`);
     const line = yield* inputOf(shell).line();
-    if (line === '') {
+    const isEndOfInput = line === '';
+    if (isEndOfInput) {
       yield* shell.write(2, '\n');
       return 1;
     }
     const reply = line.trim();
     shell.variables.set('REPLY', reply);
     shell.variables.set(variable, /^\d+$/.test(reply) ? (values[Number(reply) - 1] ?? '') : '');
-    if (reply === '') isAsked = false;
-    else if (!(yield* runIteration(shell, body))) break;
+    showsMenu = reply === '';
+    if (showsMenu) continue;
+    if (!(yield* runIteration(shell, body))) break;
   }
   return shell.status;
 }

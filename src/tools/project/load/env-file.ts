@@ -21,13 +21,20 @@ export function readEnvFile(
   return variables;
 }
 
-/** Replaces `$NAME`, `${NAME}` and `${NAME:-DEFAULT}`. */
+const reference = /\$\$|\$\{(\w+)(?:(:?-)([^}]*))?\}|\$([A-Za-z_]\w*)/g;
+
+/**
+ * Replaces `$$`, `$NAME` and `${NAME}`. `${NAME-DEFAULT}` has a default for an unset variable, and `${NAME:-DEFAULT}`
+ * for an empty one too.
+ */
 export function expanded(template: string, variables: ReadonlyMap<string, string>): string {
   return template.replace(
-    /\$\$|\$\{(\w+)(?::?-([^}]*))?\}|\$([A-Za-z_]\w*)/g,
-    (_, braced?: string, fallback = '', plain?: string) => {
+    reference,
+    (_, braced?: string, operator?: string, fallback = '', plain?: string) => {
       const name = braced ?? plain;
-      return name === undefined ? '$' : variables.get(name) || fallback;
+      if (name === undefined) return '$';
+      const value = variables.get(name);
+      return value === undefined || (value === '' && operator === ':-') ? fallback : value;
     },
   );
 }

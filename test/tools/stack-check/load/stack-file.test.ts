@@ -58,6 +58,10 @@ describe('an env file', () => {
     expect(read(text)).toEqual({ A: '1', B: 'x #1', C: '$A', D: '', F: 'a#b', G: 'two\nlines', H: '' });
   });
 
+  test('gives an empty variable its default only after a colon', () => {
+    expect(read('E=\nA=%{E-x}\nB=%{E:-x}\nC=%{UNSET-x}')).toEqual({ E: '', A: '', B: 'x', C: 'x' });
+  });
+
   test.each(['A=1\nnot a variable', 'A=1\nB="open'])('%j is rejected with its line', (text) => {
     expect(() => read(text)).toThrow('.env:2: expected NAME=VALUE');
   });
