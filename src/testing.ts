@@ -23,7 +23,7 @@ export type { FaultKind, FaultName } from './simulation/faults/kinds.ts';
 export type { FaultOptions } from './tools/campaign/fault-options.ts';
 export type { CaveatAcceptance } from './tools/project/load/settings.ts';
 export type { SystemOptions } from './tools/project/system.ts';
-export type { Client, ClientOptions, ClientRequest, Program, ServedSwarm } from './tools/run/client.ts';
+export type { Client, ClientOptions, ClientRequest, HostProgram, ServedSwarm } from './tools/run/client.ts';
 export type { FaultCounts } from './tools/run/fault-counts.ts';
 export type { Caveat } from './tools/sweep/caveats.ts';
 export type { CaveatOptions } from './tools/sweep/review.ts';

@@ -30,6 +30,7 @@ export const mayAwait: readonly string[] = [
   'src/tools/export/script.ts',
   'src/tools/lessons/campaign-program.ts',
   'src/tools/lessons/check.ts',
+  'src/tools/lessons/playthrough.ts',
   'src/tools/lessons/player.ts',
   'src/tools/report/campaign.ts',
   'src/tools/report/rerun.ts',

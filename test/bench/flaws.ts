@@ -112,7 +112,7 @@ export async function firstFailingSeed(flaw: Flaw, last: number): Promise<number
       String(seed),
       flaw.faults ?? {},
     );
-    if (broken?.promise === flaw.property && broken.verdict !== 'not tested') return seed;
+    if (broken?.property === flaw.property && broken.verdict !== 'not tested') return seed;
   }
   return undefined;
 }

@@ -115,7 +115,7 @@ function failureOf(seed: number, run: SeedRun | Death): SeedFailure | undefined 
   }
   const { broken, lines } = run;
   if (broken === undefined) return undefined;
-  const { promise, invariant: property = promise, found } = broken;
+  const { invariant: property = broken.property, found } = broken;
   const kind = property === 'the simulation goes on' ? 'crash' : 'violation';
   return { seed, kind, property, found, ...(lines !== undefined && { lines }) };
 }

@@ -70,7 +70,7 @@ export async function linkToPlan(
 
 function failsAlike(one: PropertyFailure | undefined, other: PropertyFailure | undefined): boolean {
   if (one === undefined || other === undefined) return one === other;
-  return one.promise === other.promise && one.never === other.never && Math.abs(one.at - other.at) < second;
+  return one.property === other.property && one.never === other.never && Math.abs(one.at - other.at) < second;
 }
 
 /** @param subjects the test of each file; none after a merge */

@@ -6,7 +6,7 @@ import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { Progress, painter, printError } from '../../tools/io/output.ts';
 import type { Job, QueueResults } from '../../tools/jobs/job.ts';
 import { runLocally } from '../../tools/jobs/local.ts';
-import type { Verdict } from '../../tools/sweep/judge.ts';
+import type { Verdict } from '../../tools/sweep/evidence.ts';
 import { hasFailed, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { Shard } from '../../tools/sweep/shard.ts';
 import { type Strategy, Sweep } from '../../tools/sweep/sweep.ts';

@@ -7,7 +7,7 @@ import { fileText } from '../../lab/base/file-text.ts';
 import { filesBelow } from '../../tools/io/folder.ts';
 import { printError } from '../../tools/io/output.ts';
 import { messageOf } from '../../tools/io/session-file.ts';
-import type { Gap } from '../../tools/sweep/judge.ts';
+import type { Gap } from '../../tools/sweep/gaps.ts';
 import {
   hasNoCampaign,
   isEmpty,

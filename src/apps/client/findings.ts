@@ -66,5 +66,5 @@ export function failureSignature({ broken, run: { failure } }: CheckedRun): stri
   // The message of an exception may hold IDs that differ from run to run, so its line stands for it.
   const hasThrown = failure?.cause !== undefined;
   const clientFailure = hasThrown ? failure.location : (failure?.check ?? failure?.message);
-  return [broken?.promise, broken?.location, clientFailure].join('\n');
+  return [broken?.property, broken?.location, clientFailure].join('\n');
 }

@@ -2,16 +2,16 @@
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { parseCondition } from '../../lab/properties/conditions/parse.ts';
-import { type ClientOptions, type Program, realTime } from '../../tools/run/client.ts';
+import { type ClientOptions, type HostProgram, realTime } from '../../tools/run/client.ts';
 
 /**
  * @param nameOf the option or flag that a key stands for
  * @throws ScenarioFailure if a value is malformed, or two options contradict each other
  */
 export function checkProgram(
-  { command, onSuccess = [], verify = [], duration, restart, rerun }: Program,
+  { command, onSuccess = [], verify = [], duration, restart, rerun }: HostProgram,
   { speed, timeout, backToBack }: ClientOptions,
-  nameOf: (key: keyof Program | keyof ClientOptions) => string,
+  nameOf: (key: keyof HostProgram | keyof ClientOptions) => string,
 ): void {
   const reject = (message: string): never => {
     throw new ScenarioFailure(message);

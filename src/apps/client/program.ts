@@ -6,7 +6,7 @@ import { formatTime } from '../../lab/base/time.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { layoutOf } from '../../lab/setup/layout.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
-import { type ClientOptions, type Program, realTime } from '../../tools/run/client.ts';
+import { type ClientOptions, type HostProgram, realTime } from '../../tools/run/client.ts';
 import type { Workload, WorkloadFailure } from '../../tools/run/workload.ts';
 import { type ClientRun, servedWorkload } from '../serve/client-workload.ts';
 import type { SwarmServer } from '../serve/swarm-server.ts';
@@ -38,7 +38,7 @@ type End = ExitStatus | 'killed';
 /** @param signal ends the program at once, and with it the run, whose outcome then means nothing */
 export function programWorkload(
   setup: Workload,
-  program: Program,
+  program: HostProgram,
   { speed = 1, timeout = defaultTimeout }: ClientOptions,
   signal?: AbortSignal,
 ): Workload {
@@ -50,7 +50,7 @@ export function programWorkload(
 
 class ProgramRun implements ClientRun {
   readonly name = 'the program';
-  readonly #program: Program;
+  readonly #program: HostProgram;
   readonly #timeout: string;
   readonly #session: Session;
   readonly #signal: AbortSignal | undefined;
@@ -69,7 +69,7 @@ class ProgramRun implements ClientRun {
   /** The real time from which the limits count. */
   #calmSince = performance.now();
 
-  constructor(program: Program, timeout: string, session: Session, signal: AbortSignal | undefined) {
+  constructor(program: HostProgram, timeout: string, session: Session, signal: AbortSignal | undefined) {
     this.#program = program;
     this.#timeout = timeout;
     this.#session = session;

@@ -2,7 +2,7 @@
 
 import { count, listOf } from '../../lab/base/wording.ts';
 import type { SeenRequest } from '../../lab/session/faults/client-requests.ts';
-import type { Gap } from '../../tools/sweep/judge.ts';
+import type { Gap } from '../../tools/sweep/gaps.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import { placesAmong } from './places.ts';
 

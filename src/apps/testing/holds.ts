@@ -14,14 +14,10 @@ import { caveatLines } from '../../tools/report/caveat-content.ts';
 import { type FaultCounts, faultCountsText, noFaults } from '../../tools/run/fault-counts.ts';
 import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
 import { type Caveat, caveatsOf } from '../../tools/sweep/caveats.ts';
+import type { Verdict } from '../../tools/sweep/evidence.ts';
 import { evidenceText } from '../../tools/sweep/evidence-text.ts';
-import {
-  type Gap,
-  type Judgement,
-  judge,
-  unexposedAssertions,
-  type Verdict,
-} from '../../tools/sweep/judge.ts';
+import { type Gap, unexposedAssertions } from '../../tools/sweep/gaps.ts';
+import { type Judgement, judge } from '../../tools/sweep/judge.ts';
 import { openObligations } from '../../tools/sweep/obligations.ts';
 import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, type Review, reviewed } from '../../tools/sweep/review.ts';

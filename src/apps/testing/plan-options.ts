@@ -20,7 +20,7 @@ import {
   type Client,
   type ClientOptions,
   checkSpeed,
-  type Program,
+  type HostProgram,
   realTime,
 } from '../../tools/run/client.ts';
 import { checkScenario } from '../../tools/run/scenario-workload.ts';
@@ -56,7 +56,7 @@ export interface PlanOptions<Result = void> extends SystemOptions, ClusterOption
   /** A function that talks to the swarm through the Docker Engine API, after the setup. Faults begin when it starts. */
   readonly client?: Client;
   /** A program of this computer, in place of `client`. */
-  readonly program?: Program;
+  readonly program?: HostProgram;
   /** The one run to generate, as its report gives it. */
   readonly replay?: Replay | LinesReplay;
   readonly faults?: FaultOptions;
@@ -85,7 +85,7 @@ export interface TestPlan extends Plan, StackOptions, ClientOptions {
   readonly machines?: Partial<ClusterRequest>;
   /** It runs after the lines or the file. */
   readonly client?: Client;
-  readonly program?: Program;
+  readonly program?: HostProgram;
   /** Faults that `holds` injects beside the workload. */
   readonly faults?: GeneratedFaults;
   /** In place of `faults`: faults that are among the lines, and the lines that were printed from them. */
@@ -107,7 +107,7 @@ export const checkPlanOptions = options<PlanOptions>({
     text(what, value);
   },
   client: callback,
-  program: options<Program>({
+  program: options<HostProgram>({
     command: list(text),
     machine: text,
     onSuccess: list(text),

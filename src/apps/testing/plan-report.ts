@@ -93,7 +93,7 @@ function replayCommand(
   const { files, cluster, invariants = false } = subject;
   const saved =
     file === undefined
-      ? saveReplay(failure.promise, planText(withFiles(lines, files)), 'json')
+      ? saveReplay(failure.property, planText(withFiles(lines, files)), 'json')
       : { path: file, remark: '' };
   const command = runCommandLine(saved.path, {
     seed: plan.seed,

@@ -19,7 +19,7 @@ import { checkScenario, scenarioWorkload } from '../../tools/run/scenario-worklo
 import { problemLines } from '../../tools/run/session-run.ts';
 import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
 import { withCaveatCount } from '../../tools/sweep/caveat-text.ts';
-import { outcomeOf } from '../../tools/sweep/outcome.ts';
+import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { Sweep } from '../../tools/sweep/sweep.ts';
 import { answerOf } from '../../tools/tolerance/answer.ts';
@@ -53,6 +53,7 @@ function wholeNumber(least: number): Check {
 }
 
 const checkOptions = options<ToleranceOptions>({
+  // Each is checked when it is parsed.
   properties: list(checkedLater),
   replay: checkReplay,
   upTo: wholeNumber(1),
@@ -80,21 +81,19 @@ export async function tolerance<Result = void>(
   given: ToleranceOptions = {},
 ): Promise<ToleranceReport> {
   const all: readonly (string | TestScenario)[] = [targets].flat();
-  for (const each of all) (isRecord(each) ? checkScenario : text)('tolerance: a file or scenario', each);
+  for (const each of all) checkTarget(each);
   checkOptions('tolerance', given);
   if (given.seeds?.length === 0)
     throw new ScenarioFailure('tolerance.seeds is empty: give at least one seed');
+
   const answers: (readonly [FileTolerance, CaveatOptions])[] = [];
-  for (const target of all.length === 0 ? [undefined] : all) {
-    const name = typeof target === 'object' ? target.title : (target ?? given.swarm ?? '');
+  for (const target of targetsOf(all, given)) {
     try {
-      const caveatOptions = withSettings(
-        given,
-        given.project ?? (typeof target === 'string' ? target : given.swarm),
-      );
-      answers.push([await search(target, name, given), caveatOptions]);
+      // Its `swarmlab.yml` may accept caveats.
+      const caveatOptions = withSettings(given, given.project ?? target.file ?? given.swarm);
+      answers.push([await search(target, given), caveatOptions]);
     } catch (error) {
-      throw inFile(name, error);
+      throw inFile(target.name, error);
     }
   }
   const { report, problems, warnings } = reviewedReport(answers);
@@ -105,6 +104,29 @@ export async function tolerance<Result = void>(
   for (const file of report.files) printCaveatsOf(file);
   for (const line of warnings) printError(line);
   return report;
+}
+
+function checkTarget(target: unknown): void {
+  const what = 'tolerance: a file or scenario';
+  if (isRecord(target)) checkScenario(what, target);
+  else text(what, target);
+}
+
+/** What one search tests. With neither a file nor a scenario, it is the services of the option `swarm`. */
+interface Target {
+  readonly name: string;
+  readonly file?: string;
+  readonly scenario?: TestScenario;
+}
+
+function targetsOf(
+  given: readonly (string | TestScenario)[],
+  { swarm = '' }: ToleranceOptions,
+): readonly Target[] {
+  if (given.length === 0) return [{ name: swarm }];
+  return given.map((each) =>
+    typeof each === 'string' ? { name: each, file: each } : { name: each.title, scenario: each },
+  );
 }
 
 /** A report is plain data, so the runs that explain its counterexamples are kept beside it. */
@@ -126,29 +148,46 @@ function printCaveatsOf({ file, caveats = [] }: FileTolerance): void {
 }
 
 async function search(
-  target: string | TestScenario | undefined,
-  name: string,
+  { name, file, scenario }: Target,
   { properties = [], replay, ...rest }: ToleranceOptions,
 ): Promise<FileTolerance> {
-  const settings = { ...rest, properties: properties.filter((each) => typeof each === 'string') };
-  const custom = properties.flatMap((each) => (typeof each === 'string' ? [] : Lab.propertyOf(each)));
-  const isObject = typeof target === 'object';
-  if (isObject) requireProjectFor('tolerance', settings);
-  const { source, spec } = openSystem(isObject ? scenarioWorkload(target, inUserCode) : target, settings);
-  const { plan: unnamed, runner } = await planSearch(source, spec, settings, custom);
-  const needsTypeScript = isObject || custom.length > 0 || settings.cluster !== undefined;
-  const mark = needsTypeScript && { needsTypeScript };
-  const plan = { ...unnamed, ...mark, name, ...(typeof target === 'string' && { file: target }) };
+  const searchOptions = { ...rest, properties: properties.filter((each) => typeof each === 'string') };
+  const customProperties = properties.flatMap((each) =>
+    typeof each === 'string' ? [] : Lab.propertyOf(each),
+  );
+  if (scenario !== undefined) requireProjectFor('tolerance', searchOptions);
+  const { source, spec } = openSystem(
+    scenario ? scenarioWorkload(scenario, inUserCode) : file,
+    searchOptions,
+  );
+  const planned = await planSearch(source, spec, searchOptions, customProperties);
+  const { runner } = planned;
   if (replay !== undefined) await repeat(runner, replay);
-  const sweep = new Sweep(new EverySet({ plan, runner }));
-  // Most of these runs continue in a copy of a world, and do not start the workload.
-  for await (const _ of sweep.steps()) {
-    await yieldToTimers();
-    settings.signal?.throwIfAborted();
-  }
-  const answer = { ...answerOf(plan, sweep.outcomes), ...mark };
+
+  // No command can repeat such a run, so the report offers the option `replay` instead.
+  const needsTypeScript = scenario !== undefined || customProperties.length > 0 || rest.cluster !== undefined;
+  const plan = {
+    ...planned.plan,
+    name,
+    ...(file !== undefined && { file }),
+    ...(needsTypeScript && { needsTypeScript }),
+  };
+  const outcomes = await runAll(new Sweep(new EverySet({ plan, runner })), rest.signal);
+  const answer = { ...answerOf(plan, outcomes), ...(needsTypeScript && { needsTypeScript }) };
   for (const [example, run] of await diagnosed(answer, runner)) failures.set(example, run);
   return answer;
+}
+
+/** A run that continues in a copy of a world never waits. So we do after each, for the timers of the test runner. */
+async function runAll(
+  sweep: Sweep<RunOutcome>,
+  signal: AbortOptions['signal'],
+): Promise<readonly RunOutcome[]> {
+  for await (const _ of sweep.steps()) {
+    await yieldToTimers();
+    signal?.throwIfAborted();
+  }
+  return sweep.outcomes;
 }
 
 /** @throws ScenarioFailure if the run fails. Otherwise it prints the outages */

@@ -9,7 +9,7 @@ import type { Grid } from '../../tools/stack-check/grid/grid.ts';
 import type { Replay } from '../../tools/stack-check/grid/replay.ts';
 import type { Section } from '../../tools/stack-check/report/content.ts';
 import type { Question } from '../../tools/stack-check/report/questions.ts';
-import type { Verdict } from '../../tools/sweep/judge.ts';
+import type { Verdict } from '../../tools/sweep/evidence.ts';
 import type { UserFile } from './protocol.ts';
 
 /** The name of that worker. It receives a `CheckOrder` and sends `CheckProgress`. */

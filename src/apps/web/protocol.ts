@@ -354,7 +354,7 @@ export type TimelineEvent = { readonly at: number } & (
   /** The first use of an image that exists only because the registry has one for every name. */
   | { readonly what: 'unknown-image'; readonly image: string }
   /** All links are restored. */
-  | { readonly what: 'mended' }
+  | { readonly what: 'healed' }
   /** Any other fault, as `lab` describes it. */
   | { readonly what: 'fault'; readonly text: string; readonly fault: Fault }
   /** The managers' view of a node has changed. */

@@ -1,28 +1,36 @@
-// What the replay of a cell of the failure grid, or of a finding, is about. A stored page of an earlier release has only the first two fields.
+// When the user replays a finding, or a cell of the failure grid, the page highlights the service that it is about.
 
 import type { Replay } from '../../tools/stack-check/grid/replay.ts';
 
+/** The optional fields are absent in a page that an earlier release has stored. */
 export interface TrialFocus {
-  /** The full name. Empty for the swarm itself. */
+  /** The full name of that service. Empty for the swarm itself. */
   readonly service: string;
   /** The end of the trial, in microseconds. What follows is the user's own doing. */
   readonly until: number;
+  /** The full names of the other services that its address needs. */
   readonly route?: Replay['route'];
+  /** What to show of the service: its data, its update or its tasks. */
   readonly about?: Replay['about'];
-  /** The number of lines that the trial types. */
+  /** How many command lines the trial has. If the branch has more, the user has taken over. */
   readonly lines?: number;
-  /** Only for lost data. */
+  /** Only for a trial that loses data. */
   readonly loss?: DataLoss;
 }
 
 export interface DataLoss {
-  /** The volumes and directories in which the service has its data, and those that it gets instead. */
+  /** The names of the volumes and directories to show: those with the data, and the empty ones that replace them. */
   readonly sources: readonly string[];
-  /** When it runs without its data, in microseconds. The replay pauses there. */
+  /** When the service runs without its data, in microseconds. The replay pauses there. */
   readonly at: number;
 }
 
-/** A trial updates all services at once. Only that of the cell's service has a flag, and opens in the whole swarm. */
+/**
+ * Whether the page marks an update on the timeline, and may open its view by itself. A trial updates all services at
+ * once, and only the update of the highlighted one is of interest.
+ */
 export function isUpdateInFocus(trial: TrialFocus | undefined, service: string, startedAt: number): boolean {
-  return trial === undefined || service === trial.service || startedAt >= trial.until;
+  if (trial === undefined) return true;
+  const isByUser = startedAt >= trial.until;
+  return isByUser || service === trial.service;
 }

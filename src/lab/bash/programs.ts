@@ -5,14 +5,14 @@ import { decodeFile } from '../base/file-text.ts';
 import { runShellToExit } from './lifecycle.ts';
 import { optionLetters } from './option-names.ts';
 import type { Process } from './processes.ts';
-import type { Call, Program, Shell, System } from './shell.ts';
+import type { Call, Shell, ShellProgram, System } from './shell.ts';
 import { Shell as NewShell } from './shell.ts';
 import { Input, Output, TextInput } from './streams.ts';
 import { withProcessSubstitutions } from './substitute.ts';
 import { parseScript, ShellSyntaxError } from './syntax.ts';
 
 type Lookup =
-  | { readonly path: string; readonly program: Program | undefined }
+  | { readonly path: string; readonly program: ShellProgram | undefined }
   | { readonly problem: string; readonly status: number };
 
 const defaultPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
@@ -47,7 +47,7 @@ export function isExecutable(shell: Shell, path: string): boolean {
 }
 
 /** Built-in programs are in `/usr/bin`. A script elsewhere may have the same name as one. */
-function programAt(system: System, path: string): Program | undefined {
+function programAt(system: System, path: string): ShellProgram | undefined {
   const [, name] = /^\/(?:usr\/)?bin\/([^/]+)$/.exec(path) ?? [];
   return name === undefined ? undefined : system.program(name);
 }

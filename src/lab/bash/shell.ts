@@ -29,7 +29,7 @@ export interface System {
   /** A seeded random integer in [0, bound). */
   readonly draw: (bound: number) => number;
   /** Looks up a program that is not a builtin: `docker`, `ssh`, `grep`. */
-  readonly program: (name: string) => Program | undefined;
+  readonly program: (name: string) => ShellProgram | undefined;
   /** Runs each program and builtin, which it may watch or replace. */
   readonly interceptor?: Interceptor;
   /** A message to print in place of `command not found`. */
@@ -82,7 +82,7 @@ export interface Call {
 }
 
 /** @returns its exit code */
-export type Program = (call: Call) => Fiber<number>;
+export type ShellProgram = (call: Call) => Fiber<number>;
 
 export interface Job {
   readonly number: number;

@@ -4,7 +4,7 @@ import type { Catalogue } from './catalogue/english.ts';
 import { type Message, msg, render, type Text } from './catalogue/message.ts';
 import type { Explanation, ExplanationLink, NodeRow, Remedy, Rule, Suggestion } from './explanation.ts';
 
-export type Step = ExplanationLink<Message>;
+export type ChainLink = ExplanationLink<Message>;
 export type NodeFindings = NodeRow<Text>;
 export type NodeRemedy = Remedy<Text>;
 export type CitedRule = Rule<Message>;
@@ -26,7 +26,7 @@ export interface Diagnosis extends Omit<Explanation<Message>, 'nodes' | 'youCan'
 export function localize(diagnosis: Diagnosis, catalogue: Catalogue): Explanation {
   const { subject, line, chain, faults, since, nodes, decidedBy, rule, next, ifOnly, youCan } = diagnosis;
   const text = (value: Text) => render(value, catalogue);
-  const link = (step: Step) => ({
+  const link = (step: ChainLink) => ({
     ...step,
     actor: catalogue.actor(step.actor),
     sentence: text(step.sentence),

@@ -5,10 +5,10 @@ import { formatTime } from '../base/time.ts';
 /** The third verdict, "held", is the only one that passes. */
 export type FailedVerdict = 'violated' | 'not tested';
 
-/** Part of the JSON of `swarmlab campaign`, so the keys are fixed. */
+/** Part of the JSON of `swarmlab campaign`, so the keys are fixed. There, `property` is called `promise`. */
 export interface PropertyFailure {
   /** The property as the user wrote it, or the name of an invariant. */
-  readonly promise: string;
+  readonly property: string;
   /** The ID, if it is an invariant. */
   readonly invariant?: string;
   /** Absent in the JSON of older releases, where it means `violated`. */
@@ -28,11 +28,11 @@ export interface PropertyFailure {
 }
 
 export function verdictText({
-  promise,
+  property,
   verdict = 'violated',
   found,
-}: Pick<PropertyFailure, 'promise' | 'verdict' | 'found'>): string {
-  return `the property ${JSON.stringify(promise)} ${verdict === 'violated' ? 'is' : 'was'} ${verdict}: ${found}`;
+}: Pick<PropertyFailure, 'property' | 'verdict' | 'found'>): string {
+  return `the property ${JSON.stringify(property)} ${verdict === 'violated' ? 'is' : 'was'} ${verdict}: ${found}`;
 }
 
 export function propertyFailureText(failure: PropertyFailure): string {
@@ -42,7 +42,7 @@ export function propertyFailureText(failure: PropertyFailure): string {
 /** A service that never came up is another failure than one that went down. */
 export function isSameFailure(one: PropertyFailure | undefined, other: PropertyFailure): boolean {
   return (
-    one?.promise === other.promise &&
+    one?.property === other.property &&
     one.never === other.never &&
     one.location === other.location &&
     one.ownMachine === other.ownMachine &&

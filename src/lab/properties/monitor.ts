@@ -322,7 +322,7 @@ export class Monitor {
     if (this.state.hasFailed) return;
     this.state.hasFailed = true;
     this.stop();
-    const failure = { promise: this.result.text, verdict, at: this.#world.now, found, ...more };
+    const failure = { property: this.result.text, verdict, at: this.#world.now, found, ...more };
     const untested = this.probe.untested?.();
     this.#onFailure(
       untested === undefined ? failure : { ...failure, verdict: 'not tested', found: untested },

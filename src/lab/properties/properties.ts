@@ -351,7 +351,7 @@ export class Properties {
   /** Records a property that could not be parsed. Nothing monitors it, so the run must not pass. */
   reject(text: string, reason: string): void {
     const at = this.#host.swarm.world.now;
-    this.#failures.push({ promise: text, verdict: 'not tested', at, found: reason, subject: 'last' });
+    this.#failures.push({ property: text, verdict: 'not tested', at, found: reason, subject: 'last' });
   }
 
   /** Gives every property its verdict after the last command. Lets virtual time pass as needed. */
@@ -434,7 +434,7 @@ export class Properties {
 
   #fail(failure: PropertyFailure, probed?: ProbedCondition): void {
     this.#failures.push(failure);
-    this.#failures.sort((a, b) => a.at - b.at || (a.promise < b.promise ? -1 : 1));
+    this.#failures.sort((a, b) => a.at - b.at || (a.property < b.property ? -1 : 1));
     this.onFailure(failure, probed);
     this.#host.addStoryLine('trouble', '', verdictText(failure));
   }
@@ -470,7 +470,13 @@ export class Properties {
     result.isJudged = true;
     if (found === undefined) return;
     const subject = subjectOf(conditionOf(property));
-    this.#abandoned.set(property.text, { promise: property.text, verdict: 'not tested', at, found, subject });
+    this.#abandoned.set(property.text, {
+      property: property.text,
+      verdict: 'not tested',
+      at,
+      found,
+      subject,
+    });
   }
 }
 

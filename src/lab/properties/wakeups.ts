@@ -1,4 +1,7 @@
 // Decides which monitors of a world are sampled after an event, so that the others cost nothing.
+//
+// A monitor follows one property, by reading a probe of its condition. A probe's value can change only with a fault,
+// with a new version of its source (such as the set of running containers), or when a time that it has named passes.
 
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import type { ChangeSource } from './conditions/probe.ts';
@@ -9,13 +12,15 @@ interface Group {
   /** Undefined for the probes that any event may change. */
   readonly source: ChangeSource | undefined;
   readonly monitors: Monitor[];
+  /** The version of the source when the monitors were last sampled. */
   seenVersion: number;
 }
 
 export class Wakeups {
   readonly #world: SwarmWorld;
   readonly #groups: Group[] = [];
-  #seenStruck = -1;
+  #seenFaultCount = 0;
+  #mustSampleAll = true;
   #sleepsUntil = Number.POSITIVE_INFINITY;
   #changes = 0;
 
@@ -41,22 +46,26 @@ export class Wakeups {
     monitor.onChange = () => {
       this.#changes += 1;
       this.#setAlarm(monitor);
-      // A monitor that has just started reads its probe next, which may ask for an alarm too.
-      this.#seenStruck = -1;
+      // A monitor that has just started has yet to read its probe, which may then ask for an earlier alarm.
+      this.#mustSampleAll = true;
     };
     monitor.onChange();
   }
 
   /** Call it after every event, and as soon as `sleepsUntil` has passed. */
   sample(): void {
-    const { now, struck } = this.#world;
-    const visitsAll = struck !== this.#seenStruck || now > this.#sleepsUntil;
-    this.#seenStruck = struck;
-    if (visitsAll) this.#sleepsUntil = Number.POSITIVE_INFINITY;
+    const { now, struck: faultCount } = this.#world;
+    const samplesAll = this.#mustSampleAll || faultCount !== this.#seenFaultCount || now > this.#sleepsUntil;
+    this.#mustSampleAll = false;
+    this.#seenFaultCount = faultCount;
+    // Each monitor sets its alarm again below.
+    if (samplesAll) this.#sleepsUntil = Number.POSITIVE_INFINITY;
     for (const group of this.#groups) {
-      const version = group.source?.version ?? group.seenVersion + 1;
-      if (!visitsAll && version === group.seenVersion) continue;
-      group.seenVersion = version;
+      if (group.source !== undefined) {
+        const { version } = group.source;
+        if (!samplesAll && version === group.seenVersion) continue;
+        group.seenVersion = version;
+      }
       for (const monitor of group.monitors) {
         monitor.sample();
         this.#setAlarm(monitor);
@@ -64,10 +73,11 @@ export class Wakeups {
     }
   }
 
+  /** Wakes up no later than the monitor's deadline, or than its probe asks for. */
   #setAlarm({ isActive, deadline, probe }: Monitor): void {
     if (!isActive) return;
     const alarm = Math.min(deadline, probe.inputs?.sleepsUntil ?? deadline);
-    // A probe that was unavailable has not renewed its alarm.
+    // A probe that cannot be read, as while no manager runs, has not renewed its alarm. So an expired one is ignored.
     const next = alarm < this.#world.now ? deadline : alarm;
     this.#sleepsUntil = Math.min(this.#sleepsUntil, next);
   }

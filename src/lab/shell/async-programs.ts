@@ -1,7 +1,7 @@
 // Programs that run simulations of their own, such as a campaign. Virtual time stands still while they work.
 
 import { until } from '../bash/processes.ts';
-import type { Call, Program } from '../bash/shell.ts';
+import type { Call, ShellProgram } from '../bash/shell.ts';
 
 /** Yields between pieces of work, and returns its exit code. */
 export type AsyncProgram = (call: Call) => AsyncGenerator<undefined, number, void>;
@@ -12,7 +12,7 @@ interface Job {
 }
 
 export class AsyncPrograms {
-  readonly programs: readonly (readonly [string, Program])[];
+  readonly programs: readonly (readonly [string, ShellProgram])[];
   readonly #jobs = new Set<Job>();
 
   constructor(programs: Readonly<Record<string, AsyncProgram>>) {

@@ -6,7 +6,7 @@ import { cleanPath } from '../../simulation/model/volume-options.ts';
 import { scriptFolder } from '../base/script-folder.ts';
 import { DiskSpace } from '../bash/disk-space.ts';
 import { Device, FileNode, FileTree, Folder } from '../bash/files.ts';
-import type { Call, Program } from '../bash/shell.ts';
+import type { Call, ShellProgram } from '../bash/shell.ts';
 import type { Session } from '../session/session.ts';
 import { BindSource } from './bind-source.ts';
 import { SwarmFolder } from './swarm-folder.ts';
@@ -65,7 +65,7 @@ export class MachineFiles {
    * Wraps a program so that it sees what containers have written to bind mounts, and its changes to those and
    * to a swarm folder reach the machine's disk. A rejected change makes it fail.
    */
-  withMachineDisks(name: string, program: Program): Program {
+  withMachineDisks(name: string, program: ShellProgram): ShellProgram {
     const commit = (call: Call, culprit: string): boolean => {
       const isReadOnly = call.shell.system.rejectWrite !== undefined;
       if (!isReadOnly) {

@@ -3,7 +3,7 @@
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import type { Keyboard } from '../bash/interact.ts';
 import { until } from '../bash/processes.ts';
-import type { Program, Shell, System } from '../bash/shell.ts';
+import type { Shell, ShellProgram, System } from '../bash/shell.ts';
 import type { Place } from '../bash/status-causes.ts';
 import type { Tools } from '../bash/tools/tools.ts';
 import type { Session } from '../session/session.ts';
@@ -51,7 +51,7 @@ export interface ProgramContext {
   /** The virtual time before which a `lab` command does not start. */
   readonly holdsLabUntil?: ((args: readonly string[]) => number) | undefined;
   /** Additional programs, by name. */
-  readonly programs?: readonly (readonly [string, Program])[];
+  readonly programs?: readonly (readonly [string, ShellProgram])[];
   /** For a script: the machine that `ssh` reaches in place of each real host. */
   readonly hostStandIns?: ReadonlyMap<string, string>;
   /** Records the commands of a script as a plan. */

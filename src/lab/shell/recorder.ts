@@ -5,7 +5,7 @@ import type { SwarmTypes } from '../../simulation/cluster/types.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import type { JournalEntry } from '../../simulation/sim/event.ts';
 import { absolute, Device, type FileTree, Inaccessible } from '../bash/files.ts';
-import type { Call, CommandFailure, Program } from '../bash/shell.ts';
+import type { Call, CommandFailure, ShellProgram } from '../bash/shell.ts';
 import { Input } from '../bash/streams.ts';
 import { statesProperty } from '../properties/lines.ts';
 import { isMutation } from '../session/plan/changes.ts';
@@ -38,7 +38,7 @@ export class Recorder {
   }
 
   /** Wraps a program so that its calls are recorded. */
-  program(name: string, program: Program): Program {
+  program(name: string, program: ShellProgram): ShellProgram {
     if (filePrograms.has(name)) return this.#fileProgram(name, program);
     if (!mutatingPrograms.has(name)) return program;
     const [session, recordLine] = [this.#session, this.#record.bind(this)];
@@ -89,7 +89,7 @@ export class Recorder {
   }
 
   /** The plan repeats the commands of a backup and does not embed it, because it depends on the seed. */
-  #fileProgram(name: string, program: Program): Program {
+  #fileProgram(name: string, program: ShellProgram): ShellProgram {
     return (call) => {
       const { args, shell } = call;
       this.#hasBackups ||= [shell.cwd, ...args].some((path) =>

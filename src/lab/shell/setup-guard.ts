@@ -2,7 +2,7 @@
 // default swarm, and could pass there.
 
 import { Exit, LimitExceeded } from '../bash/errors.ts';
-import type { Program, Shell } from '../bash/shell.ts';
+import type { Shell, ShellProgram } from '../bash/shell.ts';
 import type { LabSystem } from './system.ts';
 
 const setupCommands: ReadonlySet<string> = new Set(['cluster', 'seed', 'load-world']);
@@ -12,7 +12,7 @@ const setupCommands: ReadonlySet<string> = new Set(['cluster', 'seed', 'load-wor
  * @param main the script's top-level shell, which exits with the command's status; a failure in any other shell ends the run with 1
  */
 export function stopOnFailedSetup(system: LabSystem, main: Shell): void {
-  const guarded = (lab: Program): Program =>
+  const guarded = (lab: ShellProgram): ShellProgram =>
     function* (call) {
       const status = yield* lab(call);
       const [command = ''] = call.args;

@@ -6,7 +6,7 @@ import { scriptFolder } from '../base/script-folder.ts';
 import type { FileTree } from '../bash/files.ts';
 import { evaluate } from '../bash/interpreter.ts';
 import { Processes } from '../bash/processes.ts';
-import type { Interceptor, Program, Shell, System } from '../bash/shell.ts';
+import type { Interceptor, Shell, ShellProgram, System } from '../bash/shell.ts';
 import type { Place } from '../bash/status-causes.ts';
 import { launcherPrograms } from '../bash/tools/launchers.ts';
 import { filePrograms } from '../bash/tools/small-tools.ts';
@@ -62,7 +62,7 @@ export class LabSystem implements System {
   readonly onTrace: System['onTrace'];
   readonly #interrupt: Interrupt;
   readonly #history: () => readonly string[];
-  readonly #programs: ReadonlyMap<string, Program>;
+  readonly #programs: ReadonlyMap<string, ShellProgram>;
   readonly #recorder: Recorder | undefined;
 
   /**
@@ -79,7 +79,7 @@ export class LabSystem implements System {
     this.#interrupt = interrupt;
     this.#recorder = surroundings.recorder;
     this.files = sibling?.files ?? new MachineFiles(session);
-    const programs: readonly (readonly [string, Program])[] = [
+    const programs: readonly (readonly [string, ShellProgram])[] = [
       ['docker', dockerProgram(surroundings, this)],
       ['docker-compose', composeProgram(surroundings, this)],
       ['lab', labProgram(surroundings)],
@@ -132,7 +132,7 @@ export class LabSystem implements System {
 
   draw = (bound: number): number => this.session.random('script', bound);
 
-  program = (name: string): Program | undefined => {
+  program = (name: string): ShellProgram | undefined => {
     const program = this.#programs.get(name);
     return program && containingBugs(name, this.#recorder?.program(name, program) ?? program);
   };
@@ -153,7 +153,7 @@ const internalError = 70;
 const bugs: ReadonlySet<unknown> = new Set([Error, TypeError, ReferenceError, SyntaxError, URIError]);
 
 /** A bug in a program fails that command only. So does running out of memory at a terminal; a script is stopped for that. */
-function containingBugs(name: string, program: Program): Program {
+function containingBugs(name: string, program: ShellProgram): ShellProgram {
   return function* (call) {
     try {
       return yield* program(call);
@@ -169,7 +169,11 @@ function containingBugs(name: string, program: Program): Program {
   };
 }
 
-function failingOnRequest(name: string, program: Program, { failsCommand }: ProgramContext): Program {
+function failingOnRequest(
+  name: string,
+  program: ShellProgram,
+  { failsCommand }: ProgramContext,
+): ShellProgram {
   if (failsCommand === undefined) return program;
   return function* (call) {
     return failsCommand([name, ...call.args], call.shell.place) ? 1 : yield* program(call);
@@ -177,7 +181,7 @@ function failingOnRequest(name: string, program: Program, { failsCommand }: Prog
 }
 
 /** When its world is replaced, a program exits with 1, as if its connection had dropped. */
-function endingWithWorld(program: Program): Program {
+function endingWithWorld(program: ShellProgram): ShellProgram {
   return function* (call) {
     try {
       return yield* program(call);

@@ -1,7 +1,7 @@
 // The shape of every report, as data: the verdict, each cause once, the questions, and what was tried.
 // `text.ts` prints it, and `report/brief-html.ts` draws it.
 
-import type { Verdict } from '../sweep/judge.ts';
+import type { Verdict } from '../sweep/evidence.ts';
 
 export interface Brief {
   readonly verdict: Tag;

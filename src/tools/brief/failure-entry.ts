@@ -54,23 +54,23 @@ export function causeKey(found: RunFailure): string {
 
 export function propertyRows(failure: PropertyFailure, checked?: CheckedRun): readonly Row[] {
   if (checked?.diagnoses.explainsCount(failure))
-    return row('property', `${failure.promise}: violated at ${formatTime(failure.at)}`);
-  if (failure.promise === workloadSucceeds) return listRows('error', failure.found.split('\n'));
+    return row('property', `${failure.property}: violated at ${formatTime(failure.at)}`);
+  if (failure.property === workloadSucceeds) return listRows('error', failure.found.split('\n'));
   return listRows('property', failureLine(failure).split('\n'));
 }
 
 /** Such as `web.running >= 3: violated at 00:11.172: 2 of web run`. */
-export function failureLine({ promise, invariant, verdict, at, found }: PropertyFailure): string {
-  const name = invariant === undefined ? promise : `${promise} (${invariant})`;
+export function failureLine({ property, invariant, verdict, at, found }: PropertyFailure): string {
+  const name = invariant === undefined ? property : `${property} (${invariant})`;
   const result = verdict === 'not tested' ? verdict : `violated at ${formatTime(at)}`;
   return `${name}: ${result}: ${found}`;
 }
 
 function diagnosisOf({ failure, checked }: RunFailure): Diagnosis {
-  const { promise, verdict, location, ownMachine } = failure;
-  if (verdict === 'not tested') return { title: `"${promise}" was not tested.` };
+  const { property, verdict, location, ownMachine } = failure;
+  if (verdict === 'not tested') return { title: `"${property}" was not tested.` };
   if (location === undefined)
-    return checked?.diagnoses.of(failure) ?? { title: `"${promise}" does not hold.` };
+    return checked?.diagnoses.of(failure) ?? { title: `"${property}" does not hold.` };
   const title = `${location} fails.`;
   if (ownMachine !== undefined)
     return {
@@ -78,7 +78,7 @@ function diagnosisOf({ failure, checked }: RunFailure): Diagnosis {
       why: `Its commands go to ${ownMachine}, which the fault made unreachable.`,
       fix: `Retry the command, or send it to another manager. To keep faults away from that machine, add --spare ${ownMachine}.`,
     };
-  if (promise !== workloadSucceeds || checked?.run.session.faults.hasInjected !== true) {
+  if (property !== workloadSucceeds || checked?.run.session.faults.hasInjected !== true) {
     const stuck = checked && stuckService(checked.run.session);
     if (stuck === undefined) return { title };
     return { ...stuck, key: title, title: `${title} At the end of the run: ${stuck.title}` };

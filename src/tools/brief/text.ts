@@ -1,4 +1,10 @@
-// Prints a brief: wraps its prose and its table, colours it, and shortens it if it is long.
+// Prints a brief, the default report of every command: wraps its prose and its table, colours it, and shortens it if
+// it is long. Its parts are:
+//
+//   FAILED  shop: 1 error                  the verdict and the headline, which a table may follow
+//
+//   error 1  db starts without its data    an entry, with a tag and a title
+//     when  worker1 is lost                a row of that entry, with a label and a text
 
 import { type Colour, noColour, type Paint } from '../../lab/base/screen.ts';
 import { widthOf, wrapped } from '../../lab/base/wrap.ts';
@@ -17,7 +23,7 @@ export const plainLayout: Layout = { paint: noColour, columns: 100 };
 /** A brief with more lines in the plain layout is shortened. */
 const maxLines = 40;
 const gap = '  ';
-/** A table that is too wide keeps this many columns of the terminal for each of its own. */
+/** In characters. No text is wrapped more narrowly. */
 const minCellWidth = 10;
 const colours: Readonly<Record<Tag['tone'], Colour>> = { good: 'green', bad: 'red', partial: 'yellow' };
 
@@ -26,24 +32,29 @@ export function briefText(brief: Brief, layout: Layout = plainLayout): string {
 }
 
 /**
- * Takes the shorter forms of the entries, from the last to the second, until the brief fits. The first is shortened
- * only if it is a question, and last.
+ * Shortens the entries until the brief fits. The first one is the worst cause, and keeps its details. Only if it is a
+ * question is it shortened too, after all others.
  */
 function shortened(brief: Brief): Brief {
+  const laterOnesFromTheEnd = [...brief.entries.keys()].slice(1).reverse();
+  const shorter = withShorterForms(brief, laterOnesFromTheEnd);
+  return brief.entries[0]?.question === undefined ? shorter : withShorterForms(shorter, [0]);
+}
+
+/** Gives the entries at `indexes` their first shorter form, then their second, and so on. Stops when the brief fits. */
+function withShorterForms(brief: Brief, indexes: readonly number[]): Brief {
   const entries = [...brief.entries];
-  const forms = Math.max(0, ...entries.map(({ shorter = [] }) => shorter.length));
-  const shorten = (indexes: readonly number[]): void => {
-    for (let form = 0; form < forms; form++) {
-      for (const i of indexes) {
-        const entry = entries[i];
-        if (entry === undefined || linesOf({ ...brief, entries }, plainLayout).length <= maxLines) return;
-        entries[i] = { ...entry, rows: entry.shorter?.[form] ?? entry.rows };
-      }
+  const result = { ...brief, entries };
+  const formCount = Math.max(0, ...entries.map(({ shorter = [] }) => shorter.length));
+  for (let form = 0; form < formCount; form++) {
+    for (const i of indexes) {
+      if (linesOf(result, plainLayout).length <= maxLines) return result;
+      const entry = entries[i];
+      const rows = entry?.shorter?.[form];
+      if (entry !== undefined && rows !== undefined) entries[i] = { ...entry, rows };
     }
-  };
-  shorten([...entries.keys()].slice(1).reverse());
-  if (entries[0]?.question !== undefined) shorten([0]);
-  return { ...brief, entries };
+  }
+  return result;
 }
 
 function linesOf(brief: Brief, layout: Layout): readonly string[] {
@@ -67,7 +78,7 @@ function footerLines(parts: readonly string[], { columns }: Layout): readonly st
 /** Entries that have only a title stand together. */
 function entryLines(entry: Entry, previous: Entry | undefined, layout: Layout): readonly string[] {
   const lines = [...titleLines(entry, layout), ...rowLines(entry.rows, layout)];
-  const isApart = previous !== undefined && previous.rows.length + entry.rows.length > 0;
+  const isApart = previous !== undefined && (previous.rows.length > 0 || entry.rows.length > 0);
   return isApart ? ['', ...lines] : lines;
 }
 
@@ -107,27 +118,33 @@ function tableLines(table: Table, { paint, columns }: Layout): readonly string[]
   });
 }
 
-/** Narrows the widest columns until the table fits, but only the first below its longest word. */
-function columnWidths(table: Table, available: number): readonly number[] {
+/**
+ * Narrows the widest column, a character at a time, until the table fits or each is as narrow as its longest word. If
+ * that is not enough, the first column gives up the rest: a cell that is too wide for it gets a line of its own.
+ */
+function columnWidths(table: Table, terminalWidth: number): readonly number[] {
   const columns = (table[0] ?? []).map((_, i) => {
     const texts = table.map((row) => printable(row[i] ?? ''));
     const narrowed = texts.flatMap((text) => proseLines(text, minCellWidth));
-    return { width: Math.max(...texts.map(widthOf)), least: Math.max(...narrowed.map(widthOf)) };
+    return { width: Math.max(...texts.map(widthOf)), minWidth: Math.max(...narrowed.map(widthOf)) };
   });
-  const excess = (): number => columns.reduce((sum, { width }) => sum + gap.length + width, -available);
-  while (excess() > 0) {
-    const [widest] = columns.filter(({ width, least }) => width > least).sort((a, b) => b.width - a.width);
+  let excess = columns.reduce((sum, { width }) => sum + gap.length + width, 0) - terminalWidth;
+  while (excess > 0) {
+    const [widest] = columns
+      .filter(({ width, minWidth }) => width > minWidth)
+      .sort((a, b) => b.width - a.width);
     if (widest === undefined) break;
     widest.width -= 1;
+    excess -= 1;
   }
   const [first] = columns;
-  if (first !== undefined && excess() > 0 && first.width - excess() >= minCellWidth) first.width -= excess();
+  if (first !== undefined && excess > 0 && first.width - excess >= minCellWidth) first.width -= excess;
   return columns.map(({ width }) => width);
 }
 
 /**
  * A hidden value is masked first, because colours or other cells may come between its parts. Each line is escaped
- * again, because wrapping can move a `::` to its start.
+ * again, because wrapping can move a `::` to its start, which GitHub Actions would take as a command.
  */
 function proseLines(text: string, columns: number): readonly string[] {
   return wrapped(printable(masked(text)), Math.max(minCellWidth, columns))

@@ -77,7 +77,7 @@ export async function counterexampleOf(
     const confirmed = await confirm(subject, { ...found, schedule });
     return confirmed && { ...confirmed, larger: failing.slice(1), focus };
   };
-  return (await shrinkWith(found.failure.promise)) ?? (await shrinkWith(undefined));
+  return (await shrinkWith(found.failure.property)) ?? (await shrinkWith(undefined));
 }
 
 /** Repeats a run with all properties. Undefined if it does not fail in the same way. */
@@ -120,7 +120,7 @@ export function eventLimitOf({ run }: CheckedRun): EventLimit {
 }
 
 /** When the property's current outage began; undefined if it has none. */
-function outageOf({ properties }: Session, { promise }: PropertyFailure): number | undefined {
-  const outage = properties.results.find(({ text }) => text === promise)?.outages.at(-1);
+function outageOf({ properties }: Session, { property }: PropertyFailure): number | undefined {
+  const outage = properties.results.find(({ text }) => text === property)?.outages.at(-1);
   return outage?.to === undefined ? outage?.from : undefined;
 }

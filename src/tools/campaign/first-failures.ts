@@ -24,12 +24,12 @@ function lostOwnMachine({ broken }: SeedOutcome): boolean {
 }
 
 function failureKey({ broken }: SeedOutcome): unknown {
-  return broken?.ownMachine ?? [broken?.promise, broken?.location];
+  return broken?.ownMachine ?? [broken?.property, broken?.location];
 }
 
 /** Equal for seeds that lack the quorum, or whose tasks wait for the same machines. Any other seed has its own. */
 function causeKey(outcome: SeedOutcome): unknown {
-  const violation = violationsOf(outcome).find(({ property }) => property === outcome.broken?.promise);
+  const violation = violationsOf(outcome).find(({ property }) => property === outcome.broken?.property);
   if (violation?.causeKind === 'no quorum' || violation?.causeKind === 'no node')
     return [violation.causeKind, violation.waitsFor];
   return outcome.run;

@@ -5,7 +5,7 @@ import { allowanceOf, limitsOutages, reactionTime } from '../../lab/properties/r
 import { endOf, type FaultSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import { disconnects } from '../../simulation/faults/inject.ts';
 import { type FaultKind, type FaultName, faultKinds, usualName } from '../../simulation/faults/kinds.ts';
-import type { PropertyEvidence } from '../sweep/judge.ts';
+import type { PropertyEvidence } from '../sweep/evidence.ts';
 import { type CoverageTable, coverageTable } from './coverage-table.ts';
 
 /** The machines of the swarm, and those of each zone or rack by its label, such as `zone=a`. */

@@ -2,9 +2,11 @@
 // `swarmlab campaign merge` reads it.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { checkPlan } from '../../lab/session/plan/read.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
+import { withKeysRenamed } from '../io/json-keys.ts';
 import { damagedText, type Output, type ShardFormat, type SummaryLine } from '../sweep/merge.ts';
 import type { Observation, RunVerdict } from '../sweep/outcome.ts';
 import { type SeedOutcome, verdictOfFailure } from './outcome.ts';
@@ -15,6 +17,12 @@ export const campaignFormat: ShardFormat<SeedOutcome, RunRecord> = {
   sweeps: 'campaigns',
   read: readOutput,
 };
+
+/** The line of a seed, or of a run of a client program. */
+export function outcomeLine<Outcome extends { readonly broken?: PropertyFailure }>(outcome: Outcome): string {
+  const broken = outcome.broken && withKeysRenamed(outcome.broken, { property: 'promise' });
+  return JSON.stringify({ ...outcome, broken });
+}
 
 /**
  * When files are concatenated, a result that is cut off shares its line with the first result of the next
@@ -48,7 +56,7 @@ export function readOutcomes(text: string, file: string): readonly SeedOutcome[]
 
 function resultIn(text: string): SeedOutcome | SummaryLine<RunRecord> | undefined {
   try {
-    const data: unknown = JSON.parse(text);
+    const data = parsedLine(text);
     if (isOutcome(data)) {
       if (data.plan !== undefined) checkPlan(data.plan);
       if (data.schedule !== undefined) parseSchedule('schedule', data.schedule);
@@ -63,6 +71,12 @@ function resultIn(text: string): SeedOutcome | SummaryLine<RunRecord> | undefine
   }
 }
 
+function parsedLine(text: string): unknown {
+  const data: unknown = JSON.parse(text);
+  if (!isRecord(data) || !isRecord(data.broken)) return data;
+  return { ...data, broken: withKeysRenamed(data.broken, { promise: 'property' }) };
+}
+
 /** The line of a seed, as any release has written it. */
 type SeedLine = Omit<SeedOutcome, 'run' | 'properties' | 'workload'> &
   Partial<Pick<SeedOutcome, 'run' | 'workload'>> & { readonly properties?: readonly Observation[] };
@@ -75,7 +89,7 @@ function isOutcome(data: unknown): data is SeedLine {
   if (!Array.isArray(properties) || !properties.every(isObservation)) return false;
   if (faults !== undefined && !isFaultCounts(faults)) return false;
   return (
-    passed || (isRecord(broken) && typeof broken.promise === 'string' && (plan ?? schedule) !== undefined)
+    passed || (isRecord(broken) && typeof broken.property === 'string' && (plan ?? schedule) !== undefined)
   );
 }
 
@@ -100,11 +114,11 @@ function withVerdicts(line: SeedLine): SeedOutcome {
     broken === undefined || isBroken
       ? verdictOfFailure(broken)
       : { verdict: 'not judged', cause: `the run ended first: ${broken.found}` };
-  const isProperty = properties.some(({ property }) => property === broken?.promise);
+  const isProperty = properties.some(({ property }) => property === broken?.property);
   return {
     ...line,
     run: line.run ?? seed,
-    properties: properties.map((each) => ({ ...verdictOf(each.property === broken?.promise), ...each })),
+    properties: properties.map((each) => ({ ...verdictOf(each.property === broken?.property), ...each })),
     workload: line.workload ?? verdictOf(!isProperty),
   };
 }

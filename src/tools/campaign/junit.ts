@@ -10,9 +10,9 @@ export function junitText(
   { outcomes, problems }: Pick<CampaignSummary, 'outcomes' | 'problems'>,
   replayOf: (outcome: SeedOutcome) => string | undefined,
 ): string {
-  const failureOf = (outcome: SeedOutcome, { promise, verdict, found }: PropertyFailure): string => {
+  const failureOf = (outcome: SeedOutcome, { property, verdict, found }: PropertyFailure): string => {
     const replay = replayOf(outcome);
-    return `${promise}: ${verdict === 'not tested' ? 'not tested: ' : ''}${found}${replay === undefined ? '' : `\nRun it again: ${replay}`}`;
+    return `${property}: ${verdict === 'not tested' ? 'not tested: ' : ''}${found}${replay === undefined ? '' : `\nRun it again: ${replay}`}`;
   };
   return suiteText([
     ...outcomes.map((outcome) => ({

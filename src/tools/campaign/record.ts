@@ -1,4 +1,5 @@
-// The keys of a campaign's summary line from which `merge` makes its report.
+// What each shard of a campaign says about the campaign, in the last line of its `--json` output.
+// `swarmlab campaign merge` builds its report from these fields, without the user's files.
 
 import { isRecord } from '../../simulation/model/is-record.ts';
 import type { Assumption } from '../project/assumptions.ts';
@@ -7,8 +8,9 @@ import type { ProjectAddress } from '../project/routes/addresses.ts';
 import { isShardRecord, type ShardRecord } from '../sweep/shard.ts';
 import type { Inventory } from './gaps.ts';
 
+/** One invocation of `swarmlab campaign`. */
 export interface RunRecord extends ShardRecord {
-  /** The file that each run begins with. Absent if whole swarms are generated. */
+  /** The workload's file or, for `--swarm FILE` alone, that file. Absent if whole swarms are generated. */
   readonly file?: string;
   /** Absent in releases before 0.4.0. */
   readonly test?: TestRecord;
@@ -17,19 +19,22 @@ export interface RunRecord extends ShardRecord {
   readonly addresses?: readonly ProjectAddress[];
 }
 
+/** What was tested. */
 export interface TestRecord {
   readonly properties: readonly string[];
   readonly invariants: boolean;
-  /** Both only with a file: its hash, and its swarm. */
+  /** A hash of the workload. Absent if whole swarms are generated. */
   readonly source?: string;
+  /** The machines and zones of the workload's swarm. Absent if whole swarms are generated. */
   readonly inventory?: Inventory;
-  /** Only for a stack file or a real swarm: its flags. `file` is the swarm's if there is no stack file. */
+  /** The flags with which a stack file, or the file of `--swarm`, was read. Absent for other workloads. */
   readonly stack?: SourceOptions;
 }
 
-/** The file that the command line has named. Undefined for the services of a real swarm. */
+/** The file argument of the command. Undefined if it had only `--swarm FILE`. */
 export function namedFile({ file, test }: Pick<RunRecord, 'file' | 'test'>): string | undefined {
-  return file === test?.stack?.swarm ? undefined : file;
+  const isSwarmFile = file === test?.stack?.swarm;
+  return isSwarmFile ? undefined : file;
 }
 
 export function isRunRecord(data: unknown): data is RunRecord {

@@ -60,8 +60,8 @@ export async function replayOfPlan(
   return { plan, checked, failure: broken, replay, details };
 }
 
-function savedScriptCommand(plan: Plan, { promise, invariant }: PropertyFailure, run: string): string {
-  const file = saveReplay(invariant ?? promise, scriptText(plan), 'sh');
+function savedScriptCommand(plan: Plan, { property, invariant }: PropertyFailure, run: string): string {
+  const file = saveReplay(invariant ?? property, scriptText(plan), 'sh');
   return `${run} ${file.word}${invariant === undefined ? '' : ' --invariants'}${file.remark}`;
 }
 

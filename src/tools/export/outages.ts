@@ -49,7 +49,7 @@ function outagesIn({ properties: { results, failures } }: Session): Outages {
   const lengths = new Map<string, OutageLength>();
   for (const { text, operator, isJudged } of results) {
     const outages = results.flatMap((each) => (each.text === text ? each.outages : []));
-    const failure = failures.find(({ promise }) => promise === text);
+    const failure = failures.find(({ property }) => property === text);
     if (failure !== undefined) {
       if (failure.verdict !== 'not tested' && outages.some(({ to }) => to === undefined))
         lengths.set(text, 'endless');

@@ -222,7 +222,7 @@ async function failureText(
 
 /** Whether only the end of a run shows the violation. A shell has none. */
 function needsEnd({ failure, checked }: Counterexample): boolean {
-  const result = checked.run.session.properties.results.find(({ text }) => text === failure.promise);
+  const result = checked.run.session.properties.results.find(({ text }) => text === failure.property);
   return result !== undefined && (!limitsOutages(result) || failure.never === true);
 }
 

@@ -22,7 +22,7 @@ export interface FailedCondition {
   readonly damage?: Damage;
 }
 
-/** How far `isOnItsWay` looks ahead. */
+/** How far `isReachedByWaiting` looks ahead. */
 export const lookAhead = 2 * minute;
 /** How long a repair must hold. A task that keeps crashing also runs for a moment. */
 const repairDuration = 30 * second;
@@ -81,7 +81,7 @@ export class Goal {
   }
 
   /** Whether the goal is reached within `limit` if the learner only waits. */
-  isOnItsWay(limit = lookAhead): boolean {
+  isReachedByWaiting(limit = lookAhead): boolean {
     const sandbox = this.#sandbox;
     const damage = this.#safeguard?.damage();
     const [first] = this.#conditions;

@@ -315,13 +315,15 @@ export class LessonPlayer {
 
   /** Whether the learner's own commands reach the goal within two minutes, so that the suggested ones are not needed. */
   isOnItsWay(): boolean {
-    return this.#hasOwnCommands && this.goal.isOnItsWay();
+    return this.#hasOwnCommands && this.goal.isReachedByWaiting();
   }
 
   /** Whether waiting cannot help: a suggested command has failed, or a repair has destroyed something. */
   get isStuck(): boolean {
     if (this.#state.phase !== 'working') return false;
-    return this.goal.isLost || (this.#commandError !== undefined && !this.goal.isOnItsWay(stepTimeout));
+    return (
+      this.goal.isLost || (this.#commandError !== undefined && !this.goal.isReachedByWaiting(stepTimeout))
+    );
   }
 
   /** The virtual time after which a wait for the goal gives up. */
@@ -329,7 +331,7 @@ export class LessonPlayer {
     if (this.#state.phase !== 'working') return stepTimeout;
     if (this.isStuck) return 0;
     const isAsWritten = this.#ownCommands.length === 0 && !this.isSolutionHidden;
-    return isAsWritten || this.goal.isOnItsWay(stepTimeout) ? stepTimeout : hopelessWait;
+    return isAsWritten || this.goal.isReachedByWaiting(stepTimeout) ? stepTimeout : hopelessWait;
   }
 
   /** Advances time until the typed commands have ended, for at most `stepTimeout`. @returns whether they have */

@@ -3,7 +3,7 @@
 import { scriptFolder } from '../../lab/base/script-folder.ts';
 import { runShellToExit } from '../../lab/bash/lifecycle.ts';
 import { createShell, runText } from '../../lab/bash/programs.ts';
-import type { Program, Shell, System } from '../../lab/bash/shell.ts';
+import type { Shell, ShellProgram, System } from '../../lab/bash/shell.ts';
 import { Capture, TextInput } from '../../lab/bash/streams.ts';
 import { Tools } from '../../lab/bash/tools/tools.ts';
 import { replayUntil } from '../../lab/explain/replay.ts';
@@ -99,7 +99,7 @@ export class Sandbox {
   condition(command: string): CommandResult {
     let rejection: string | undefined;
     const writable = this.#writableSystem();
-    const probing = (name: string): Program | undefined => {
+    const probing = (name: string): ShellProgram | undefined => {
       const program = writable.program(name);
       return (
         program &&

@@ -20,8 +20,8 @@ import { isSaved, type SeedOutcome, violationsOf } from '../campaign/outcome.ts'
 import type { CampaignSummary } from '../campaign/summary.ts';
 import { tableNotes } from '../project/routes/answers.ts';
 import { remedies } from '../run/diagnosis/diagnosis.ts';
+import type { PropertyEvidence } from '../sweep/evidence.ts';
 import { marginOf, rounded } from '../sweep/evidence-text.ts';
-import type { PropertyEvidence } from '../sweep/judge.ts';
 import { campaignAddresses } from './address-content.ts';
 import { namedTogether } from './property-names.ts';
 
@@ -65,7 +65,7 @@ export function campaignBrief(
 function entryOf(found: SeedFailure): Entry {
   const { checked, failure, outcome, replay } = found;
   if (checked !== undefined) return failureEntry(found, replay);
-  const { cause, causeKind } = violationsOf(outcome).find((each) => each.property === failure.promise) ?? {};
+  const { cause, causeKind } = violationsOf(outcome).find((each) => each.property === failure.property) ?? {};
   return failureEntry(found, replay, [
     ...propertyRows(failure),
     ...faultRows(parseSchedule('schedule', outcome.schedule ?? 'none')),
@@ -78,7 +78,7 @@ function otherViolations(
   properties: readonly PropertyEvidence[],
   failures: readonly SeedFailure[],
 ): readonly Row[] {
-  const shown = groupsOf(failures, causeKey).map(([{ failure }]) => failure.promise);
+  const shown = groupsOf(failures, causeKey).map(([{ failure }]) => failure.property);
   const others = properties.filter((each) => each.verdict === 'violated' && !shown.includes(each.property));
   const names = namedTogether(others).map(({ name }) => name);
   return row('also violated', atMost(maxHeld, names).join('; '));

@@ -7,8 +7,8 @@ import { type SeedOutcome, violationsOf } from '../campaign/outcome.ts';
 import type { CampaignSummary } from '../campaign/summary.ts';
 import { causeKinds } from '../run/cause.ts';
 import { exportHint } from '../run/command-line.ts';
+import type { PropertyEvidence } from '../sweep/evidence.ts';
 import { observedText, rounded } from '../sweep/evidence-text.ts';
-import type { PropertyEvidence } from '../sweep/judge.ts';
 import { campaignAddresses } from './address-content.ts';
 import { caveatSections } from './caveat-content.ts';
 import { listed, type RunEntry, type Section } from './content.ts';
@@ -26,10 +26,11 @@ export type ReplayOf = (outcome: SeedOutcome) => string | undefined;
 export function campaignContent(summary: CampaignSummary, replayOf: ReplayOf): CampaignContent {
   const { verdict, run, outcomes, failed, properties, gaps, scope, caveats } = summary;
   const others = failed.filter(
-    ({ broken }) => properties.length > 0 && !properties.some(({ property }) => property === broken?.promise),
+    ({ broken }) =>
+      properties.length > 0 && !properties.some(({ property }) => property === broken?.property),
   );
   const own = others.filter(({ broken }) => broken?.ownMachine !== undefined);
-  const placeOf = ({ broken }: SeedOutcome) => (broken ? [broken.location ?? broken.promise] : []);
+  const placeOf = ({ broken }: SeedOutcome) => (broken ? [broken.location ?? broken.property] : []);
   const slowest = slowestRun(outcomes, replayOf);
   const [columns = [], ...counts] = gaps ? coverageCells(gaps.table) : [];
   const details: readonly Section[] = [

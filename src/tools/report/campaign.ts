@@ -13,8 +13,8 @@ import { checkTest, type Subject } from '../run/check-test.ts';
 import { playCommandLine } from '../run/command-line.ts';
 import { planWorkload } from '../run/plan-workload.ts';
 import { withCaveatCount } from '../sweep/caveat-text.ts';
+import type { PropertyEvidence } from '../sweep/evidence.ts';
 import { rounded } from '../sweep/evidence-text.ts';
-import type { PropertyEvidence } from '../sweep/judge.ts';
 import { briefHtml } from './brief-html.ts';
 import type { CampaignContent } from './campaign-content.ts';
 import { histogram } from './histogram.ts';
@@ -112,10 +112,10 @@ async function counterexample(finding: Finding, summary: CampaignReport): Promis
   const { chart, failure } = await rerun(runOf(finding, summary), (each) =>
     isSameFailure(each, finding.failure),
   );
-  const { promise, verdict = 'violated', found } = failure ?? finding.failure;
+  const { property, verdict = 'violated', found } = failure ?? finding.failure;
   const shrunk = isShrunk ? 'shrunk' : 'not shrunk';
   return plate(
-    html`<h3>${badge(verdict)} ${promise}</h3><p>Seed ${seed}: ${found}</p>`,
+    html`<h3>${badge(verdict)} ${property}</h3><p>Seed ${seed}: ${found}</p>`,
     chart,
     rows([
       [`Faults, ${shrunk}`, schedule !== undefined && preformatted(schedule.replaceAll('; ', '\n'))],
@@ -230,7 +230,7 @@ function recoveries(
   const times = outcomes.flatMap(own).flatMap(({ outages }) => outages);
   const passed = outcomes.filter((outcome) => outcome.passed && own(outcome).length > 0).length;
   const violated = outcomes.filter(
-    ({ broken }) => broken?.promise === property && broken.verdict !== 'not tested',
+    ({ broken }) => broken?.property === property && broken.verdict !== 'not tested',
   ).length;
   const failures = violated > 0 ? ` It was violated in ${count(violated, 'seed')}.` : '';
   if (times.length > 0) {

@@ -1,7 +1,7 @@
 // What the report of a sweep says, as data. `text.ts` prints it, and `sections.ts` draws it.
 
 import type { AddressAnswer } from '../project/routes/answers.ts';
-import type { Verdict } from '../sweep/judge.ts';
+import type { Verdict } from '../sweep/evidence.ts';
 
 /** One without items is left out. */
 export type Section = { readonly heading: string } & (

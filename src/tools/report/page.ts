@@ -1,7 +1,7 @@
 // The frame of every report, and the parts that they share.
 
 import { release } from '../../lab/base/release.ts';
-import type { Verdict } from '../sweep/judge.ts';
+import type { Verdict } from '../sweep/evidence.ts';
 import { type Content, type Html, html } from './html.ts';
 import { style } from './style.ts';
 

@@ -50,8 +50,8 @@ export async function rerun(
   const failure = [checked.broken ?? [], session.properties.failures].flat().find(isExpected);
   if (timeline === undefined || failure === undefined)
     return withoutTimeline('the run did not fail in the same way again');
-  const { promise, verdict = 'violated', at } = failure;
-  const property = session.properties.results.findLast(({ text }) => text === promise);
+  const { verdict = 'violated', at } = failure;
+  const property = session.properties.results.findLast(({ text }) => text === failure.property);
   return { chart: timelineChart(timeline(), { verdict, at, property }), failure };
 }
 

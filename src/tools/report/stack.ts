@@ -21,7 +21,7 @@ interface Source extends Pick<TextOptions, 'file' | 'args'> {
 
 export function stackHtml(result: ResultWithFixes, source: Source): string {
   const [verdict, summary] = headline(result);
-  const findings = result.weaknesses.map((finding, i) => findingPlate(finding, i + 1, result, source));
+  const findings = result.findings.map((finding, i) => findingPlate(finding, i + 1, result, source));
   const accept = acceptRow(result);
   return page(
     {

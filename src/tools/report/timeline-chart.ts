@@ -18,7 +18,7 @@ import {
   type Replicas,
   type RequestCounts,
   requestPeriod,
-  type Step,
+  type TimedValue,
   type Timeline,
   type TimelineEvent,
 } from './timeline.ts';
@@ -127,7 +127,7 @@ function bar(
 }
 
 /** A value that lasts no time is kept: it may be the one that violates a property. */
-function spansOf<T>(steps: readonly Step<T>[], axis: Axis): readonly Span<T>[] {
+function spansOf<T>(steps: readonly TimedValue<T>[], axis: Axis): readonly Span<T>[] {
   return steps
     .map(({ at, value }, i) => ({
       from: Math.max(at, axis.from),

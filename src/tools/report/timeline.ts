@@ -18,7 +18,7 @@ import type { SimEvent } from '../../simulation/sim/event.ts';
 import type { Watcher } from '../../simulation/sim/watcher.ts';
 
 /** A value that lasts until the next step. */
-export interface Step<T> {
+export interface TimedValue<T> {
   readonly at: number;
   readonly value: T;
 }
@@ -54,9 +54,9 @@ export interface Timeline {
   readonly faults: readonly ScheduledFault[];
   /** The commands, faults and repairs outside the schedule. */
   readonly events: readonly TimelineEvent[];
-  readonly leaders: readonly Step<Leader>[];
+  readonly leaders: readonly TimedValue<Leader>[];
   /** By service. Jobs are left out. */
-  readonly replicas: ReadonlyMap<string, readonly Step<Replicas>[]>;
+  readonly replicas: ReadonlyMap<string, readonly TimedValue<Replicas>[]>;
   /** The requests that have ended: by their service or port, and by the period in which they were sent. */
   readonly requests: ReadonlyMap<string, ReadonlyMap<number, Readonly<RequestCounts>>>;
 }
@@ -86,8 +86,8 @@ export function recordTimeline(session: Session): () => Timeline {
 class Recorder implements Watcher<SwarmTypes> {
   readonly start: number;
   readonly faults: TimelineEvent[] = [];
-  readonly leaders: Step<Leader>[] = [];
-  readonly replicas = new Map<string, Step<Replicas>[]>();
+  readonly leaders: TimedValue<Leader>[] = [];
+  readonly replicas = new Map<string, TimedValue<Replicas>[]>();
   readonly requests = new Map<string, Map<number, RequestCounts>>();
   readonly #swarm: Swarm;
   /** By service, as the managers last knew it. */
@@ -136,7 +136,7 @@ class Recorder implements Watcher<SwarmTypes> {
     }
   }
 
-  #step<T>(steps: Step<T>[], value: T): void {
+  #step<T>(steps: TimedValue<T>[], value: T): void {
     const last = steps.at(-1);
     if (last === undefined || !equalData(last.value, value)) steps.push({ at: this.#swarm.world.now, value });
   }

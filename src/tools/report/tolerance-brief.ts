@@ -103,7 +103,7 @@ export async function diagnosed(
     const failure =
       answer.property === workloadProperty
         ? checked.workloadFailure
-        : checked.run.session.properties.failures.find(({ promise }) => promise === answer.property);
+        : checked.run.session.properties.failures.find(({ property }) => property === answer.property);
     if (failure === undefined) continue;
     const culprit = await findCulprit(runner.subject, checked, failure);
     all.push([
@@ -120,8 +120,8 @@ async function failsAlone(
   { seed, faults, replay }: Counterexample,
   failure: PropertyFailure,
 ): Promise<boolean> {
-  if (shortReplay(replay, failure.promise) === shortReplay(replay)) return false;
-  const { broken } = await new Runner({ ...subject, properties: [failure.promise] }).runTimed(seed, faults);
+  if (shortReplay(replay, failure.property) === shortReplay(replay)) return false;
+  const { broken } = await new Runner({ ...subject, properties: [failure.property] }).runTimed(seed, faults);
   return isSameFailure(broken, failure);
 }
 
@@ -164,7 +164,7 @@ function entryOf(
   const found = failures?.get(example);
   if (found !== undefined) {
     const isExplained = found.checked?.diagnoses.of(found.failure)?.why !== undefined;
-    const repeat = found.failsAlone ? shortReplay(replay, found.failure.promise) : replay;
+    const repeat = found.failsAlone ? shortReplay(replay, found.failure.property) : replay;
     return failureEntry(found, repeat, [...observed, ...row('observed', !isExplained && cause)]);
   }
   return {

@@ -89,7 +89,7 @@ async function fileSections(
     const { answer, example } = cause.shown;
     const { chart } = await rerun(
       subject && underSchedule(subject, example.seed, example.faults),
-      ({ promise, at }) => promise === answer.property && at === example.at,
+      ({ property, at }) => property === answer.property && at === example.at,
     );
     extras.set(cause, {
       ...extras.get(cause),

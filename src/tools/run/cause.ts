@@ -56,11 +56,11 @@ export function causeOf(
 
 /** What was observed, and for a service what keeps Swarm from restoring it. */
 function explained(
-  { promise, found, verdict, never }: PropertyFailure,
+  { property, found, verdict, never }: PropertyFailure,
   probed: ProbedCondition | undefined,
   { swarm, properties, inspector }: Session,
 ): Cause {
-  const { service: named, within = 0 } = properties.results.find(({ text }) => text === promise) ?? {};
+  const { service: named, within = 0 } = properties.results.find(({ text }) => text === property) ?? {};
   const service = probed?.probe.brokenAt?.() ?? named;
   const quorum = quorumProbe(swarm);
   if (verdict === 'not tested') return { cause: found };

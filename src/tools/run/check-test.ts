@@ -65,7 +65,7 @@ export function checkSubject(
   return checkTest({ workload, properties, ...run }, { ...options, ...settings, sharesSometimes: true });
 }
 
-/** The `promise` of a failure that is the workload's own: an exit code, an exception or a limit. */
+/** The `property` of a failure that is the workload's own: an exit code, an exception or a limit. */
 export const workloadSucceeds = 'the workload succeeds';
 
 /** @throws as `runTest` */
@@ -110,7 +110,7 @@ export async function checkTest(
     diagnoses,
     broken: run.error === undefined ? (failures[0] ?? own) : own,
     // A property that is malformed has no monitor.
-    workloadFailure: own ?? failures.find(({ promise }) => !results.some(({ text }) => text === promise)),
+    workloadFailure: own ?? failures.find(({ property }) => !results.some(({ text }) => text === property)),
     ...endOfRun,
     faults: withRequestFaults(counter.counts, run.session.faults.requests.injected),
     causeOf: (failure) => causes.get(failure) ?? { cause: failure.found },
@@ -149,17 +149,17 @@ function workloadFailureOf({
   if (failure === undefined) {
     const { problem } = session.faults;
     const untested = { verdict: 'not tested', at: now, subject: 'last' } as const;
-    if (problem !== undefined) return { promise: 'the fault schedule', ...untested, found: problem };
+    if (problem !== undefined) return { property: 'the fault schedule', ...untested, found: problem };
     if (strictProblem === undefined) return undefined;
-    return { promise: 'everything is simulated', ...untested, found: strictProblem };
+    return { property: 'everything is simulated', ...untested, found: strictProblem };
   }
   if (location === undefined)
-    return { promise: 'every line can be typed', ...violated, found: failure.message };
+    return { property: 'every line can be typed', ...violated, found: failure.message };
   const ownMachine = session.swarm.machines[0]?.name ?? '';
   const isOwn = session.faults.madeUnreachable(ownMachine, failure.at ?? workloadEnd);
   const cause = session.faults.hasInjected ? 'because of a fault' : 'without an injected fault';
   return {
-    promise: workloadSucceeds,
+    property: workloadSucceeds,
     ...violated,
     found: `${location} fails ${cause}: ${failure.message}`,
     location,
@@ -168,7 +168,7 @@ function workloadFailureOf({
 }
 
 function failureOfAssertion({ command, verdict, at, message, place }: Check): PropertyFailure {
-  const failure = { promise: command, verdict, at, found: message, subject: 'last' };
+  const failure = { property: command, verdict, at, found: message, subject: 'last' };
   if (place === undefined) return failure;
   const location = `${place.file}: line ${place.line}`;
   return { ...failure, found: `${location}: ${message}`, location };
@@ -178,9 +178,9 @@ function failureOfAssertion({ command, verdict, at, message, place }: Check): Pr
 export function failureOfError(error: unknown, at: number): PropertyFailure {
   const violated = { verdict: 'violated', at, subject: 'last' } as const;
   if (error instanceof BrokenInvariant)
-    return { promise: error.invariant, invariant: error.id, ...violated, found: error.details };
-  if (error instanceof TooLong) return { promise: 'the run ends', ...violated, found: 'it was stopped' };
+    return { property: error.invariant, invariant: error.id, ...violated, found: error.details };
+  if (error instanceof TooLong) return { property: 'the run ends', ...violated, found: 'it was stopped' };
   const [found = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
-  const promise = error instanceof ScenarioFailure ? 'every line can be typed' : 'the simulation goes on';
-  return { promise, ...violated, found };
+  const property = error instanceof ScenarioFailure ? 'every line can be typed' : 'the simulation goes on';
+  return { property, ...violated, found };
 }

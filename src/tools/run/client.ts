@@ -9,7 +9,7 @@ import { hour, millisecond, second } from '../../simulation/model/duration.ts';
 export type Client = (swarm: ServedSwarm) => Promise<unknown>;
 
 /** A program of the host as a workload. It is started once per run, with `DOCKER_HOST` set to that run's swarm. */
-export interface Program {
+export interface HostProgram {
   /** The file and its arguments. No shell reads them. */
   readonly command: readonly string[];
   /** The machine of `DOCKER_HOST`. Default: the first one. */

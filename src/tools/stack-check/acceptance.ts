@@ -10,19 +10,19 @@ import { applyChanges } from './fixes/edit-file.ts';
 import { changeLines } from './fixes/yaml-fragment.ts';
 import { type Cell, missingCells, type StackResult } from './result.ts';
 
-/** `weaknesses` has one finding for each service. */
+/** The `findings` of the result have one entry for each service. */
 export function withAcceptances(
   { cells, findings }: { readonly cells: readonly Cell[]; readonly findings: readonly Finding[] },
   services: readonly StackService[],
   accept: readonly Acceptance[],
-): Pick<StackResult, 'cells' | 'weaknesses' | 'accepted' | 'unusedAcceptances'> {
+): Pick<StackResult, 'cells' | 'findings' | 'accepted' | 'unusedAcceptances'> {
   const covers = (entry: Acceptance, finding: Finding): boolean =>
     isAbout(entry, finding, findings, services) &&
     (entry.severity !== 'warning' || finding.severity === 'warning');
   const entryFor = (finding: Finding) => accept.find((entry) => covers(entry, finding));
   const excuses = (entry: Acceptance, { service, verdict }: Cell): boolean =>
     entry.finding === 'not-tested' && verdict === 'not tested' && (entry.service ?? service) === service;
-  const weaknesses = findings
+  const unaccepted = findings
     .filter((finding) => entryFor(finding) === undefined)
     .map(
       (finding): Finding =>
@@ -33,7 +33,7 @@ export function withAcceptances(
   const judged = (cell: Cell): Cell => {
     if (cell.verdict !== 'violated')
       return accept.some((entry) => excuses(entry, cell)) ? { ...cell, accepted: true } : cell;
-    const open = weaknesses.filter(
+    const open = unaccepted.filter(
       ({ service, name }) => service === cell.service && cell.findings.includes(name),
     );
     if (open.length === 0) return { ...cell, accepted: true };
@@ -41,10 +41,10 @@ export function withAcceptances(
   };
   return {
     cells: cells.map(judged),
-    weaknesses,
-    accepted: findings.flatMap((weakness) => {
-      const entry = entryFor(weakness);
-      return entry === undefined ? [] : [{ weakness, reason: entry.reason }];
+    findings: unaccepted,
+    accepted: findings.flatMap((finding) => {
+      const entry = entryFor(finding);
+      return entry === undefined ? [] : [{ finding, reason: entry.reason }];
     }),
     unusedAcceptances: accept.filter(
       (entry) =>
@@ -83,7 +83,7 @@ function partnersOf(
   return all.filter((other) => other.name === finding.name && mountOf(other, services) === mount);
 }
 
-type Acceptable = Pick<StackResult, 'weaknesses' | 'cells'>;
+type Acceptable = Pick<StackResult, 'findings' | 'cells'>;
 
 /** The changes to `swarmlab.yml` that accept the findings as they are now. */
 export function acceptChanges(findings: readonly Finding[], reason: string): readonly Change[] {
@@ -98,8 +98,8 @@ export function acceptChanges(findings: readonly Finding[], reason: string): rea
 }
 
 /** The findings or, once all are accepted, the trials that they still prevent. */
-export function baselineChanges({ weaknesses, cells }: Acceptable): readonly Change[] {
-  if (weaknesses.length > 0) return acceptChanges(weaknesses, 'in the baseline');
+export function baselineChanges({ findings, cells }: Acceptable): readonly Change[] {
+  if (findings.length > 0) return acceptChanges(findings, 'in the baseline');
   const blocked = missingCells({ cells }).filter(({ isBlocked }) => isBlocked);
   return changesFor(blocked.map(({ service, reason = '' }) => ({ finding: 'not-tested', service, reason })));
 }

@@ -28,15 +28,15 @@ export function byCause(
 ): readonly Finding[] {
   const originOf = ({ service }: Finding, keys: KeyPath) => locate(service, keys);
   const keysOf = (finding: Finding): readonly Cause[] => {
-    const { name, service, promise, cause, why } = finding;
+    const { name, service, concern, cause, why } = finding;
     const mount = mountOf(finding, services);
     const record = findingRecords[name];
     if (mount !== undefined && record.cause === 'local files') return [{ key: `files ${mount}` }];
     if (record.cause === 'shared' || (name === 'never-back' && cause.includes('condition')))
       return [{ key: why }];
     // Keys that are missing for different reasons, as two data directories are, do not belong in one anchor.
-    const reason = promise === 'change' ? '' : why.split(' ').filter((word) => word !== service);
-    const shared = [cause, ...(promise === 'change' ? [['deploy', 'update_config']] : [])].flatMap((keys) => {
+    const reason = concern === 'change' ? '' : why.split(' ').filter((word) => word !== service);
+    const shared = [cause, ...(concern === 'change' ? [['deploy', 'update_config']] : [])].flatMap((keys) => {
       const found = originOf(finding, keys);
       return found
         ? [

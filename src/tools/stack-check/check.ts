@@ -167,7 +167,7 @@ async function resultOf(
     }),
     services,
     ...judged,
-    weaknesses: byCause(judged.weaknesses, services, locate),
+    findings: byCause(judged.findings, services, locate),
     assumptions: assumptions.map(assumptionInEnglish),
     assumed: imageAssumptions(services),
     caveats: review(caveats, { accept: settings.acceptedCaveats }, false).caveats,

@@ -11,7 +11,7 @@ export function findingProperties(
   { services }: Pick<StackResult, 'services'>,
 ): readonly string[] {
   if (finding.property !== undefined) return userProperties([finding.property], services).map(fullText);
-  if (finding.promise === 'commands') return [quorumProperty];
+  if (finding.concern === 'commands') return [quorumProperty];
   const service = services.find(({ name }) => name === finding.service);
   if (service === undefined) return [];
   const { name, fullName, replicas, probe } = service;
@@ -24,7 +24,7 @@ export function findingProperties(
   ];
   const running = (count: number) =>
     ['2m', '20s'].map((limit) => `${fullName}.running >= ${count} within ${limit}`);
-  switch (finding.promise) {
+  switch (finding.concern) {
     case 'data':
       return [`${fullName} keeps its data`];
     case 'back':

@@ -1,4 +1,4 @@
-// What the stack check finds. Field names are keys of the `--json` output, and must not change.
+// What the stack check finds. Field names are keys of the `--json` output, unless `report/json.ts` renames them.
 // Texts are English. Their messages are for `localize.ts`, and are left out of the JSON.
 
 import type { Plan } from '../../lab/session/plan/plan.ts';
@@ -22,7 +22,8 @@ export interface Finding extends Place {
   readonly severity: Severity;
   /** The name in the stack file; empty for a finding about the whole swarm. */
   readonly service: string;
-  readonly promise: StackProperty;
+  /** The built-in property that it violates. */
+  readonly concern: StackProperty;
   /** For `promise-broken`: the user's property. */
   readonly property?: string;
   /** The symptom, such as `db starts without its data`. */

@@ -7,7 +7,7 @@ import type { Cell, StackCaveat, StackResult } from './result.ts';
 
 /** The same finding, with or without a fix, in the language of `catalogue`. `try` identifies its trial, and stays. */
 export function localizeFinding(finding: FindingWithFix, catalogue: Catalogue): FindingWithFix {
-  const { messages, mend, holdsMessage, adviceMessage, sameCause } = finding;
+  const { messages, fix, holdsMessage, adviceMessage, sameCause } = finding;
   const guesses = finding.guesses.map((guess) => ({ ...guess, text: render(guess.message, catalogue) }));
   return {
     ...finding,
@@ -19,7 +19,7 @@ export function localizeFinding(finding: FindingWithFix, catalogue: Catalogue): 
     guesses,
     ...(guesses.length > 0 && { assumes: catalogue.semicolonSeparated(guesses.map(({ text }) => text)) }),
     sameCause: sameCause.map((other) => localizeFinding(other, catalogue)),
-    ...(mend && { mend: localizeFix(mend, catalogue) }),
+    ...(fix && { fix: localizeFix(fix, catalogue) }),
     ...(holdsMessage && { holds: render(holdsMessage, catalogue) }),
     ...(adviceMessage && { advice: render(adviceMessage, catalogue) }),
   };
@@ -43,17 +43,17 @@ function localizeCaveat(caveat: StackCaveat, catalogue: Catalogue): StackCaveat 
 
 /** The same result, with or without fixes, with all that a report shows in the language of `catalogue`. */
 export function localizeResult<Result extends StackResult>(result: Result, catalogue: Catalogue): Result {
-  const weaknesses: readonly FindingWithFix[] = result.weaknesses;
+  const findings: readonly FindingWithFix[] = result.findings;
   const { accepted, cells, facts, caveats, services, madeMessages } = result;
   // Findings that share a fix keep sharing it.
-  const fixes = new Map(weaknesses.map(({ mend }) => [mend, mend && localizeFix(mend, catalogue)]));
+  const fixes = new Map(findings.map(({ fix }) => [fix, fix && localizeFix(fix, catalogue)]));
   return {
     ...result,
-    weaknesses: weaknesses.map((finding) => {
-      const mend = fixes.get(finding.mend);
-      return { ...localizeFinding(finding, catalogue), ...(mend && { mend }) };
+    findings: findings.map((finding) => {
+      const fix = fixes.get(finding.fix);
+      return { ...localizeFinding(finding, catalogue), ...(fix && { fix }) };
     }),
-    accepted: accepted.map((each) => ({ ...each, weakness: localizeFinding(each.weakness, catalogue) })),
+    accepted: accepted.map((each) => ({ ...each, finding: localizeFinding(each.finding, catalogue) })),
     cells: cells.map((cell) => localizeCell(cell, catalogue)),
     facts: facts.map((fact) => ({ ...fact, text: render(fact.message, catalogue) })),
     caveats: caveats.map((caveat) => localizeCaveat(caveat, catalogue)),

@@ -1,5 +1,5 @@
 // The result of a stack check. The headline, the table, the exit code, JSON and JUnit all derive from its
-// cells. Field names are keys of the `--json` output, and must not change. Times are in virtual seconds.
+// cells. Field names are keys of the `--json` output, unless `report/json.ts` renames them. Times are in virtual seconds.
 
 import type { Harm } from '../../lab/observe/harm.ts';
 import type { Assumption, ImageAssumption } from '../project/assumptions.ts';
@@ -10,7 +10,7 @@ import type { SkippedStack } from '../project/load/skipped.ts';
 import type { AddressAnswer } from '../project/routes/answers.ts';
 import type { StackService } from '../project/services/services.ts';
 import type { Caveat } from '../sweep/caveats.ts';
-import type { Verdict } from '../sweep/judge.ts';
+import type { Verdict } from '../sweep/evidence.ts';
 import { openCaveats } from '../sweep/review.ts';
 import type { Message } from './catalogue/message.ts';
 import type { Finding } from './finding.ts';
@@ -38,7 +38,7 @@ export type TrialGroup =
   | 'asked for';
 
 export interface AcceptedFinding {
-  readonly weakness: Finding;
+  readonly finding: Finding;
   readonly reason: string;
 }
 
@@ -133,7 +133,7 @@ export interface StackResult {
   readonly addresses: readonly AddressAnswer[];
   readonly cells: readonly Cell[];
   /** The findings that the user has not accepted, one for each cause: the errors first, then worst first. */
-  readonly weaknesses: readonly Finding[];
+  readonly findings: readonly Finding[];
   readonly accepted: readonly AcceptedFinding[];
   /** The entries under `accept:` that match nothing. */
   readonly unusedAcceptances: readonly Acceptance[];

@@ -18,17 +18,17 @@ import { findingProperties } from './finding-properties.ts';
 import type { Watched } from './grid/replay.ts';
 import { localizeFinding } from './localize.ts';
 import { printable } from './report/format.ts';
-import type { StackResult } from './result.ts';
+import type { StackProperty, StackResult } from './result.ts';
 import { type DataPlace, dataPlacesOf, withWrites } from './sample-data.ts';
 
 /**
  * @param number starts at 1
  * @throws ScenarioFailure if there is no such finding
  */
-export function numberedFinding({ weaknesses }: StackResult, flag: string, number: number): Finding {
-  const finding = weaknesses[number - 1];
+export function numberedFinding({ findings }: StackResult, flag: string, number: number): Finding {
+  const finding = findings[number - 1];
   if (finding !== undefined) return finding;
-  const hint = weaknesses.length === 0 ? 'the check has no findings' : `the last one is ${weaknesses.length}`;
+  const hint = findings.length === 0 ? 'the check has no findings' : `the last one is ${findings.length}`;
   throw new ScenarioFailure(`${flag} ${number}: no finding has this number; ${hint}`);
 }
 
@@ -46,8 +46,9 @@ export async function showFinding(
   );
   print(`${paint('bold', printable(breaks))}\n${t.when([when], 0)}\n`);
   const session = new Session({ seed: plan.seed, cluster: plan.cluster, fresh: false }, { hasStory: false });
-  // A trial without a command is about the deployment itself.
-  const from = plan.lines.some(({ at }) => parseDuration(at) >= trialStart) ? trialStart : 0;
+  // A trial without a command is about the deployment itself, so its story is shown from the start.
+  const hasTrialCommands = plan.lines.some(({ at }) => parseDuration(at) >= trialStart);
+  const from = hasTrialCommands ? trialStart : 0;
   const format = storyFormatter(paint);
   const story = new Story((line) => {
     if (line.at >= from) print(format(line));
@@ -60,8 +61,10 @@ export async function showFinding(
 
 /** Passes the events of a swarm to a story, without those of other services. @param service default: all */
 function follow(swarm: Swarm, story: Story, service: string | undefined): void {
-  const isShown = (event: StoreEvent): boolean =>
-    service === undefined || (serviceOf(event) ?? service) === service;
+  const isShown = (event: StoreEvent): boolean => {
+    const owner = serviceOf(event);
+    return service === undefined || owner === undefined || owner === service;
+  };
   story.resume(swarm);
   swarm.watch({
     event: (event) => story.event(event),
@@ -81,33 +84,47 @@ function serviceOf(event: StoreEvent): string | undefined {
   return undefined;
 }
 
-/** Its plan gets the first property that its trial violates. Some findings have none, such as two writers of one volume. */
+/**
+ * The plan that shows a finding in the playground, and what to watch there. It is the plan of the finding's trial, with
+ * a property that the trial violates. Some findings violate none, such as two writers of one volume.
+ */
 export async function findingReplay(
   finding: Finding,
   result: Pick<StackResult, 'services'>,
 ): Promise<{ readonly plan: Plan; readonly watched: Watched }> {
-  const { trialStart } = finding;
+  const { concern, trialStart } = finding;
   const { fullName = '' } = result.services.find(({ name }) => name === finding.service) ?? {};
-  const sample =
-    finding.promise === 'data' ? await withSampleData(finding.plan, fullName, trialStart) : undefined;
-  const { plan } = sample ?? finding;
-  const watched: Watched = {
-    service: finding.promise === 'commands' ? '' : fullName,
-    route: [],
-    about: finding.promise === 'change' ? 'update' : 'tasks',
-  };
-  const first = plan.lines.filter(({ at }) => parseDuration(at) < trialStart).length;
-  const at = plan.lines[first]?.at ?? plan.until ?? '0s';
-  for (const text of findingProperties(finding, result)) {
-    const lines = plan.lines.toSpliced(first, 0, { at, type: propertyLine(text) });
+  const sample = concern === 'data' ? await withSampleData(finding.plan, fullName, trialStart) : undefined;
+  const plan = sample?.plan ?? finding.plan;
+  const watched = watchedOf(concern, fullName);
+  const violating = await withViolatedProperty(plan, trialStart, findingProperties(finding, result));
+  // The sample data is worth watching only if the run loses it.
+  if (violating === undefined) return { plan, watched };
+  if (sample === undefined) return { plan: violating, watched };
+  return { plan: violating, watched: { ...watched, about: 'data', written: sample.places } };
+}
+
+function watchedOf(concern: StackProperty, service: string): Watched {
+  // A lost quorum concerns the swarm itself, and no service.
+  if (concern === 'commands') return { service: '', route: [], about: 'tasks' };
+  return { service, route: [], about: concern === 'change' ? 'update' : 'tasks' };
+}
+
+/** The plan with the first of these properties that it violates, stated when its trial starts. */
+async function withViolatedProperty(
+  plan: Plan,
+  trialStart: number,
+  properties: readonly string[],
+): Promise<Plan | undefined> {
+  const setupLength = plan.lines.filter(({ at }) => parseDuration(at) < trialStart).length;
+  const at = plan.lines[setupLength]?.at ?? plan.until ?? '0s';
+  for (const text of properties) {
+    const lines = plan.lines.toSpliced(setupLength, 0, { at, type: propertyLine(text) });
+    // A final repair would bring back what the trial has lost.
     const judged = await planToVerdict({ ...plan, lines }, { skipsRepair: true });
-    if (judged.failure?.verdict !== 'violated') continue;
-    return {
-      plan: judged.plan,
-      watched: sample ? { ...watched, about: 'data', written: sample.places } : watched,
-    };
+    if (judged.failure?.verdict === 'violated') return judged.plan;
   }
-  return { plan, watched };
+  return undefined;
 }
 
 /** Long enough to reach the disk before the trial's first fault. */

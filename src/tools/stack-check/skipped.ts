@@ -28,7 +28,7 @@ export function skippedFindings(
         name: 'invalid-file',
         severity: 'error',
         service: stack,
-        promise: 'back',
+        concern: 'back',
         ...place,
         breaks: inEnglish(messages.breaks),
         when: inEnglish(messages.when),

@@ -7,7 +7,8 @@ import { lateRegistration } from '../../simulation/manager/dispatcher/sessions.t
 import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts';
 import type { Assumption } from '../project/assumptions.ts';
 import { notSimulatedIn, notSimulatedText, type WithNotSimulated } from '../run/not-simulated.ts';
-import type { Gap, PropertyEvidence } from './judge.ts';
+import type { PropertyEvidence } from './evidence.ts';
+import type { Gap } from './gaps.ts';
 import { isMachineLoss } from './obligations.ts';
 
 /** Part of the JSON of every command, so the keys are fixed. */

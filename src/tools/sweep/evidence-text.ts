@@ -7,7 +7,8 @@ import { parseSchedule, timeText } from '../../lab/session/faults/schedule.ts';
 import { usualName } from '../../simulation/faults/kinds.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 import { faultCountsText } from '../run/fault-counts.ts';
-import type { Judgement, PropertyEvidence } from './judge.ts';
+import type { PropertyEvidence } from './evidence.ts';
+import type { Judgement } from './judge.ts';
 
 /**
  * Such as `has quorum: held in 20 seeds; exposed in 9; 5 outages ended (median 14.2s, 90% within 18s, longest

@@ -3,7 +3,8 @@
 import type { Session } from '../../lab/session/session.ts';
 import type { Assumption } from '../project/assumptions.ts';
 import { caveatsOf } from './caveats.ts';
-import { judge, type Verdict } from './judge.ts';
+import type { Verdict } from './evidence.ts';
+import { judge } from './judge.ts';
 import { held, propertyOutcomes } from './outcome.ts';
 import { type CaveatOptions, type Review, reviewed } from './review.ts';
 
@@ -36,7 +37,7 @@ export function judgeSession(
   session.properties.keepsGoing = true;
   session.properties.finish();
   const { failures, results } = session.properties;
-  const properties = [...failures.map(({ promise }) => promise), ...results.map(({ text }) => text)];
+  const properties = [...failures.map(({ property }) => property), ...results.map(({ text }) => text)];
   const observed = propertyOutcomes({
     run: { session },
     broken: failures[0],
@@ -52,7 +53,7 @@ export function judgeSession(
   const verdicts = judgement.properties.map(({ property, verdict }): PropertyVerdict => {
     if (verdict === 'held') return { property, verdict };
     const { found = 'the run ended without evidence for it', at = session.swarm.world.now } =
-      failures.find(({ promise }) => promise === property) ?? {};
+      failures.find((failure) => failure.property === property) ?? {};
     return { property, verdict, found, at };
   });
   // The verdicts say what is wrong with the properties.

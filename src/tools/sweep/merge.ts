@@ -2,7 +2,7 @@
 // interleaved in one file, so the evidence is the summary lines: each says which runs its shard was to make, and
 // into how many shards the sweep is split.
 
-import type { Gap } from './judge.ts';
+import type { Gap } from './gaps.ts';
 import type { RunOutcome } from './outcome.ts';
 import { type Shard, type ShardRecord, seedsIn, seedsOfShard, seedsText, shardName } from './shard.ts';
 

@@ -10,7 +10,8 @@ import {
   obligationKey,
   restartsNeeded,
 } from '../../lab/properties/result.ts';
-import type { Gap, PropertyEvidence } from './judge.ts';
+import type { PropertyEvidence } from './evidence.ts';
+import type { Gap } from './gaps.ts';
 
 /** Each once. It is met if any run has met it, or all of them together have made its restarts. */
 export function mergedObligations(all: readonly Obligation[]): readonly Obligation[] {

@@ -178,7 +178,7 @@ function propertyOutcome(
 
 function propertyVerdict(text: string, results: readonly PropertyResult[], checked: EndedRun): RunVerdict {
   const { properties, faults } = checked.run.session;
-  const failure = properties.failures.find(({ promise }) => promise === text);
+  const failure = properties.failures.find(({ property }) => property === text);
   if (failure !== undefined)
     return { verdict: failure.verdict ?? 'violated', at: failure.at, ...checked.causeOf(failure) };
   if (!results.every(({ isJudged }) => isJudged))

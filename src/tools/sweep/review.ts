@@ -4,7 +4,8 @@ import { count } from '../../lab/base/wording.ts';
 import type { CaveatAcceptance } from '../project/load/settings.ts';
 import { notSimulatedIn, strictProblem } from '../run/not-simulated.ts';
 import type { Caveat } from './caveats.ts';
-import type { Gap, Judgement } from './judge.ts';
+import type { Gap } from './gaps.ts';
+import type { Judgement } from './judge.ts';
 
 export interface CaveatOptions {
   /** Fails if the workload has asked for something that is not simulated. Default: false. */

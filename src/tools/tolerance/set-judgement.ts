@@ -1,7 +1,8 @@
 // What the runs of one set of failures say about one property.
 
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
-import { type Judgement, judge, type Verdict } from '../sweep/judge.ts';
+import type { Verdict } from '../sweep/evidence.ts';
+import { type Judgement, judge } from '../sweep/judge.ts';
 import type { Failure, RunOutcome, RunVerdict } from '../sweep/outcome.ts';
 import { type PlannedRun, verdictFor, workloadProperty } from './plan.ts';
 import type { Counterexample, FailureSet } from './result.ts';

@@ -53,8 +53,8 @@ test.skipIf(!isThere)(
     expect(await lists(second.port)).toEqual(await lists(first.port));
     await first.close();
     await second.close();
-    const { weaknesses } = await checkSwarm(cluster);
-    expect(weaknesses.map(({ name, service }) => `${name} ${service}`)).toEqual([
+    const { findings } = await checkSwarm(cluster);
+    expect(findings.map(({ name, service }) => `${name} ${service}`)).toEqual([
       'data-not-in-volume db',
       'machine-tied db',
     ]);

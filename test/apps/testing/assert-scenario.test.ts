@@ -133,7 +133,7 @@ test('the plan of a scenario has its files, variables, properties and faults', a
   expect(plans).toHaveLength(1);
   for (const plan of plans) {
     const { broken, run } = await checkTest({ workload: planWorkload(plan), seed: '1' });
-    expect(broken).toMatchObject({ promise: 'shop_web.running >= 3', verdict: 'violated' });
+    expect(broken).toMatchObject({ property: 'shop_web.running >= 3', verdict: 'violated' });
     expect(run.session.inspector.inspect('shop_web').spec.task.container).toMatchObject({
       image: 'nginx:1.29',
       env: ['MODE=live'],

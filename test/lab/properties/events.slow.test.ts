@@ -68,5 +68,5 @@ test('shrinking keeps a schedule under which no other property fails first', asy
     100_000,
   );
   expect(scheduleText(found.schedule)).toMatch(/^pause worker1 at 0s for 1[01]s$/);
-  expect(found.failure.promise).toBe('web.running >= 3 within 10s');
+  expect(found.failure.property).toBe('web.running >= 3 within 10s');
 });

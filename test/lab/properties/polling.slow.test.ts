@@ -32,13 +32,13 @@ async function observe(given: PollingCase, prepare: (swarm: Swarm) => void) {
   const blamed = new Map<string, string | undefined>();
   const onSession = (session: Session): void => {
     session.properties.onStated = () => prepare(session.swarm);
-    session.properties.onFailure = ({ promise }, probed) => blamed.set(promise, probed?.probe.brokenAt?.());
+    session.properties.onFailure = ({ property }, probed) => blamed.set(property, probed?.probe.brokenAt?.());
   };
   const { run, failed, workloadFailure } = await checkSubject(subjectOf(given), given, { onSession });
   expect({ failed, workloadFailure }).toEqual({ failed: [], workloadFailure: undefined });
   const { properties, swarm, story } = run.session;
   return {
-    verdicts: Object.fromEntries(properties.failures.map(({ promise, verdict }) => [promise, verdict])),
+    verdicts: Object.fromEntries(properties.failures.map(({ property, verdict }) => [property, verdict])),
     blamed,
     results: properties.results,
     story: story.filter(({ at, kind }) => at <= run.workloadEnd && kind !== 'trouble'),

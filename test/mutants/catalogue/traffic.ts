@@ -72,9 +72,9 @@ export const traffic: readonly Mutant[] = [
   {
     id: 'S-149',
     title: 'a node serves requests before it has heard from any peer',
-    file: `${network}/outgoing.ts`,
-    anchor: '  if (!alone) return;\n',
-    replacement: '  if (!alone || alone) return;\n',
+    file: `${network}/initial-sync.ts`,
+    anchor: '  if (!needsSync) return;\n',
+    replacement: '  if (!needsSync || needsSync) return;\n',
     caughtIn: 'test/lab/api/traffic.test.ts',
   },
   {

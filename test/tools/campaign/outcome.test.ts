@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { firstFailures, firstOfEachCause } from '../../../src/tools/campaign/first-failures.ts';
-import { readOutcomes } from '../../../src/tools/campaign/json-lines.ts';
+import { outcomeLine, readOutcomes } from '../../../src/tools/campaign/json-lines.ts';
 import { junitText } from '../../../src/tools/campaign/junit.ts';
 import type { SeedOutcome } from '../../../src/tools/campaign/outcome.ts';
 import { summaryOf } from '../../../src/tools/campaign/summary.ts';
@@ -25,15 +25,20 @@ const bad: SeedOutcome = {
   run: '2',
   passed: false,
   workload: { verdict: 'violated', at: 5, cause: 'two' },
-  broken: { promise: 'web.running < 3 & "more"', at: 5, found: 'two\nof <web>', subject: 'web' },
+  broken: { property: 'web.running < 3 & "more"', at: 5, found: 'two\nof <web>', subject: 'web' },
   plan: { swarmlab: 'plan', version: 1, seed: '2', cluster: { managers: 1 }, lines: [] },
 };
-const text = `${[good, bad, { ...bad, seed: '3' }].map((each) => JSON.stringify(each)).join('\n')}\n{"seeds":3}\n`;
+const text = `${[good, bad, { ...bad, seed: '3' }].map(outcomeLine).join('\n')}\n{"seeds":3}\n`;
 
 test('a shard is read as it was written, and each property is reported once', () => {
   const read = readOutcomes(text, 'shard.json');
   expect(read).toEqual([good, bad, { ...bad, seed: '3' }]);
   expect(firstFailures(read)).toEqual([bad]);
+});
+
+test('a line has the released key of the failed property', () => {
+  const { property, ...rest } = bad.broken ?? {};
+  expect(JSON.parse(outcomeLine(bad)).broken).toEqual({ promise: property, ...rest });
 });
 
 test('a line that is cut off is named', () => {
@@ -102,7 +107,7 @@ test('properties that wait for the same machine share a counterexample', () => {
       causeKind: 'no node',
       waitsFor: [machine],
     } as const;
-    const broken = { promise: property, at: 0, found: '', subject: '' };
+    const broken = { property, at: 0, found: '', subject: '' };
     return { ...bad, run: String(i), broken, properties: [{ ...observed, ...failure }] };
   });
   expect(firstOfEachCause(outcomes).map(({ run }) => run)).toEqual(['0', '2']);

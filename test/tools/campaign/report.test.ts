@@ -35,7 +35,7 @@ afterEach(() => {
 });
 
 const plan = (seed: string) => planOf({ managers: 1 }, seed, ['docker service create --name web nginx']);
-const neverTrue = (promise: string) => ({ promise, never: true, at: 0, found: '', subject: '' }) as const;
+const neverTrue = (property: string) => ({ property, never: true, at: 0, found: '', subject: '' }) as const;
 const report = (property: string, seed = '1') =>
   reportOf(withProperties(plan(seed), [property]), neverTrue(property), 'swarmlab run');
 

@@ -137,7 +137,7 @@ test('every shrunk counterexample replays as the same violation, and needs each 
         { seed, ...quiet, err: (text) => (err += text) },
       );
       const { failure } = found;
-      expect([passed, failure.promise]).toEqual([false, broken.promise]);
+      expect([passed, failure.property]).toEqual([false, broken.property]);
       if (failure.location === undefined) expect(err).toContain(propertyFailureText(failure));
       for (const fault of found.schedule.faults) {
         const rest = { faults: found.schedule.faults.filter((other) => other !== fault) };

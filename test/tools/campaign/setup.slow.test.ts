@@ -66,7 +66,7 @@ test.each([
     'service.json: the command "docker service scale web=3" failed, and not because of a fault: web: Error response from daemon: service web not found',
   ],
   ['machine.json', plan('lab crash worker9'), 'lab crash: there is no machine worker9; there are'],
-  ['promise.json', plan('lab promise web'), '"web" is not a condition'],
+  ['property.json', plan('lab promise web'), '"web" is not a condition'],
   ['other.json', '{ "name": "shop" }', 'this is not a saved session'],
   [
     'typo.sh',
@@ -105,7 +105,7 @@ test.each([
 ])('the seeds of the campaign replace the seed of %s', async (name, text) => {
   const { run } = await prepare(name, text, { properties: ['managers 9'] });
   expect(await run('3')).toMatchObject({
-    broken: { promise: 'managers 9' },
+    broken: { property: 'managers 9' },
     plan: { seed: '3', cluster: { managers: 1, workers: 2 } },
   });
 });
@@ -126,7 +126,7 @@ test('a saved session brings its properties, and may hold typing errors', async 
     terminals.type('manager1', line);
   await terminals.advance(30 * second, () => true);
   const { run } = await prepare('session.json', session.save(), { faults: { kinds: ['crash'] } });
-  expect((await run('1')).broken).toMatchObject({ promise: 'web.running >= 1', verdict: 'violated' });
+  expect((await run('1')).broken).toMatchObject({ property: 'web.running >= 1', verdict: 'violated' });
 });
 
 test('a job carries the files that the script has read, and says when it lacks one', async () => {

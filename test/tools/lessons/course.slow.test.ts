@@ -54,7 +54,7 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
         : []) {
         const { player, type } = await open(en, undefined, String(i + 1));
         for (const { text } of repair.commands) await type(text);
-        expect(player.goal.isOnItsWay(), `line ${repair.line}`).toBe(false);
+        expect(player.goal.isReachedByWaiting(), `line ${repair.line}`).toBe(false);
       }
     }
   }, 60_000);

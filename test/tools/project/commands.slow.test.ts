@@ -189,14 +189,14 @@ test.each([
 });
 
 test('a pin comes with the fix for the client that it would keep down', async () => {
-  const { weaknesses } = await checkAndFix(
+  const { findings } = await checkAndFix(
     fileOf(`services:
   db: { ${postgres}, ${volume}, deploy: { placement: { constraints: [node.role == manager] } } }
   api: { image: example/api, environment: [DB_HOST=db], deploy: { restart_policy: { max_attempts: 3 } } }
 volumes: { rows: {} }`),
     { workers: 1, groups: new Set(['machine drained', 'power cut'] as const) },
   );
-  expect(weaknesses.map(({ mend }) => mend?.changes.map(({ at }) => `${at[1]} ${at.at(-1)}`))).toEqual([
+  expect(findings.map(({ fix }) => fix?.changes.map(({ at }) => `${at[1]} ${at.at(-1)}`))).toEqual([
     ['db constraints', 'api max_attempts'],
   ]);
 });
@@ -267,9 +267,9 @@ test.each(['1', '2', '3', '4', '5', '6'])(
 
 test('the fix for on-failure states the outage of an engine restart, not that of a power cut', async () => {
   const groups = new Set(['engine restart', 'power cut'] as const);
-  const { weaknesses } = await checkAndFix(fileOf(onFailure), { managers: 1, workers: 0, groups });
+  const { findings } = await checkAndFix(fileOf(onFailure), { managers: 1, workers: 0, groups });
   // The machine boots 30 s after the power cut.
-  expect(Number(/runs again after (\d+) s/.exec(weaknesses[0]?.holds ?? '')?.[1])).toBeLessThan(30);
+  expect(Number(/runs again after (\d+) s/.exec(findings[0]?.holds ?? '')?.[1])).toBeLessThan(30);
 });
 
 test('the shell, the server and the playground start with all stacks', async () => {

@@ -125,11 +125,11 @@ test('a stack that a manager rejects is an error, and one that no script deploys
     groups: new Set(['deploy'] as const),
   };
   const result = await checkStack(stackFilesOf(project), settings);
-  expect(result.weaknesses.map(({ name, severity, file }) => [name, severity, file])).toEqual([
+  expect(result.findings.map(({ name, severity, file }) => [name, severity, file])).toEqual([
     ['invalid-file', 'error', 'a.yml'],
     ['never-comes-up', 'warning', 'b.yml'],
   ]);
-  expect(result.weaknesses[0]).toMatchObject({ line: 4, why: 'service web: undefined network "nowhere"' });
+  expect(result.findings[0]).toMatchObject({ line: 4, why: 'service web: undefined network "nowhere"' });
   expect(verdictOf({ ...result, failOn: 'error' })).toBe('violated');
   expect(() => new Deployments(project)).toThrow('a.yml:4: service web: undefined network');
 });

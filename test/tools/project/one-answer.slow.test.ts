@@ -188,11 +188,11 @@ test('all front ends agree, before and after the proposed fixes, which make no h
         text: texts[i] ?? '',
         env: new Map(),
       }));
-      const { mended, fixedOverrides = [] } = await checkAndFix(stacks, {
+      const { fixedText, fixedOverrides = [] } = await checkAndFix(stacks, {
         ...readSettings(settings, ''),
         seed: fault.seed,
       });
-      const after = await agreedHarm([mended, ...fixedOverrides], fault);
+      const after = await agreedHarm([fixedText, ...fixedOverrides], fault);
       expect(mildness(after)).toBeGreaterThanOrEqual(mildness(before));
       seen.add(before).add(after);
     }),

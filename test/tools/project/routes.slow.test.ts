@@ -192,7 +192,7 @@ test.each([
     groups: new Set(['new image']),
   });
   expect(graded(result)).toEqual([`error ${name} web`]);
-  expect(result.weaknesses[0]?.mend?.changes.at(-1)?.value).toBe(label);
+  expect(result.findings[0]?.fix?.changes.at(-1)?.value).toBe(label);
 });
 
 const withOption = (option: string) => traefik.replace('--providers.swarm', `'--providers.${option}'`);
@@ -222,7 +222,7 @@ test.each([
   });
   expect(graded(result)).toEqual([`${severity} proxy-ignores-labels web`]);
   expect(result.addresses[0]?.faults.state).toBe('broken');
-  expect(result.weaknesses[0]?.mend?.changes.at(-1)?.value).toBe(label);
+  expect(result.findings[0]?.fix?.changes.at(-1)?.value).toBe(label);
 });
 
 test('the provider for containers sees only its own machine', async () => {
@@ -269,7 +269,7 @@ test('a route marks every pinned service, although requests break at the first',
     `cache: { image: redis, ${pin} }`,
   );
   const result = await check(text, ['machine lost'], { managers: 3, workers: 1 });
-  const markup = stackHtml({ ...result, weaknesses: [], mended: '' }, { file: '', args: '' });
+  const markup = stackHtml({ ...result, findings: [], fixedText: '' }, { file: '', args: '' });
   expect(new Set(markup.match(/(?<=hop broken"><code>)\w+/g))).toEqual(new Set(['db', 'cache']));
 });
 
@@ -285,7 +285,7 @@ test.each([
   const result = await check(text, ['machine lost'], { managers: 3, workers: 2 });
   const [, [address, answer = ''] = []] = addressRows(result.addresses, '');
   expect([address, answer]).toEqual(['http://a.test', expect.stringMatching(/^down with worker\d \(db\)$/)]);
-  expect(stackHtml({ ...result, weaknesses: [], mended: '' }, { file: '', args: '' })).toMatch(
+  expect(stackHtml({ ...result, findings: [], fixedText: '' }, { file: '', args: '' })).toMatch(
     /edge<.*web<.*hop broken"><code>db</s,
   );
   const file = folderWith({

@@ -75,6 +75,6 @@ test.each([
 ])('no request arrives (%s): %s', async (finding, why, proxy, labelled) => {
   const result = await check(load({ edge: proxy, web: labelled }), 'deploy');
   expect(graded(result)).toEqual([finding]);
-  expect(result.weaknesses[0]?.why).toContain(why);
+  expect(result.findings[0]?.why).toContain(why);
   expect(rowOf(result)).toMatch(/^http:\/\/a.test \| fails without a fault/);
 });

@@ -68,7 +68,7 @@ test.each([
 ])('no request arrives (%s): %s', async (severity, why, proxy, web) => {
   const result = await check(load({ edge: { ...edge, ...proxy }, web }), 'deploy', { engine: 29 });
   expect(graded(result)).toEqual([`${severity} proxy-ignores-labels web`]);
-  expect(result.weaknesses[0]?.why).toContain(why);
+  expect(result.findings[0]?.why).toContain(why);
   expect(rowOf(result)).toMatch(/^http:\/\/a.test \| fails without a fault/);
 });
 
@@ -175,18 +175,18 @@ test.each<[string, (word: string) => ReturnType<typeof load>]>([
 });
 
 test('a virtual IP is the verified fix for an upstream that nginx resolves once', async () => {
-  const { weaknesses } = await checkAndFix(withNginxLine(''), {
+  const { findings } = await checkAndFix(withNginxLine(''), {
     ...oneMachine,
     groups: new Set(['new image']),
   });
-  expect(weaknesses.map(({ mend }) => mend?.changes[0]?.value)).toEqual(['vip']);
+  expect(findings.map(({ fix }) => fix?.changes[0]?.value)).toEqual(['vip']);
 });
 
 test('the setting that the report names for a program that keeps serving clears the finding', async () => {
   const stacks = load({ edge, web: { ...site(), stop_grace_period: '30s' } });
   const stopping = (stopsIn: string) =>
     check(stacks, 'new image', { images: new Map([['app', { stopsIn }]]) });
-  expect((await stopping('20s')).weaknesses[0]?.guesses[0]?.correction).toMatchObject({ value: 'ignores' });
+  expect((await stopping('20s')).findings[0]?.guesses[0]?.correction).toMatchObject({ value: 'ignores' });
   expect(graded(await stopping('ignores'))).toEqual([]);
   expect(graded(await stopping('2s'))).toEqual(['error stale-addresses web']);
 });

@@ -71,7 +71,7 @@ test('moving values into variables changes no verdict', async () => {
     return {
       cells: result.cells,
       needs: result.services.map(({ dependencies }) => dependencies),
-      findings: result.weaknesses.map(({ name, service, severity }) => [name, service, severity]),
+      findings: result.findings.map(({ name, service, severity }) => [name, service, severity]),
     };
   };
   await fc.assert(

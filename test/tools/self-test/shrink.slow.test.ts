@@ -51,10 +51,10 @@ test('removed machines appear in no line', () => {
 
 test('only the lines that violate the property remain, with round times', async () => {
   const found = await runAndCheck(eventful);
-  expect(found.broken).toMatchObject({ promise: 'web.running >= 3' });
+  expect(found.broken).toMatchObject({ property: 'web.running >= 3' });
   let runs = 0;
   const { plan, broken } = await shrink(found, runAndCheck, () => runs++ < 400);
-  expect(broken).toMatchObject({ promise: 'web.running >= 3' });
+  expect(broken).toMatchObject({ property: 'web.running >= 3' });
   expect(plan.lines.map(({ type }) => type)).toEqual([
     "lab promise 'web.running >= 3'",
     expect.stringMatching(/^docker service create -d --name web --replicas \d nginx$/),
@@ -84,7 +84,7 @@ test('a shorter plan that would run for a day is given up early, and the search 
       // Each line is needed here, so that the plan is also tried without its end.
       if (JSON.stringify(plan.lines) !== JSON.stringify(lines)) return { ...found, broken: undefined };
       const result = await runAndCheck(plan, limit);
-      if (result.broken?.promise === 'the run ends') stopped.push(result.events);
+      if (result.broken?.property === 'the run ends') stopped.push(result.events);
       return result;
     },
     () => true,

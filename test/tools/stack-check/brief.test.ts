@@ -18,11 +18,11 @@ const text = `services:
 `;
 const stack = { stack: 'shop', text, env: new Map() };
 const size = { managers: 1, workers: 1 };
-const result = { ...(await checkStack(stack, size)), mended: text };
+const result = { ...(await checkStack(stack, size)), fixedText: text };
 const options = { file: 'shop.yml', args: 'shop.yml', paint: noColour };
-const reportWith = (weaknesses: readonly FindingWithFix[]) => reportText({ ...result, weaknesses }, options);
-const errors = result.weaknesses.filter(({ severity }) => severity === 'error');
-const warnings = result.weaknesses.filter(({ severity }) => severity === 'warning');
+const reportWith = (findings: readonly FindingWithFix[]) => reportText({ ...result, findings }, options);
+const errors = result.findings.filter(({ severity }) => severity === 'error');
+const warnings = result.findings.filter(({ severity }) => severity === 'warning');
 
 test('one mistake in two services is one entry, and one guess is one question with one answer', () => {
   const report = reportText(result, options);
@@ -65,8 +65,8 @@ test.each([
   [30, 0],
 ])('of a fix with %i commands, %i are shown, and its edit only with all of them', (length, shown) => {
   const commands = Array.from({ length }, (_, i) => `docker node update --label-add a${i}=yes NODE`);
-  const mend = { commands, changes: [{ at: ['services', 'db1', 'user'], value: 'edited' }] };
-  const report = reportWith(errors.map((finding) => ({ ...finding, mend })));
+  const fix = { commands, changes: [{ at: ['services', 'db1', 'user'], value: 'edited' }] };
+  const report = reportWith(errors.map((finding) => ({ ...finding, fix })));
   expect(report.match(/--label-add/g) ?? []).toHaveLength(shown);
   expect(report.includes('edited')).toBe(shown > 0);
 });
@@ -76,7 +76,7 @@ test('a pass counts its guesses, and shows every condition', () => {
     (['condition', 'guess'] as const).map((kind) => ({ id, kind, text: `${kind} ${id}` })),
   );
   const cells = result.cells.filter(({ verdict }) => verdict === 'held');
-  const report = reportText({ ...result, weaknesses: [], cells, caveats }, options);
+  const report = reportText({ ...result, findings: [], cells, caveats }, options);
   expect(report).toMatch(/^PASSED .* 10 caveats\./s);
   expect(report.match(/condition \w$/gm)).toHaveLength(5);
   expect(report).not.toContain('guess');
@@ -87,8 +87,8 @@ test('services whose updates lose requests for one reason are one entry', async 
     (name, i) => `  ${name}: { image: example/${name}, ports: ["8${i}:80"], deploy: { replicas: 2 } }`,
   );
   const found = await check(['services:', ...services].join('\n'), ['new image']);
-  const report = reportText({ ...found, mended: '' }, options);
-  expect(found.weaknesses).toHaveLength(3);
+  const report = reportText({ ...found, fixedText: '' }, options);
+  expect(found.findings).toHaveLength(3);
   expect(report.match(/\(update-loses\)/g)).toHaveLength(1);
   expect(report).toMatch(/same for +b and c/);
 });
@@ -123,8 +123,8 @@ test('a long table keeps the sites, and the addresses that go down', () => {
 });
 
 test('of several errors with one cause, one that has a fix is shown', () => {
-  const mend = { changes: [{ at: ['services', 'db2', 'hostname'], value: 'db2' }], commands: [] };
-  const both = errors.slice(0, 1).flatMap((error) => [error, { ...error, breaks: 'db2 breaks', mend }]);
+  const fix = { changes: [{ at: ['services', 'db2', 'hostname'], value: 'db2' }], commands: [] };
+  const both = errors.slice(0, 1).flatMap((error) => [error, { ...error, breaks: 'db2 breaks', fix }]);
   expect(reportWith(both)).toMatch(/db2 breaks.*hostname: db2/s);
 });
 

@@ -16,12 +16,12 @@ export const check = (text: string, groups: readonly TrialGroup[] = [], settings
   checkStack(fileOf(text), { managers: 1, workers: 0, groups: new Set(groups), ...settings });
 
 /** `NAME SERVICE` for each service of each finding. */
-export const found = ({ weaknesses }: StackResult) =>
-  occurrences(weaknesses).map(({ name, service }) => `${name} ${service}`);
+export const found = ({ findings }: StackResult) =>
+  occurrences(findings).map(({ name, service }) => `${name} ${service}`);
 
 /** The same, with the severity in front. */
-export const graded = ({ weaknesses }: StackResult) =>
-  occurrences(weaknesses).map(({ severity, name, service }) => `${severity} ${name} ${service}`);
+export const graded = ({ findings }: StackResult) =>
+  occurrences(findings).map(({ severity, name, service }) => `${severity} ${name} ${service}`);
 
 export const checkAndFix = async (stacks: StackFile | readonly StackFile[], settings: CheckSettings) =>
   fixStack(stacks, await checkStack(stacks, settings), settings);

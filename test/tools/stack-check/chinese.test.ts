@@ -22,14 +22,14 @@ const result = await checkAndFix(fileOf(text), {
 });
 
 test('a finding is Chinese, with its fix and its price, and keeps its name and commands', () => {
-  const finding = result.weaknesses.find(({ service }) => service === 'db');
+  const finding = result.findings.find(({ service }) => service === 'db');
   expect(finding && localizeFinding(finding, chinese)).toMatchObject({
     name: 'data-left-behind',
     breaks: 'db 启动后找不到原来的数据',
     when: expect.stringMatching(/^\w+ 被排空$/),
     why: expect.stringMatching(/^卷 rows 留在 \w+ 上/),
     holds: '它能找回自己的数据',
-    mend: { price: expect.stringMatching(/^那台机器下线时，db 会中断/), commands: finding?.mend?.commands },
+    fix: { price: expect.stringMatching(/^那台机器下线时，db 会中断/), commands: finding?.fix?.commands },
   });
 });
 

@@ -150,7 +150,7 @@ describe('a baseline', () => {
   });
 
   test('keeps every line of the settings', async () => {
-    const { weaknesses } = await check(`services: { db: { ${postgres} } }`, ['new image']);
+    const { findings } = await check(`services: { db: { ${postgres} } }`, ['new image']);
     const old = '{ weakness: no-room, reason: small } ';
     for (const text of [
       '',
@@ -160,7 +160,7 @@ describe('a baseline', () => {
       `accept: # ours\r\n- ${old}# why\r\n# end\r\nworkers: 1`,
       `accept: [${old}] # ours\n`,
     ]) {
-      const written = withEntries(text, acceptChanges(weaknesses, 'in the baseline'));
+      const written = withEntries(text, acceptChanges(findings, 'in the baseline'));
       expect(readSettings(written, 'x').accept).toEqual([
         ...readSettings(text, 'x').accept,
         { finding: 'data-not-in-volume', service: 'db', reason: 'in the baseline' },

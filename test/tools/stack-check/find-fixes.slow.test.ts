@@ -8,7 +8,7 @@ import { applyChanges } from '../../../src/tools/stack-check/fixes/edit-file.ts'
 import { withFixes } from '../../../src/tools/stack-check/fixes/find-fixes.ts';
 import { brokenRule } from '../../../src/tools/stack-check/fixes/rules.ts';
 import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
-import type { Verdict } from '../../../src/tools/sweep/judge.ts';
+import type { Verdict } from '../../../src/tools/sweep/evidence.ts';
 
 type Values = Readonly<Record<string, Content>>;
 
@@ -74,7 +74,7 @@ test('candidates that docker rejects, that break a rule or that do not help are 
         ['new image'],
       ),
   });
-  expect(findings.find(({ service }) => service === 'web')?.mend?.changes).toEqual(changesOf(oneByOne));
+  expect(findings.find(({ service }) => service === 'web')?.fix?.changes).toEqual(changesOf(oneByOne));
 });
 
 test('a cell that is no longer tested is worse', async () => {

@@ -78,13 +78,13 @@ async function expectSafeFixes({ text, writers }: GeneratedStack): Promise<numbe
   const result = await checkAndFix(file, settings);
   const report = reportText(result, { file: 'shop.yml', args: 'shop.yml', paint: noColour, isVerbose: true });
   expect(report + reportMarkdown(result, 'shop.yml')).not.toMatch(/undefined|NaN|\[object/);
-  const { mended } = result;
-  const fixed = result.weaknesses.filter(({ mend }) => mend !== undefined);
+  const { fixedText } = result;
+  const fixed = result.findings.filter(({ fix }) => fix !== undefined);
   if (fixed.length === 0) {
-    expect(mended).toBe(text);
+    expect(fixedText).toBe(text);
     return 0;
   }
-  const [before, after] = [servicesIn(text), servicesIn(mended)];
+  const [before, after] = [servicesIn(text), servicesIn(fixedText)];
   expect(Object.keys(after)).toEqual(Object.keys(before));
   for (const [name, service = {}] of Object.entries(before)) {
     if (fixed.some((finding) => finding.service === name))
@@ -92,17 +92,20 @@ async function expectSafeFixes({ text, writers }: GeneratedStack): Promise<numbe
     else expect(after[name]).toEqual(service);
   }
   const untouched = /#.*|&\w+|.*(?:image|environment|secrets):.*|(?<=\n)\r?\n/g;
-  expect(mended.match(untouched)).toEqual(text.match(untouched));
-  expect(mended).not.toMatch(text.includes('\r') ? /[^\r]\n/ : /\r/);
-  expect(applyPatch(text, unifiedDiff('shop.yml', text, mended))).toBe(mended);
+  expect(fixedText.match(untouched)).toEqual(text.match(untouched));
+  expect(fixedText).not.toMatch(text.includes('\r') ? /[^\r]\n/ : /\r/);
+  expect(applyPatch(text, unifiedDiff('shop.yml', text, fixedText))).toBe(fixedText);
   if (hasDocker) {
-    const docker = spawnSync('docker', ['stack', 'config', '-c', '-'], { input: mended, encoding: 'utf8' });
+    const docker = spawnSync('docker', ['stack', 'config', '-c', '-'], {
+      input: fixedText,
+      encoding: 'utf8',
+    });
     expect([docker.status, docker.stderr]).toEqual([0, '']);
   }
   // This throws if the simulated client rejects the file.
-  const again = await checkStack({ ...file, text: mended }, settings);
+  const again = await checkStack({ ...file, text: fixedText }, settings);
   for (const { name, service } of fixed)
-    expect(again.weaknesses.filter((found) => found.name === name && found.service === service)).toEqual([]);
+    expect(again.findings.filter((found) => found.name === name && found.service === service)).toEqual([]);
   return fixed.length;
 }
 

@@ -39,7 +39,7 @@ test('fixes are chained and minimal, and no finding is left with all of them app
     deploy: { replicas: 2 }
 `;
   const result = await checkAndFix({ ...stack, text: original }, {});
-  expect(result.mended).toBe(`services:
+  expect(result.fixedText).toBe(`services:
   db:
     image: postgres:16   # since 2019
     env_file: db.env
@@ -69,16 +69,16 @@ configs:
   site-site.conf:
     file: ./site.conf
 `);
-  expect((await checkStack({ ...stack, text: result.mended }, {})).weaknesses).toEqual([]);
+  expect((await checkStack({ ...stack, text: result.fixedText }, {})).findings).toEqual([]);
   const report = reportText(result, { file: 'shop.yml', args: 'shop.yml', paint: noColour, isVerbose: true });
   expect(report).toContain('docker node update --label-add shop_db=yes NODE');
   expect(report).toContain('remove the bind mount at /etc/nginx/site.conf from site');
 });
 
 test('a volume is not moved, a constraint is not removed, and a health test is not guessed', async () => {
-  const { weaknesses, mended } = await checkAndFix(stack, {});
-  expect(mended).toBe(text);
-  expect(weaknesses.map(({ advice }) => advice)).toEqual([
+  const { findings, fixedText } = await checkAndFix(stack, {});
+  expect(fixedText).toBe(text);
+  expect(findings.map(({ advice }) => advice)).toEqual([
     expect.stringContaining('mount a volume at /var/lib/postgresql,'),
     expect.stringContaining('remove the constraint'),
     expect.stringContaining('the programs of shop/web are not known'),
@@ -87,32 +87,32 @@ test('a volume is not moved, a constraint is not removed, and a health test is n
 
 test('an accepted finding is listed apart, and gets no fix', async () => {
   const reason = 'it can be filled again';
-  const { weaknesses, accepted } = await checkAndFix(stack, {
+  const { findings, accepted } = await checkAndFix(stack, {
     accept: [
       { finding: 'data-not-in-volume', service: 'db', reason },
       { finding: 'machine-tied', reason },
       { finding: 'update-loses', reason },
     ],
   });
-  expect(weaknesses).toEqual([]);
-  expect(accepted.map((each) => each.weakness.service)).toEqual(['db', 'web', 'web']);
+  expect(findings).toEqual([]);
+  expect(accepted.map((each) => each.finding.service)).toEqual(['db', 'web', 'web']);
 });
 
 test('any trial satisfies a `sometimes` property', async () => {
   const properties = ['sometimes managers 2', 'sometimes managers 7'];
-  const { weaknesses } = await checkStack(
+  const { findings } = await checkStack(
     { ...stack, text: 'services: { web: { image: nginx } }' },
     { properties },
   );
-  expect(weaknesses.filter(({ name }) => name === 'promise-broken').map(({ breaks }) => breaks)).toEqual([
+  expect(findings.filter(({ name }) => name === 'promise-broken').map(({ breaks }) => breaks)).toEqual([
     'the property "sometimes managers 7" is violated',
   ]);
 });
 
 test('a user property is checked in every trial', async () => {
   // In the update, all requests fail for about 5 s, so that limit would leave the verdict to chance.
-  const { weaknesses } = await checkStack(stack, { properties: ['web answers within 3s'] });
-  expect(weaknesses.find(({ name }) => name === 'promise-broken')).toMatchObject({
+  const { findings } = await checkStack(stack, { properties: ['web answers within 3s'] });
+  expect(findings.find(({ name }) => name === 'promise-broken')).toMatchObject({
     when: 'it gets a new image',
   });
   const missing = checkStack(stack, { properties: ['wbe answers'] });

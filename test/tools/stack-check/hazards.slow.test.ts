@@ -38,7 +38,7 @@ services:
     );
     expect(graded(result)).toEqual(['error ambiguous-name crm_web', 'error ambiguous-name shop_web']);
     expect(
-      result.weaknesses.map((each) => [each.why, inEnglish(adviceFor(each, result.services) ?? '')]),
+      result.findings.map((each) => [each.why, inEnglish(adviceFor(each, result.services) ?? '')]),
     ).toEqual([
       [
         expect.stringContaining('db resolves to crm_db, shop_db and wiki_db'),
@@ -98,9 +98,9 @@ describe('SQLite', () => {
   };
 
   test('start-first is an error between machines, and stop-first fixes it', async () => {
-    const { weaknesses } = await checkAndFix(fileOf(startFirst()), { ...settings, managers: 1, workers: 1 });
+    const { findings } = await checkAndFix(fileOf(startFirst()), { ...settings, managers: 1, workers: 1 });
     expect(
-      weaknesses.map(({ severity, name, mend }) => [severity, name, mend?.changes.map((each) => each.value)]),
+      findings.map(({ severity, name, fix }) => [severity, name, fix?.changes.map((each) => each.value)]),
     ).toEqual([['error', 'two-writers', ['stop-first']]]);
   });
 

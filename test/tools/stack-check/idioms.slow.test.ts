@@ -16,7 +16,7 @@ const assumed = ({ assumptions }: StackResult) => assumptions.map(({ text }) => 
 const where = (constraint: string) => `placement: { constraints: [${constraint}] }`;
 
 /** The changed keys of the first candidate for the first finding. */
-function firstCandidate(text: string, { weaknesses: [finding], services }: StackResult): readonly string[] {
+function firstCandidate(text: string, { findings: [finding], services }: StackResult): readonly string[] {
   const service = services.find(({ name }) => name === finding?.service);
   if (finding === undefined || service === undefined) return [];
   const [fix] = fixesFor(finding, { service, all: services, stack: openStack(fileOf(text)) });
@@ -88,7 +88,7 @@ describe('labels', () => {
     ]);
     expect(assumed(result)).toContain('exactly 3 machines have the label zk=true');
     expect(found(result)).toEqual([1, 2, 3].map((n) => `data-left-behind z${n}`));
-    expect(result.weaknesses[0]?.assumes).toContain('several machines have the label zk=true');
+    expect(result.findings[0]?.assumes).toContain('several machines have the label zk=true');
   });
 
   test('every value of a label gets a machine, however many members share one', async () => {

@@ -137,10 +137,10 @@ async function judged(services: readonly Service[], hints: readonly Change[] = [
     },
   );
   const idOf = (name: string) => services.find((service) => service.name === name)?.id;
-  const findings = occurrences(result.weaknesses).map(
+  const findings = occurrences(result.findings).map(
     ({ name, service, severity }) => [`${name} ${idOf(service)}`, severity] as const,
   );
-  const corrections = occurrences(result.weaknesses).flatMap(({ guesses }) =>
+  const corrections = occurrences(result.findings).flatMap(({ guesses }) =>
     guesses.map(({ correction }) => correction),
   );
   return { text, verdict: verdictOf(result), findings: new Map(findings), corrections };

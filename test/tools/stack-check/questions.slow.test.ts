@@ -29,7 +29,7 @@ const check = (texts: readonly string[], yaml = '', groups: readonly TrialGroup[
   checkStack(stacksOf(...texts), { ...readSettings(yaml, 'swarmlab.yml'), groups: new Set(groups) });
 const topics = (result: StackResult) => questionsOf(result).map(({ topic }) => topic);
 const options = { file: 'a.yml', args: '.', paint: noColour };
-const reportOf = (result: StackResult) => reportText({ ...result, mended: '' }, options);
+const reportOf = (result: StackResult) => reportText({ ...result, fixedText: '' }, options);
 /** The lines below `answers`, with their indentation. */
 const printedAnswers = (result: StackResult) =>
   /^answers .*\n((?: .*\n)+)/m.exec(reportOf(result))?.[1] ?? '';
@@ -136,7 +136,7 @@ test('the printed answers to all questions are one valid file, with which none c
   expect([...readSettings(answers, 'x').storage.keys()]).toEqual(['/mnt/pool/books', '.', '/mnt/nfs']);
   expect(reportOf(guessed)).not.toContain('only if');
   expect(
-    englishLines(reportText({ ...guessed, stack: 'a', mended: '' }, { ...options, catalogue: chinese })),
+    englishLines(reportText({ ...guessed, stack: 'a', fixedText: '' }, { ...options, catalogue: chinese })),
   ).toEqual([]);
   const confirmed = await check(texts, `    managers: 1\n${answers}`);
   expect(graded(guessed)).not.toEqual([]);

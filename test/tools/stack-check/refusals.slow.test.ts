@@ -69,7 +69,7 @@ test('it is an error with advice, or a condition if a volume may have data alrea
     stack([rabbit(':4'), postgres(':18'), `${mongoUser}]`, `${mysql('9', 'app')}, ${oldPlugin}`, kept]),
   );
   expect(graded(result)).toEqual([0, 1, 2, 3].map((i) => `error never-comes-up s${i}`));
-  expect(result.weaknesses.map((each) => inEnglish(adviceFor(each, result.services) ?? ''))).toEqual([
+  expect(result.findings.map((each) => inEnglish(adviceFor(each, result.services) ?? ''))).toEqual([
     expect.stringContaining('remove RABBITMQ_DEFAULT_PASS_FILE'),
     expect.stringMatching(/mount it at \/var\/lib\/postgresql$/),
     expect.stringContaining('set MONGO_INITDB_ROOT_PASSWORD'),

@@ -15,7 +15,7 @@ const text = `services:
   migrate: { image: example/api, deploy: { mode: replicated-job } }
 `;
 const checked = await checkStack({ stack: 'shop', text, env: new Map() }, { managers: 3, workers: 0 });
-const result = { ...checked, mended: text };
+const result = { ...checked, fixedText: text };
 
 test('the verbose text has the worst finding first, with its line, and fits a terminal', () => {
   const report = reportText(result, {
@@ -52,6 +52,15 @@ test('JSON has the verdict, the roles and the released keys', () => {
       ),
     ),
   );
+});
+
+test('a finding has the released keys in JSON, also if it is accepted', () => {
+  const fix = { changes: [], commands: ['docker node promote worker1'] };
+  const findings = result.findings.slice(0, 1).map((finding) => ({ ...finding, fix }));
+  const accepted = findings.map((finding) => ({ finding, reason: 'known' }));
+  const json = JSON.parse(reportJson({ ...result, findings, accepted }));
+  const released = { name: 'data-not-in-volume', promise: 'data', mend: fix };
+  expect(json).toMatchObject({ weaknesses: [released], accepted: [{ weakness: released, reason: 'known' }] });
 });
 
 test('JUnit tells findings, untested services and errors apart', () => {

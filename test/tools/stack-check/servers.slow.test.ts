@@ -75,8 +75,8 @@ describe('data directories', () => {
 
   test('a server that has its volume but no fixed hostname is not told to mount one', async () => {
     const text = `\n  queue: { image: rabbitmq, volumes: ['rows:/var/lib/rabbitmq'] }`;
-    const { weaknesses, services } = await check(text, ['new image']);
-    expect(weaknesses.map((each) => inEnglish(adviceFor(each, services) ?? ''))).toEqual([
+    const { findings, services } = await check(text, ['new image']);
+    expect(findings.map((each) => inEnglish(adviceFor(each, services) ?? ''))).toEqual([
       'back up the data, and give queue a fixed hostname, pinned to the machine that has its files',
     ]);
   });
@@ -136,12 +136,12 @@ describe('the table of images', () => {
   });
 
   test('a new volume is no fix for a missing password', async () => {
-    const { weaknesses } = await checkAndFix(fileOf('\n  db: { image: postgres:16 }'), {
+    const { findings } = await checkAndFix(fileOf('\n  db: { image: postgres:16 }'), {
       managers: 1,
       workers: 0,
       groups: new Set(['new image']),
     });
-    expect(weaknesses.map(({ mend, advice }) => advice ?? mend?.changes.length)).toEqual([
+    expect(findings.map(({ fix, advice }) => advice ?? fix?.changes.length)).toEqual([
       expect.stringContaining('POSTGRES_PASSWORD'),
       expect.any(Number),
     ]);
@@ -213,13 +213,13 @@ describe('a reason accounts for the size of the loss', () => {
     const service = (n: number) =>
       `\n  s${n}: { image: example/api, ports: ['8${n}:80'], volumes: ['/srv/site:/site:ro'], ${slow} }`;
     const result = await check([1, 2].map(service).join(''), ['machine lost'], 3);
-    expect(new Set(result.weaknesses.map(({ name }) => name))).toEqual(new Set(['machine-tied']));
+    expect(new Set(result.findings.map(({ name }) => name))).toEqual(new Set(['machine-tied']));
   });
 
   test('a late replacement is blamed on the restart delay', async () => {
     const text = `\n  api: { image: example/api, ports: ['80:80'], deploy: { restart_policy: { delay: 150s } } }`;
-    const { weaknesses, services } = await check(text, ['machine lost'], 3);
-    expect(weaknesses.map((each) => inEnglish(adviceFor(each, services) ?? ''))).toEqual([
+    const { findings, services } = await check(text, ['machine lost'], 3);
+    expect(findings.map((each) => inEnglish(adviceFor(each, services) ?? ''))).toEqual([
       expect.stringContaining('restart_policy'),
     ]);
   });

@@ -20,8 +20,8 @@ describe('a warning', () => {
   const text = `services:\n  portal: { image: example/portal:6, ports: ['80:80'], deploy: { replicas: 2, ${startFirst} } }`;
 
   test('goes away with each of its corrections, and is an error once its guesses are confirmed', async () => {
-    const { weaknesses } = await check(text, ['new image']);
-    const pasted = weaknesses.flatMap(({ guesses }) =>
+    const { findings } = await check(text, ['new image']);
+    const pasted = findings.flatMap(({ guesses }) =>
       guesses.map(({ correction }) => changeLines([correction]).join('\n')),
     );
     expect(pasted).toEqual([
@@ -72,7 +72,7 @@ services:
       ['new image'],
     );
     expect(
-      result.weaknesses.map(
+      result.findings.map(
         ({ severity, service, why, assumes }) => `${severity} ${service} ${/\/\S+\b/.exec(why)} ${assumes}`,
       ),
     ).toEqual([
@@ -160,17 +160,14 @@ describe('one standard for outages', () => {
   worker: { image: example/worker }
   other: { image: example/other }`;
     const asked = readSettings('zero_downtime: [site, worker]', 'x');
-    const { weaknesses, ...result } = await checkAndFix(fileOf(text), {
+    const { findings, ...result } = await checkAndFix(fileOf(text), {
       ...asked,
       managers: 1,
       workers: 0,
       groups: new Set(updates),
     });
-    expect(graded({ ...result, weaknesses })).toEqual([
-      'error update-loses site',
-      'error update-loses worker',
-    ]);
-    expect(weaknesses[0]?.mend?.changes).toContainEqual(expect.objectContaining({ value: 'start-first' }));
+    expect(graded({ ...result, findings })).toEqual(['error update-loses site', 'error update-loses worker']);
+    expect(findings[0]?.fix?.changes).toContainEqual(expect.objectContaining({ value: 'start-first' }));
     const doubted = readSettings('images: { nginx: { releases_work: false } }', 'x');
     expect(found(await check(text, updates, doubted))).toEqual(['bad-image-spreads site']);
   });
@@ -213,14 +210,14 @@ describe('one standard for outages', () => {
       [{ text: expect.stringMatching(/responds within .* can need 30s/), isCondition: true }],
     ]);
     const slow = { ...readSettings('images: { kibana: { responds_after: 30s } }', 'x'), groups: new Set([]) };
-    const { weaknesses } = await checkAndFix(fileOf(text), { ...slow, managers: 1, workers: 0 });
-    expect(weaknesses).toMatchObject([
-      { name: 'never-comes-up', severity: 'error', mend: { changes: [{ value: '90s' }] } },
+    const { findings } = await checkAndFix(fileOf(text), { ...slow, managers: 1, workers: 0 });
+    expect(findings).toMatchObject([
+      { name: 'never-comes-up', severity: 'error', fix: { changes: [{ value: '90s' }] } },
     ]);
   });
 
   test('a fix lengthens an outage only to protect data, and says so', async () => {
-    const { weaknesses } = await checkAndFix(
+    const { findings } = await checkAndFix(
       fileOf(`
 volumes: { rows: {} }
 services:
@@ -228,7 +225,7 @@ services:
   door: { image: nginx, ports: [{ target: 80, published: 80, mode: host }], deploy: { ${startFirst} } }`),
       { managers: 1, workers: 0, groups: new Set(['new image']) },
     );
-    expect(weaknesses.map(({ name, mend, advice }) => [name, mend?.price ?? advice])).toEqual([
+    expect(findings.map(({ name, fix, advice }) => [name, fix?.price ?? advice])).toEqual([
       [
         'two-writers',
         expect.stringMatching(/price of protecting the data, .* new image \([\d.]+ s instead of 0 s\)/),
@@ -305,7 +302,7 @@ services:
     ['new image'],
   );
   expect(
-    result.weaknesses.map(({ name, line, service, sameCause }) => [
+    result.findings.map(({ name, line, service, sameCause }) => [
       name,
       line,
       service,
@@ -341,8 +338,8 @@ describe('a bind mount that machines lack', () => {
 
   test('is to be copied only if nothing writes to it', async () => {
     const adviceWith = async (mount: string) => {
-      const { weaknesses, services } = await check(textOf('', mount), [], { workers: 1 });
-      return weaknesses.map((finding) => inEnglish(adviceFor(finding, services) ?? '')).join();
+      const { findings, services } = await check(textOf('', mount), [], { workers: 1 });
+      return findings.map((finding) => inEnglish(adviceFor(finding, services) ?? '')).join();
     };
     expect(await adviceWith('./themes:/app/themes:ro')).toContain('copy them to every machine');
     expect(await adviceWith('./uploads:/app/uploads')).toMatch(/^copy the data to shared storage, or pin/);
@@ -356,7 +353,7 @@ describe('following a hint adds no error', () => {
     checkStack(fileOf(text), { workers: 0, groups: new Set(['machine drained']) });
 
   test('one manager is a note, unless its loss is to be survived', async () => {
-    expect((await onDefaultSwarm(db(''))).weaknesses[0]?.guesses).toMatchObject([
+    expect((await onDefaultSwarm(db(''))).findings[0]?.guesses).toMatchObject([
       { correction: { at: ['managers'], value: 1 } },
     ]);
     const result = await check(db(''), ['machine lost'], { workers: 1 });
@@ -391,12 +388,12 @@ describe('following a hint adds no error', () => {
     );
     const before = await onDefaultSwarm(text);
     expect(graded(before)).toEqual(['warning data-left-behind db']);
-    expect(before.weaknesses[0]?.assumes).toContain('with one, the start-first update of door would hang');
+    expect(before.findings[0]?.assumes).toContain('with one, the start-first update of door would hang');
     expect(graded(await check(text, ['new image']))).toEqual(['error update-stuck door']);
   });
 
   test('one manager is not suggested where it would give two writers, or no room', async () => {
-    expect((await onDefaultSwarm(db('replicas: 2'))).weaknesses[0]).toMatchObject({
+    expect((await onDefaultSwarm(db('replicas: 2'))).findings[0]).toMatchObject({
       guesses: [],
       why: expect.stringContaining('two containers would write'),
     });

@@ -19,8 +19,8 @@ const filesIn = (folder: string) => {
 };
 
 const weaknessesOf = async (text: string) => {
-  const { weaknesses } = await checkStack({ stack: 'shop', text, env: new Map() });
-  return weaknesses.map(({ name, service, when, why }) => ({ found: `${name} ${service}`, when, why }));
+  const { findings } = await checkStack({ stack: 'shop', text, env: new Map() });
+  return findings.map(({ name, service, when, why }) => ({ found: `${name} ${service}`, when, why }));
 };
 
 /** Their remedies are the operator's decision, or need a health test that is not known. */
@@ -29,10 +29,10 @@ const adviceOnly = ['no-room', 'postgres-18', 'update-without-check', 'web-on-on
 test.each(filesIn('weak'))('%s has the expected findings, each with a fix or advice', async (file, text) => {
   const [, expected = ''] = /^# (.*)/.exec(text) ?? [];
   const result = await checkAndFix({ stack: 'shop', text, env: new Map() }, {});
-  expect(result.weaknesses.map(({ name, service }) => `${name} ${service}`)).toEqual(expected.split(', '));
+  expect(result.findings.map(({ name, service }) => `${name} ${service}`)).toEqual(expected.split(', '));
   expect(englishLines(chineseReport(result))).toEqual([]);
-  for (const finding of result.weaknesses)
-    expect(finding).toHaveProperty(adviceOnly.includes(file) ? 'advice' : 'mend');
+  for (const finding of result.findings)
+    expect(finding).toHaveProperty(adviceOnly.includes(file) ? 'advice' : 'fix');
   expect(reportText(result, { file: 'shop.yml', args: 'shop.yml', paint: noColour })).not.toMatch(
     /undefined|NaN|it reveals/,
   );

@@ -26,8 +26,8 @@ const swarm = (managers: number) => ({
     ],
   },
 });
-const found = ({ weaknesses }: Awaited<ReturnType<typeof checkSwarm>>) =>
-  weaknesses.map(({ name, service }) => `${name} ${service}`.trim());
+const found = ({ findings }: Awaited<ReturnType<typeof checkSwarm>>) =>
+  findings.map(({ name, service }) => `${name} ${service}`.trim());
 
 test('the services of an existing swarm are checked on its nodes', async () => {
   const result = await checkSwarm(swarm(3));
@@ -41,10 +41,10 @@ test('the loss of the quorum is not blamed on the services', async () => {
 
 test('a single manager gets two others, and an accepted finding gets no fix', async () => {
   const accept = [{ finding: 'update-loses', reason: 'it is updated at night' }] as const;
-  const { weaknesses, accepted } = await fixSwarm(swarm(1), await checkSwarm(swarm(1), { accept }), {
+  const { findings, accepted } = await fixSwarm(swarm(1), await checkSwarm(swarm(1), { accept }), {
     accept,
   });
-  expect(weaknesses.map(({ mend }) => mend?.commands)).toEqual([['docker node promote left right']]);
+  expect(findings.map(({ fix }) => fix?.commands)).toEqual([['docker node promote left right']]);
   expect(accepted).toHaveLength(1);
 });
 
@@ -73,8 +73,8 @@ test('the fixes for an existing swarm are verified commands', async () => {
   });
   const content = { services: [service('web', 'example/web:1-alpine', ports(80)), db] };
   const cluster = { ...swarm(3), content };
-  const { weaknesses } = await fixSwarm(cluster, await checkSwarm(cluster), {});
-  expect(weaknesses.map(({ name, mend }) => [name, ...(mend?.commands ?? [])])).toEqual([
+  const { findings } = await fixSwarm(cluster, await checkSwarm(cluster), {});
+  expect(findings.map(({ name, fix }) => [name, ...(fix?.commands ?? [])])).toEqual([
     [
       'data-left-behind',
       'docker service ps db   # NODE is the machine that has its data',

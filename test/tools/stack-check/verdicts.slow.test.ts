@@ -69,7 +69,7 @@ describe('every service is observed', () => {
     volumes: ['/srv/my files:/media']
     deploy: { update_config: { order: start-first, failure_action: rollback } }`);
     expect(cell(result, 'shop', 'new image')).toMatchObject({ verdict: 'violated' });
-    expect(result.weaknesses).toMatchObject([
+    expect(result.findings).toMatchObject([
       { name: 'machine-tied', line: 4, why: expect.stringMatching(/^\/srv\/my files is a directory/) },
     ]);
     const story: string[] = [];
@@ -117,7 +117,7 @@ describe('data', () => {
     const result = await check(
       '  rows: { image: percona/percona-xtradb-cluster:8.0, deploy: { replicas: 3 } }',
     );
-    expect(result.weaknesses[0]).toMatchObject({ name: 'data-not-in-volume', also: [] });
+    expect(result.findings[0]).toMatchObject({ name: 'data-not-in-volume', also: [] });
     expect(cell(result, 'rows', 'power cut')?.verdict).toBe('violated');
   });
 
@@ -139,7 +139,7 @@ describe('data', () => {
       `  db: { image: postgres:16, volumes: ['rows:/var/lib/postgresql'], ${on('manager1')} }`,
       local,
     );
-    expect(result.weaknesses).toMatchObject([
+    expect(result.findings).toMatchObject([
       { name: 'data-not-in-volume', why: expect.stringContaining('hides rows') },
     ]);
   });
@@ -156,7 +156,7 @@ describe('data', () => {
 
   test('on a file server has two writers with start-first', async () => {
     const result = await check(`  db: { ${rows}, deploy: { update_config: { order: start-first } } }`, nfs);
-    expect(result.weaknesses).toMatchObject([
+    expect(result.findings).toMatchObject([
       { name: 'two-writers', cause: ['deploy', 'update_config', 'order'] },
     ]);
   });
@@ -205,8 +205,8 @@ describe('assumptions', () => {
 
   test("a finding names the image's own health check as an assumption", async () => {
     const api = "  api: { image: example/api, ports: ['80:80'], deploy: { replicas: 2 } }";
-    const { weaknesses } = await check(api);
-    expect(weaknesses).toMatchObject([
+    const { findings } = await check(api);
+    expect(findings).toMatchObject([
       { name: 'update-loses', assumes: expect.stringContaining('HEALTHCHECK') },
     ]);
     expect(
@@ -220,7 +220,7 @@ test('a full network is named, although docker reports no error', async () => {
     '  worker: { image: example/worker, deploy: { replicas: 30 } }',
     'networks: { default: { ipam: { config: [{ subnet: 10.20.0.0/28 }] } } }',
   );
-  expect(result.weaknesses).toMatchObject([{ name: 'network-full', why: expect.stringMatching(/address/) }]);
+  expect(result.findings).toMatchObject([{ name: 'network-full', why: expect.stringMatching(/address/) }]);
 });
 
 test('a full ingress network is not blamed on the services that came up', async () => {
@@ -231,6 +231,6 @@ test('a full ingress network is not blamed on the services that came up', async 
     'networks: { default: { ipam: { config: [{ subnet: 10.20.0.0/16 }] } } }',
     { groups: new Set() },
   );
-  expect(result.weaknesses).toMatchObject([{ name: 'network-full', service: 'second', cause: ['ports'] }]);
+  expect(result.findings).toMatchObject([{ name: 'network-full', service: 'second', cause: ['ports'] }]);
   expect(cell(result, 'first', 'deploy')?.findings).toEqual([]);
 });

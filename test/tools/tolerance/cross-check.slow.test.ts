@@ -73,7 +73,7 @@ test('no single crash breaks a layout that tolerates any machine', { timeout: 3_
       const faults = scheduleText(run.session.faults.schedule);
       expect(faults).toMatch(/^crash \w+ at \S+ for 3m$/);
       if (broken !== undefined)
-        contradictions.push(`layout ${i}, seed ${seed}, ${faults}: ${broken.promise}`);
+        contradictions.push(`layout ${i}, seed ${seed}, ${faults}: ${broken.property}`);
     }
   }
   expect(contradictions).toEqual([]);

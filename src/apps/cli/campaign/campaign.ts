@@ -5,6 +5,7 @@ import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseFaultKind } from '../../../lab/session/faults/schedule.ts';
 import { type FaultOptions, parseDurationRange } from '../../../tools/campaign/fault-options.ts';
+import { outcomeLine } from '../../../tools/campaign/json-lines.ts';
 import { Tally } from '../../../tools/campaign/progress.ts';
 import type { RunRecord } from '../../../tools/campaign/record.ts';
 import { type PreparedCampaign, prepareCampaign, sourceHash } from '../../../tools/campaign/setup.ts';
@@ -118,7 +119,7 @@ async function runCampaign(
     size: time === undefined ? () => seeds.length : { time },
     noun: 'seed',
     onOutcome: (outcome, _, elapsed) => {
-      if (json === true) print(JSON.stringify({ ...outcome, campaign }));
+      if (json === true) print(outcomeLine({ ...outcome, campaign }));
       tally.add(outcome);
       return { progress: json !== true && tally.text(elapsed) };
     },

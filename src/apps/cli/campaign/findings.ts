@@ -83,7 +83,7 @@ export class Findings {
     for (const outcome of firstFailures(outcomes)) {
       const { run, seed, schedule, broken } = outcome;
       if (isSaved(outcome) || schedule === undefined || broken?.verdict === 'not tested') continue;
-      const found = { property: broken?.promise ?? '', seed, faults: this.#shrunk.get(run) ?? schedule };
+      const found = { property: broken?.property ?? '', seed, faults: this.#shrunk.get(run) ?? schedule };
       all.push(this.#subject === undefined ? found : await withMeaning(this.#subject, found));
     }
     return all;
@@ -147,7 +147,7 @@ export class Findings {
   async printDetails(outcomes: readonly SeedOutcome[]): Promise<void> {
     for (const { outcome, failure } of this.failures(outcomes)) {
       const name = `${isSaved(outcome) ? 'saved counterexample, ' : ''}seed ${outcome.seed}`;
-      const text = this.#texts.get(outcome.run)?.() ?? `${failure.promise}: ${failure.found}`;
+      const text = this.#texts.get(outcome.run)?.() ?? `${failure.property}: ${failure.found}`;
       print(`${name}: ${text}\n${await this.#watchText(outcome)}`);
     }
   }
@@ -175,7 +175,7 @@ export class Findings {
         // Lets the event loop deliver Ctrl-C.
         await new Promise(setImmediate);
         const share = events / eventBudget;
-        progress.draw(share, `shrinking the counterexample of ${JSON.stringify(broken.promise)}`);
+        progress.draw(share, `shrinking the counterexample of ${JSON.stringify(broken.property)}`);
         return share < 1 && !isInterrupted;
       };
       if (outcome.schedule !== undefined) await this.#shrinkSchedule(outcome, broken, mayContinue);
@@ -221,7 +221,7 @@ export class Findings {
     // trip also fails without the steps before it, but then shows no bug.
     const keepsPlan =
       broken.verdict === 'not tested' ||
-      (broken.promise === 'lab expect' && selfTestName(plan) !== undefined);
+      (broken.property === 'lab expect' && selfTestName(plan) !== undefined);
     let events = 0;
     const runAndCount: typeof runAndCheck = async (smaller, limit) => {
       const result = await runAndCheck(smaller, limit);

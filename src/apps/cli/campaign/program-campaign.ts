@@ -8,12 +8,13 @@ import { count } from '../../../lab/base/wording.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { briefText } from '../../../tools/brief/text.ts';
+import { outcomeLine } from '../../../tools/campaign/json-lines.ts';
 import { suiteText } from '../../../tools/io/junit.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import type { Assumption } from '../../../tools/project/assumptions.ts';
 import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { openSource, readSource } from '../../../tools/project/source.ts';
-import type { ClientOptions, Program } from '../../../tools/run/client.ts';
+import type { ClientOptions, HostProgram } from '../../../tools/run/client.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { caveatsMember, caveatsOf } from '../../../tools/sweep/caveats.ts';
 import { type Review, reviewed } from '../../../tools/sweep/review.ts';
@@ -33,7 +34,7 @@ import { type CampaignFlags, faultOptionsOf } from './campaign.ts';
 export interface ProgramFlags
   extends Omit<CampaignFlags, 'seeds'>,
     StackOptions,
-    Omit<Program, 'command'>,
+    Omit<HostProgram, 'command'>,
     ClientOptions {
   /** Absent unless the user has given them. */
   readonly seeds: readonly string[] | undefined;
@@ -91,7 +92,7 @@ const unreliable =
 /** @throws ScenarioFailure for a flag or a file with which nothing would be tested */
 async function prepare(
   file: string | undefined,
-  given: ProgramFlags & Program,
+  given: ProgramFlags & HostProgram,
   signal: AbortSignal,
 ): Promise<{ readonly search: ClientSearch; readonly guesses: readonly Assumption[] | undefined }> {
   const { property = [], invariants = false, strict = false, seeds, queue } = given;
@@ -147,12 +148,12 @@ async function runAll(
   const onOutcome = (outcome: ClientOutcome, done: number) => {
     const { broken } = outcome;
     if (json === true) {
-      print(JSON.stringify(outcome));
+      print(outcomeLine(outcome));
       return { progress: false } as const;
     }
     // A search takes minutes, and its first failures come in seconds.
     if (broken === undefined || done === total || !search.isNewFailure(outcome)) return {};
-    return { message: `Run ${done} has failed (Ctrl-C for the report): ${broken.promise}: ${broken.found}` };
+    return { message: `Run ${done} has failed (Ctrl-C for the report): ${broken.property}: ${broken.found}` };
   };
   const { outcomes, problems } = await runSweep(search, { workers, stop, size: () => total, onOutcome });
   return search.result(
@@ -193,7 +194,7 @@ function junitText(
     ...outcomes.map((outcome) => {
       const { run: name, broken, output = [] } = outcome;
       if (broken === undefined) return { name };
-      const lines = [`${broken.promise}: ${broken.found}`, ...output, `Run it again: ${replayOf(outcome)}`];
+      const lines = [`${broken.property}: ${broken.found}`, ...output, `Run it again: ${replayOf(outcome)}`];
       return { name, failure: lines.join('\n') };
     }),
     ...problems.map(({ subject, message }) => ({ name: subject, failure: message })),

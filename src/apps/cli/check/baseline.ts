@@ -29,7 +29,7 @@ export async function saveBaseline(
   for (let result = first; baselineChanges(result).length > 0; ) {
     if (result !== first) print(findingsSummary(result));
     text = withEntries(text, baselineChanges(result));
-    findings += result.weaknesses.length;
+    findings += result.findings.length;
     if (!result.cells.some(({ isBlocked }) => isBlocked)) break;
     result = await recheck(readSettings(text, path).accept);
   }

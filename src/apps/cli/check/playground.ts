@@ -22,7 +22,7 @@ export async function playFinding(result: StackResult, number: number, flags: Pa
 /** One for each finding. */
 export async function findingLinks(address: string, result: StackResult): Promise<readonly PlaygroundLink[]> {
   const links: PlaygroundLink[] = [];
-  for (const finding of result.weaknesses) {
+  for (const finding of result.findings) {
     const { plan } = await findingReplay(finding, result);
     links.push(await linkToPlan(address, plan, { skipsRepair: true }));
   }

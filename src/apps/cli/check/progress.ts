@@ -40,8 +40,8 @@ export class TrialProgress {
   /** @param file the path of the stack file, for a finding that has none */
   startSearch(result: StackResult, file: string): OnTrial {
     const seconds = (performance.now() - this.#began) / 1000;
-    const task = `Searching for fixes for ${count(result.weaknesses.length, 'finding')}`;
-    if (result.weaknesses.length > 0 && (this.#isLong || seconds >= long.measured)) {
+    const task = `Searching for fixes for ${count(result.findings.length, 'finding')}`;
+    if (result.findings.length > 0 && (this.#isLong || seconds >= long.measured)) {
       const footer = [`${task}. The full report follows in about ${roughly(searchFactor * seconds)}.`];
       printError(`${briefText({ ...findingsBrief(result, file), footer }, layoutOf(process.stderr))}\n`);
     }

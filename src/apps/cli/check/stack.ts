@@ -205,7 +205,7 @@ async function runCheck(
     if (!hasReport) return exitCodes.passed;
     const withFixes = await subject.fix(result, { ...settings, onTrial: progress.startSearch(result, path) });
     progress.end();
-    const texts = [withFixes.mended, ...(withFixes.fixedOverrides ?? [])];
+    const texts = [withFixes.fixedText, ...(withFixes.fixedOverrides ?? [])];
     const edits = subject.originals.map((original, i) => ({
       original,
       edited: encodeLike(original.bytes, texts[i] ?? ''),

@@ -25,9 +25,11 @@ export class LessonShell {
   highlights: readonly SourceLine[] = [];
   readonly #console: Console;
   readonly #host: LessonHost;
-  #isOpen = false;
+  /** False while `open` replays the earlier steps, which the learner does not see. */
+  #isLive = false;
   /** Whether the console has already shown the line that the terminal reads next. */
   #isEchoed = false;
+  /** Whether Ctrl-C was pressed since the last prompt. */
   #isInterrupted = false;
   /** Collects the output that is not shown. */
   #hiddenOutput: string[] | undefined;
@@ -36,8 +38,8 @@ export class LessonShell {
     this.#console = console;
     const { screen } = console;
     this.#host = createHost(lesson, seed, {
-      print: (_machine, text, isTyped) => this.#print(text, isTyped),
-      edit: (request) => (this.#isOpen ? console.edit?.(request) : undefined),
+      print: (_machine, text, isTyped) => (isTyped ? this.#printTyped(text) : this.#printOutput(text)),
+      edit: (request) => (this.#isLive ? console.edit?.(request) : undefined),
       onFailure: (_machine, failure) => this.player.onFailure(failure),
       formatTime: clockTime,
       ...(screen && { screen }),
@@ -55,8 +57,8 @@ export class LessonShell {
   /** Plays the lesson up to `position`, silently and at full speed. */
   async open(position: Position): Promise<void> {
     await this.player.open(position);
-    this.#isOpen = true;
-    // From here on, the paths of requests are recorded for `picture`.
+    this.#isLive = true;
+    // The first call starts to record the paths of requests, which `picture` needs.
     RequestTraces.of(this.#host.session.swarm);
   }
 
@@ -92,8 +94,10 @@ export class LessonShell {
   async enter(first: Answer): Promise<void> {
     const lines: string[] = [];
     for (let answer = first; ; answer = await this.ask()) {
-      const line = answer.kind === 'line' ? answer.text : answer.kind === 'end' ? endLine : interruptLine;
-      if (this.#prompt !== '') {
+      const line = lineOf(answer);
+      // Without a prompt, the line is input for a running command.
+      const isPartOfCommand = this.#prompt !== '';
+      if (isPartOfCommand) {
         lines.push(line);
         this.player.onCommand(lines.join('\n'));
       }
@@ -130,14 +134,23 @@ export class LessonShell {
     return this.#host.terminals.promptOf(firstMachine(this.#host.session)) ?? '';
   }
 
-  #print(text: string, isTyped: boolean): void {
-    if (!isTyped) this.player.onOutput(text);
-    const isShown =
-      this.#isOpen && !(isTyped && this.#isEchoed) && !(this.#isInterrupted && text === `${interruptLine}\n`);
-    if (isTyped) this.#isEchoed = false;
-    if (!isTyped) this.#hiddenOutput?.push(text);
-    if (!isShown || this.#hiddenOutput !== undefined) return;
-    this.#console.out(isTyped ? text : this.#formatted(text));
+  /** Echoes a line that the terminal has read. */
+  #printTyped(text: string): void {
+    const isOnScreen = this.#isEchoed;
+    this.#isEchoed = false;
+    if (!isOnScreen && this.#shows(text)) this.#console.out(text);
+  }
+
+  #printOutput(text: string): void {
+    this.player.onOutput(text);
+    this.#hiddenOutput?.push(text);
+    if (this.#shows(text)) this.#console.out(this.#formatted(text));
+  }
+
+  #shows(text: string): boolean {
+    // The console prints its own `^C`.
+    const isOwnInterrupt = this.#isInterrupted && text === `${interruptLine}\n`;
+    return this.#isLive && this.#hiddenOutput === undefined && !isOwnInterrupt;
   }
 
   /** Fits a table to the screen, and highlights lines. */
@@ -154,19 +167,29 @@ export class LessonShell {
       .join('\n');
   }
 
-  /** Follows the wall clock while a command runs on a screen, and lets the console handle Ctrl-C. */
+  /**
+   * Advances virtual time in slices. On a screen, a running command follows the wall clock.
+   * @returns whether `limit` was reached
+   */
   async #advance(limit: number, mayContinue: () => boolean): Promise<boolean> {
     const { advance, terminals } = this.#host;
-    const isPaced = this.#isOpen && this.#console.screen !== undefined;
+    const isPaced = this.#isLive && this.#console.screen !== undefined;
     while (mayContinue()) {
       const startedAt = realWallClock.now();
       const isInSlice = (): boolean => realWallClock.now() - startedAt < slice;
       const due = isPaced && terminals.isBusy ? Math.min(limit, this.now + slice * rate) : limit;
-      const hasReached = await advance(due, () => mayContinue() && isInSlice());
-      if (hasReached && due === limit) return true;
-      while (hasReached && isInSlice()) await realWallClock.pause();
+      const hasReachedDue = await advance(due, () => mayContinue() && isInSlice());
+      if (hasReachedDue && due === limit) return true;
+      // The simulation is ahead of the wall clock, and waits for the rest of the slice.
+      while (hasReachedDue && isInSlice()) await realWallClock.pause();
+      // Even if it is behind, the console needs a turn to notice Ctrl-C.
       if (isPaced) await realWallClock.pause();
     }
     return false;
   }
+}
+
+function lineOf(answer: Answer): string {
+  if (answer.kind === 'line') return answer.text;
+  return answer.kind === 'end' ? endLine : interruptLine;
 }

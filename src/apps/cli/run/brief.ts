@@ -13,7 +13,7 @@ import { stuckService } from '../../../tools/run/diagnosis/diagnoses.ts';
 import { layoutOf } from '../layout.ts';
 import type { RunFlags } from './flags.ts';
 import type { RunRequest } from './program.ts';
-import type { Program } from './programs.ts';
+import type { Runnable } from './programs.ts';
 
 const maxProperties = 3;
 
@@ -38,7 +38,7 @@ export async function failureReport(
 }
 
 /** The run has printed what each property observed, and its own command line repeats it. */
-async function causesOf(program: Program, checked: CheckedRun): Promise<readonly Entry[]> {
+async function causesOf(program: Runnable, checked: CheckedRun): Promise<readonly Entry[]> {
   const { properties, faults } = checked.run.session;
   const failures = [...properties.failures];
   const own = checked.workloadFailure;
@@ -49,7 +49,7 @@ async function causesOf(program: Program, checked: CheckedRun): Promise<readonly
     found.push({ failure, checked, culprit: await findCulprit(program.test(), checked, failure) });
   return groupsOf(found, causeKey).map((alike) => {
     const violated = alike.filter(({ failure }) => properties.failures.includes(failure));
-    const names = namedTogether(violated.map(({ failure }) => ({ property: failure.promise })));
+    const names = namedTogether(violated.map(({ failure }) => failure));
     const text = atMost(
       maxProperties,
       names.map(({ name }) => name),

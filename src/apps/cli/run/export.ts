@@ -8,7 +8,7 @@ import { printError } from '../../../tools/io/output.ts';
 import { OutputFile } from '../../../tools/io/output-file.ts';
 import { outputKinds } from '../../../tools/io/output-kinds.ts';
 import type { RunFlags } from './flags.ts';
-import type { Program } from './programs.ts';
+import type { Runnable } from './programs.ts';
 
 const otherSeeds = 9;
 
@@ -18,7 +18,7 @@ const otherSeeds = 9;
  */
 export async function withExport(
   { file, out }: { readonly file: string; readonly out: string },
-  program: Program | undefined,
+  program: Runnable | undefined,
   { seed = '1', faults, repair = true, allowUnsafe = false }: RunFlags,
   run: () => Promise<number>,
 ): Promise<number> {

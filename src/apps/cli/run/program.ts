@@ -15,7 +15,7 @@ import { outcomeOf, type RunOutcome } from '../../../tools/sweep/outcome.ts';
 import { type Review, reviewed } from '../../../tools/sweep/review.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import type { RunFlags } from './flags.ts';
-import type { Program } from './programs.ts';
+import { isScenario, type Runnable } from './programs.ts';
 
 export interface ProgramOutcome extends RunOutcome {
   /** As it is printed. */
@@ -32,7 +32,7 @@ export interface ProgramRun {
 
 export interface RunRequest {
   readonly file: string;
-  readonly program: Program;
+  readonly program: Runnable;
   readonly seed: string;
   /** Of the run, within its sweep. */
   readonly name: string;
@@ -45,7 +45,6 @@ export async function runProgram(
   options: CheckOptions,
 ): Promise<ProgramRun> {
   const faults = schedule === undefined ? undefined : fromSchedule(parseSchedule('--faults', schedule));
-  const isScenario = program.title !== undefined;
   let checked: CheckedRun;
   try {
     checked = await checkTest(
@@ -54,12 +53,12 @@ export async function runProgram(
     );
   } catch (error) {
     const isExpected = [ScenarioFailure, BrokenInvariant, WorldError].some((type) => error instanceof type);
-    if (!isScenario || !isExpected) throw error;
+    if (!isScenario(program) || !isExpected) throw error;
     return { outcome: withoutSwarm({ file, program, seed, name }, failureText(error, undefined)) };
   }
   const [problems, result] = [problemLines(checked.run), scriptOutcome(checked.run)];
   // A scenario has no exit code to show.
-  const failure = isScenario ? (stopText(checked.run) ?? problems[0]) : result.failure;
+  const failure = isScenario(program) ? (stopText(checked.run) ?? problems[0]) : result.failure;
   return { checked, outcome: { ...outcomeOf(name, checked), result: { ...result, failure }, problems } };
 }
 
@@ -88,7 +87,7 @@ function withoutSwarm({ file, seed, name }: RunRequest, failure: string): Progra
  * @throws ScenarioFailure if the verdict depends on a `swarmlab.yml` that has a mistake
  */
 export async function judgeRuns<O extends RunOutcome>(
-  { file, guesses }: Pick<RunRequest, 'file'> & Pick<Program, 'guesses'>,
+  { file, guesses }: Pick<RunRequest, 'file'> & Pick<Runnable, 'guesses'>,
   runs: readonly string[],
   outcomes: readonly O[],
   flags: RunFlags,
@@ -118,7 +117,7 @@ export function outageNotes({ properties }: RunOutcome): readonly string[] {
 /** The keys of a run in the JSON. */
 export function resultJson(
   file: string,
-  { title }: Program,
+  { title }: Runnable,
   { exitCode: _, ...result }: ScriptOutcome,
 ): object {
   return { file, title, ...result };

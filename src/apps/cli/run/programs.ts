@@ -15,7 +15,7 @@ import { onEngine } from '../../../tools/run/workload.ts';
 import type { RunFlags } from './flags.ts';
 
 /** A script, a plan, a stack, or one scenario of a file. */
-export interface Program {
+export interface Runnable {
   /** The name of the file, with a number if it has several scenarios: `quorum-loss.ts 2/4`. */
   readonly name: string;
   /** Only a scenario has one. It prints no output of its own, so its story is shown. */
@@ -32,13 +32,17 @@ export interface Program {
   readonly recorded?: (plan: Plan) => Plan;
 }
 
+export function isScenario(program: Runnable): program is Runnable & { readonly title: string } {
+  return program.title !== undefined;
+}
+
 const onlyScripts = 'only a script takes --cluster: this file has its own swarm';
 
 /**
  * @param file absent for the services of `--swarm`
  * @throws ScenarioFailure if the file cannot be read, or a flag does not fit it
  */
-export async function programsIn(file: string | undefined, flags: RunFlags): Promise<readonly Program[]> {
+export async function programsIn(file: string | undefined, flags: RunFlags): Promise<readonly Runnable[]> {
   const { property: properties = [], swarm, project, envFile, cluster } = flags;
   const name = basename(file ?? swarm ?? '');
   const isPlain =
@@ -54,7 +58,7 @@ export async function programsIn(file: string | undefined, flags: RunFlags): Pro
   }));
 }
 
-async function programOf(file: string | undefined, name: string, flags: RunFlags): Promise<Program> {
+async function programOf(file: string | undefined, name: string, flags: RunFlags): Promise<Runnable> {
   const { property: properties = [], cluster, faults } = flags;
   const [{ openSource, readSource }, { withEndOf }] = await Promise.all([
     import('../../../tools/project/source.ts'),

@@ -38,7 +38,7 @@ import {
   resultJson,
   runProgram,
 } from './program.ts';
-import type { Program } from './programs.ts';
+import type { Runnable } from './programs.ts';
 
 /** How many failures are printed in full. The rest are listed by seed. */
 const maxDetailedFailures = 20;
@@ -61,7 +61,7 @@ interface SeedsOutcome extends ProgramOutcome {
 /** @returns the exit code */
 export async function runSeeds(
   file: string,
-  programs: readonly Program[],
+  programs: readonly Runnable[],
   seeds: readonly string[],
   flags: RunFlags,
 ): Promise<number> {

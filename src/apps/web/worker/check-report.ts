@@ -36,7 +36,7 @@ export function reportOf(result: StackResult, context: ReportContext): CheckRepo
     headline: [headline(result, t)[0], t.simulated(tried, managers, workers)],
     addresses: stackBrief(result, '', t).table ?? [],
     form: formOf(result, context),
-    findings: result.weaknesses.map((finding) => ({
+    findings: result.findings.map((finding) => ({
       ...reported(finding, builder),
       rows: causeRows(finding, t),
     })),
@@ -69,12 +69,12 @@ export function reportWithFixes(fixed: ResultWithFixes, context: ReportContext):
   };
   return {
     ...reportOf(result, context),
-    findings: result.weaknesses.map((finding) => ({
+    findings: result.findings.map((finding) => ({
       ...reported(finding, builder),
       rows: findingRows(finding, result, project.stacks[0]?.path ?? '', t),
-      ...offered(finding.mend ? [finding.mend] : []),
+      ...offered(finding.fix ? [finding.fix] : []),
     })),
-    ...offered([...new Set(result.weaknesses.flatMap(({ mend }) => mend ?? []))]),
+    ...offered([...new Set(result.findings.flatMap(({ fix }) => fix ?? []))]),
   };
 }
 

@@ -1,5 +1,10 @@
-// A lesson on a branch of its own. Loaded on demand. The lesson controls the clock: time stands still while the
-// learner reads, and runs while a command or the step's goal needs it.
+// A lesson in the playground. Loaded on demand. It has a branch of its own, which is one run with its own timeline.
+//
+// The lesson controls the clock. Time stands still while the learner reads, and runs during a drive:
+//
+//   1. The commands of a block run, and for a solution those of the following blocks too.
+//   2. The drive waits for the step's goal, unless the learner has a block left to run.
+//   3. It ends when the step is done, or at its deadline. The page then shows what the goal still needs.
 
 import { second } from '../../../simulation/model/duration.ts';
 import { lessonTexts } from '../../../tools/lessons/catalogue/texts.ts';
@@ -15,14 +20,14 @@ import {
   sectionAt,
 } from '../../../tools/lessons/lesson.ts';
 import { clockTime } from '../../../tools/lessons/moments.ts';
-import { LessonError, parseLesson } from '../../../tools/lessons/parse.ts';
-import { LessonPlayer, stepTimeout, type Unmet } from '../../../tools/lessons/player.ts';
+import { LessonPlayer, stepTimeout } from '../../../tools/lessons/player.ts';
 import { fittedTable } from '../../../tools/lessons/table.ts';
 import { isTask } from '../../../tools/lessons/task.ts';
-import { conditionText, type UnmetText, unmetText } from '../../../tools/lessons/unmet-text.ts';
+import { conditionText } from '../../../tools/lessons/unmet-text.ts';
 import { hasVariants, variantOf } from '../../../tools/lessons/variant.ts';
-import type { LessonAction, LessonView, UserFile } from '../protocol.ts';
+import type { LessonAction, LessonView } from '../protocol.ts';
 import { Run } from './run.ts';
+import { UnmetNotice } from './unmet-notice.ts';
 
 /** What a lesson needs from the playground. */
 export interface LessonControls {
@@ -43,14 +48,10 @@ const fullSpeed = 600;
 const speedUpInterval = 1_000;
 /** Virtual time between two evaluations of the goal. The checker uses the same, so both see the same run. */
 const pollInterval = second;
-/** Wall-clock milliseconds between two updates of what a step still needs. */
-const unmetInterval = 500;
 /** Characters of output that are kept for each block. */
 const maxOutputLength = 8_000;
 /** The columns of the terminal on a laptop. */
 const tableWidth = 116;
-/** How deeply quotes, lists and emphasis may be nested, in levels of the parsed data. */
-const maxDepth = 60;
 
 /** What is played. */
 export interface LessonChoice {
@@ -61,9 +62,14 @@ export interface LessonChoice {
   readonly isTest: boolean;
 }
 
-/** The lesson is running the clock. */
+/** A period in which the lesson runs the clock. */
 interface Drive {
-  /** `block` stops before the next block, `goal` does not, and `solution` also runs the remaining blocks. */
+  /**
+   * What happens when a block has ended and another follows:
+   * - `block`: the drive stops, so that the learner can run the next one
+   * - `goal`: it waits for the goal without the next one
+   * - `solution`: it runs the next one
+   */
   readonly until: 'block' | 'goal' | 'solution';
   /** Wall-clock time. */
   readonly startedAt: number;
@@ -73,29 +79,17 @@ interface Drive {
   readonly isWaiting: boolean;
 }
 
-export function readLesson({ name, text }: UserFile): Lesson | { readonly error: string } {
-  const isTooDeep = (value: unknown, depth: number): boolean =>
-    typeof value === 'object' &&
-    value !== null &&
-    (depth > maxDepth || Object.values(value).some((each) => isTooDeep(each, depth + 1)));
-  try {
-    const lesson = parseLesson(name, text);
-    if (!isTooDeep(lesson, 0)) return lesson;
-  } catch (error) {
-    if (error instanceof LessonError) return { error: `${error.message}.` };
-    // The parser is recursive, so anything else is a stack overflow.
-  }
-  return { error: `${name}: quotes or lists are nested too deeply; use fewer levels.` };
-}
-
 export class LessonRun {
   readonly run: Run;
   readonly #player: LessonPlayer;
   readonly #controls: LessonControls;
+  readonly #notice: UnmetNotice;
   /** Its lesson is the player's, or a translation. */
   #choice: LessonChoice;
   #drive: Drive | undefined;
+  /** The virtual time at which the goal is evaluated next. */
   #pollAt = 0;
+  /** The output of each block of the step. */
   #outputs: string[] = [];
   /** The index in `#outputs` of the block that is running. */
   #outputIndex: number | undefined;
@@ -103,13 +97,13 @@ export class LessonRun {
   #command = '';
   /** The learner's own command has not ended yet. */
   #awaitsOwnCommand = false;
+  /** The learner has run a command other than the suggested ones. */
   #hasDetour = false;
-  #showsUnmet = false;
-  #unmet: { readonly value: Unmet | undefined; readonly at: number } | undefined;
-  #reason: { readonly of: string; readonly text: string | undefined } | undefined;
   /** Which lines of a task's goal hold, and a summary of the run when they were evaluated. */
   #checked: { readonly run: string; readonly lines: readonly boolean[] } | undefined;
+  /** Waiting will not reach the goal, as of the last notice. */
   #isStuck = false;
+  /** The last view that was sent, as JSON. */
   #sent = '';
 
   private constructor(choice: LessonChoice, controls: LessonControls) {
@@ -125,13 +119,14 @@ export class LessonRun {
       session: run.session,
       terminals: run.terminals,
       type: (command, isHidden) => {
-        // The panel has an explanation as the evidence of its step.
+        // The lesson's panel shows the `lab explain` that proves an answer, so the terminal does not repeat it.
         const isEvidence = this.#player.state.phase === 'showing' && isExplanation(command);
         run.type(firstMachine(run.session), command, true, isHidden || isEvidence ? 'command' : undefined);
       },
       concealPast: () => run.type(firstMachine(run.session), '', false, 'end'),
       advance: (limit, mayContinue) => run.advance(limit, mayContinue),
     });
+    this.#notice = new UnmetNotice(this.#player, controls.clock);
     run.onOutput = (text) => this.#record(text);
     run.onFailure = (failure) => this.#player.onFailure(failure);
   }
@@ -185,7 +180,7 @@ export class LessonRun {
     this.sendView();
   }
 
-  /** The branch becomes an ordinary one. */
+  /** Ends the lesson, and keeps its branch. `lab explain` no longer withholds the cause of an exercise. */
   close(): void {
     this.run.session.explanations.refusal = undefined;
     this.run.isEnglish = false;
@@ -202,7 +197,7 @@ export class LessonRun {
         if (this.#drive !== undefined || player.state.phase !== 'working' || player.nextBlock === undefined)
           break;
         player.answer('skipped');
-        this.#showsUnmet = false;
+        this.#notice.hide();
         this.#runNext();
         this.#startDrive('block');
         break;
@@ -215,7 +210,7 @@ export class LessonRun {
         break;
       case 'solution':
         player.revealSolution();
-        this.#showsUnmet = false;
+        this.#notice.hide();
         break;
       case 'check':
         this.#showUnmet();
@@ -224,7 +219,7 @@ export class LessonRun {
         if (player.state.phase !== 'done' || !player.next()) break;
         this.#outputs = [];
         this.#checked = undefined;
-        this.#showsUnmet = false;
+        this.#notice.hide();
         this.#pollAt = this.run.now;
         this.#stop();
         break;
@@ -243,10 +238,10 @@ export class LessonRun {
     this.#command = isContinued ? `${this.#command}\n${text}` : text;
     player.onCommand(this.#command);
     this.#pollAt = this.run.now;
-    this.#unmet = undefined;
+    this.#notice.invalidate();
     this.#isStuck = false;
     if (player.state.commandsRun > state.commandsRun) {
-      this.#showsUnmet = false;
+      this.#notice.hide();
       this.#recordFor(nextBlock);
       this.#record(queryOutput ?? '');
       this.#startDrive('block');
@@ -282,8 +277,8 @@ export class LessonRun {
   sendView(): void {
     const { name, lesson, seed, isTest } = this.#choice;
     const { state, isRepair, isCauseHidden, ownCommands } = this.#player;
-    const unmet = this.#currentUnmet();
-    const reason = unmet && this.#currentReason(unmet);
+    const unmet = this.#notice.text(lesson.language);
+    const reason = unmet && this.#notice.reasonFor(unmet);
     const view = {
       name,
       seed,
@@ -332,33 +327,12 @@ export class LessonRun {
     }));
   }
 
-  /** It takes a replay, so it is found once for each unmet condition, when a wait for the goal has given up. */
-  #currentReason({ expected }: UnmetText): string | undefined {
-    return this.#reason?.of === JSON.stringify(expected) ? this.#reason.text : undefined;
-  }
-
   #showUnmet(): void {
-    this.#showsUnmet = true;
-    this.#unmet = undefined;
     this.#isStuck = this.#player.isStuck;
-    const text = this.#currentUnmet();
-    const unmet = this.#player.unmet();
-    this.#reason = text &&
-      unmet && {
-        of: JSON.stringify(text.expected),
-        text: this.#player.reason(unmet, this.#choice.lesson.language),
-      };
+    this.#notice.show(this.#choice.lesson.language);
   }
 
-  #currentUnmet(): UnmetText | undefined {
-    if (!this.#showsUnmet || this.#player.state.phase !== 'working') return undefined;
-    const at = this.#controls.clock();
-    if (this.#player.isAtPrompt && (this.#unmet === undefined || at - this.#unmet.at >= unmetInterval))
-      this.#unmet = { value: this.#player.unmet(), at };
-    const unmet = this.#unmet?.value;
-    return unmet && unmetText(unmet, this.#player.section.until.length > 0, this.#choice.lesson.language);
-  }
-
+  /** Evaluates the goal, and decides what the clock does next. */
   async #poll(): Promise<void> {
     const player = this.#player;
     // While the result is shown, each poll runs one block.
@@ -368,15 +342,22 @@ export class LessonRun {
     if (this.#hasEnded) {
       this.#stop();
       if (this.provedAt !== undefined) this.#controls.seek(this.provedAt);
-    } else if (hasChanged) this.#startDrive('goal');
-    else if (this.#awaitsOwnCommand && player.isAtPrompt) this.#afterOwnCommand();
-    else if (this.#drive?.isWaiting === false && player.isAtPrompt) this.#afterCommands(this.#drive);
+      return;
+    }
+    if (hasChanged) {
+      this.#startDrive('goal');
+      return;
+    }
+    if (!player.isAtPrompt) return;
+    if (this.#awaitsOwnCommand) this.#afterOwnCommand();
+    else if (this.#drive !== undefined && !this.#drive.isWaiting) this.#afterCommands(this.#drive);
   }
 
   /** Goes on with the next block, stops before it, or starts to wait for the goal. */
   #afterCommands(drive: Drive): void {
     const { nextBlock, waitLimit, isSolutionHidden } = this.#player;
-    if ((nextBlock === undefined && !isSolutionHidden) || drive.until === 'goal' || waitLimit === 0)
+    const hasRunAll = nextBlock === undefined && !isSolutionHidden;
+    if (hasRunAll || drive.until === 'goal' || waitLimit === 0)
       this.#drive = { ...drive, deadline: this.run.now + waitLimit, isWaiting: true };
     else if (drive.until === 'solution') this.#runNext();
     else this.#stop();
@@ -386,12 +367,13 @@ export class LessonRun {
   #afterOwnCommand(): void {
     this.#awaitsOwnCommand = false;
     const isOnItsWay = this.#player.isOnItsWay();
-    // The goal would give the answer away.
-    this.#showsUnmet = false;
+    this.#notice.hide();
     if (isOnItsWay) this.#startDrive('goal');
+    // While a question is open, the goal would give its answer away.
     else if (!this.#player.isAsking) this.#showUnmet();
   }
 
+  /** Sets the speed of the drive, or gives up at its deadline. */
   #steer(): void {
     if (this.#drive === undefined) return;
     const { clock, setSpeed, skipsWaits } = this.#controls;

@@ -277,7 +277,10 @@ export class Playground {
     switch (message.kind) {
       case 'open-lesson':
       case 'translate-lesson': {
-        const { LessonRun, readLesson } = await import('./lesson-run.ts');
+        const [{ LessonRun }, { readLesson }] = await Promise.all([
+          import('./lesson-run.ts'),
+          import('./read-lesson.ts'),
+        ]);
         const { file } = message;
         const read = readLesson(file);
         if ('error' in read) this.#post({ kind: 'notice', notice: { what: 'damaged', reason: read.error } });

@@ -64,12 +64,12 @@ export class PropertyHistory {
   }
 
   #onFailure(failure: PropertyFailure, probed: ProbedCondition | undefined): void {
-    const { promise, verdict = 'violated', never = false, subject } = failure;
+    const { property, verdict = 'violated', never = false, subject } = failure;
     const { cause, causeKind } = causeOf(failure, probed, this.#session);
     const event: PropertyEvent = {
       what: 'property',
       at: this.#session.swarm.world.now,
-      property: promise,
+      property,
       verdict,
       wasNeverTrue: never,
       subject,
@@ -77,7 +77,7 @@ export class PropertyHistory {
       ...(causeKind && { causeKind }),
     };
     const entry = this.#entries.find(
-      (each) => each.monitor.hasFailed && each.failure === undefined && each.monitor.result.text === promise,
+      (each) => each.monitor.hasFailed && each.failure === undefined && each.monitor.result.text === property,
     );
     if (entry !== undefined) entry.failure = event;
     this.#newEvents.push(event);

@@ -161,7 +161,7 @@ export class Timeline implements Watcher<SwarmTypes> {
     else if (body.kind === 'stop' && body.exited)
       this.#record({ what: 'daemon-stopped', machine: body.host });
     else if (body.kind === 'restart') this.#restart(body.host);
-    else if (body.kind === 'heal') this.#record({ what: 'mended' });
+    else if (body.kind === 'heal') this.#record({ what: 'healed' });
     else this.#record(cutOff(body) ?? { what: 'fault', text: capitalizedFaultText(body), fault: body });
     this.#checksQuorum = true;
     this.#touchAll();

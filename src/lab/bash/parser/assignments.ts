@@ -5,7 +5,7 @@ import { withBraces } from './braces.ts';
 import { joined, literalPart, wordOf } from './parts.ts';
 import type { Source } from './source.ts';
 import { withTildes, withTildesInValue } from './tildes.ts';
-import type { Assignment, WordNode } from './tree.ts';
+import type { Assignment, Part, WordNode } from './tree.ts';
 import { toParts, toValue } from './words.ts';
 
 export function toAssignment(node: Unbash.Assignment, source: Source): Assignment {
@@ -15,9 +15,15 @@ export function toAssignment(node: Unbash.Assignment, source: Source): Assignmen
   return { name, append, value: null, array: value.elements.map((each) => toElement(each, source)) };
 }
 
+/**
+ * An argument of `declare`, `local` or `export`. An array, as in `declare a=(x y)`, stays an assignment, because no
+ * single word could hold its items. Anything else is an ordinary word, which `declare` splits at the `=` when it runs:
+ * `declare a={x,y}` has two arguments.
+ */
 export function toDeclaredWord(node: Unbash.Assignment, source: Source): WordNode {
   const { name, index, append, text } = node;
   const assignment = toAssignment(node, source);
+  // Only an array has no value.
   if (assignment.value === null) return { type: 'Word', parts: [literalPart(text)], text, assignment };
   const subscript =
     index === undefined ? [] : [literalPart('['), ...toParts(index, source), literalPart(']')];
@@ -30,18 +36,33 @@ export function toDeclaredWord(node: Unbash.Assignment, source: Source): WordNod
   return withBraces({ type: 'Word', parts, text });
 }
 
-/** `[KEY]=VALUE`, or an ordinary word. */
+/** An item of an array: `[KEY]=VALUE`, or an ordinary word. */
 function toElement(node: Unbash.Word, source: Source): WordNode {
   const { text } = node;
   const parts = toParts(node, source);
-  const at = parts.findIndex((part) => part.type === 'Literal' && /\]\+?=/.test(part.value));
-  const middle = parts[at];
-  if (!text.startsWith('[') || middle?.type !== 'Literal')
-    return withBraces({ type: 'Word', parts: withTildes(parts), text });
-  const [, keyEnd = '', plus, valueStart = ''] = /^(.*?)\](\+?)=(.*)$/s.exec(middle.value) ?? [];
-  const key = [...parts.slice(0, at), literalPart(keyEnd)].map((part, i) =>
-    i === 0 && part.type === 'Literal' ? literalPart(part.value.slice(1)) : part,
-  );
-  const value = withTildesInValue(wordOf(joined([literalPart(valueStart), ...parts.slice(at + 1)])));
-  return { type: 'Word', parts, text, element: { key: wordOf(joined(key)), append: plus === '+', value } };
+  const element = text.startsWith('[') ? splitKeyAndValue(parts) : undefined;
+  if (element === undefined) return withBraces({ type: 'Word', parts: withTildes(parts), text });
+  return { type: 'Word', parts, text, element };
+}
+
+/**
+ * `[a$i]+=x$y` has the parts `[a`, `$i`, `]+=x` and `$y`. The first literal with `]=` or `]+=` ends the key, and
+ * starts the value.
+ */
+function splitKeyAndValue(parts: readonly Part[]): WordNode['element'] {
+  for (const [i, part] of parts.entries()) {
+    const match = part.type === 'Literal' ? /^(.*?)\](\+?)=(.*)$/s.exec(part.value) : null;
+    if (match === null) continue;
+    const [, keyEnd = '', plus, valueStart = ''] = match;
+    const key = wordOf(joined(withoutBracket([...parts.slice(0, i), literalPart(keyEnd)])));
+    const value = wordOf(joined([literalPart(valueStart), ...parts.slice(i + 1)]));
+    return { key, append: plus === '+', value: withTildesInValue(value) };
+  }
+  return undefined;
+}
+
+/** Removes the `[` at the start of a key. */
+function withoutBracket(key: readonly Part[]): readonly Part[] {
+  const [first] = key;
+  return first?.type === 'Literal' ? key.with(0, literalPart(first.value.slice(1))) : key;
 }

@@ -5,13 +5,13 @@ import { FileSystemError } from '../files.ts';
 import { runShellToExit } from '../lifecycle.ts';
 import { optionLetters } from '../option-names.ts';
 import { createShell, runProgram, runScript } from '../programs.ts';
-import type { Program, Shell } from '../shell.ts';
+import type { Shell, ShellProgram } from '../shell.ts';
 import { runWords } from '../simple-command.ts';
 import { type Tool, type ToolSyntax, tool } from './tool.ts';
 import { xargs } from './xargs.ts';
 
 /** `bash -ec COMMAND`, `bash FILE`, or `bash -s` with a script on standard input. */
-export function shellProgram(name: string): Program {
+export function shellProgram(name: string): ShellProgram {
   return function* ({ args, env, input, errors, shell }) {
     const short: string[] = [];
     const options: string[] = [];
@@ -121,9 +121,9 @@ function* doNothing(): Fiber<number> {
   return 0;
 }
 
-export const launcherPrograms: readonly (readonly [string, Program])[] = [
+export const launcherPrograms: readonly (readonly [string, ShellProgram])[] = [
   ...['bash', 'sh', 'dash'].map((name) => [name, shellProgram(name)] as const),
-  ...builtins.map((name): readonly [string, Program] => [
+  ...builtins.map((name): readonly [string, ShellProgram] => [
     name,
     ({ shell, args }) => runWords(shell, [name, ...args], true),
   ]),

@@ -6,10 +6,10 @@ import { Options, optionTable, parseOptions } from '../../../simulation/text/opt
 import { FileSystemError } from '../files.ts';
 import { turn } from '../processes.ts';
 import { openInput } from '../redirect.ts';
-import type { Call, Program, Shell } from '../shell.ts';
+import type { Call, Shell, ShellProgram } from '../shell.ts';
 import { type Input, type Output, TextInput } from '../streams.ts';
 
-export type Tool = readonly [name: string, program: Program];
+export type Tool = readonly [name: string, program: ShellProgram];
 
 export interface ToolSyntax {
   /** See `optionTable`. Without a table every argument is an operand. */
@@ -115,7 +115,7 @@ export class ToolCall implements Call {
 export function tool(name: string, syntax: ToolSyntax, run: (call: ToolCall) => Fiber<void>): Tool {
   const { errorStatus = 1, rewrite = (args) => args, operands: [min, max] = [0], version } = syntax;
   const table = syntax.options === undefined ? undefined : optionTable(syntax.options);
-  const program: Program = function* (given) {
+  const program: ShellProgram = function* (given) {
     const call = new ToolCall(name, errorStatus, given);
     try {
       if (version !== undefined && call.args[0] === '--version') {

@@ -2,7 +2,7 @@
 
 import { environmentLines, joinLines } from '../../../simulation/text/text.ts';
 import { until } from '../processes.ts';
-import type { Call, Program } from '../shell.ts';
+import type { Call, ShellProgram } from '../shell.ts';
 import { archiveTools } from './archives.ts';
 import { awkTools } from './awk/awk.ts';
 import { binaryTools } from './binary.ts';
@@ -51,7 +51,7 @@ export class Tools {
   readonly #waiting = new Set<Call>();
   readonly programs: readonly Tool[] = tools.map(([name, program]) => [name, this.#exitingLast(program)]);
 
-  #exitingLast(program: Program): Program {
+  #exitingLast(program: ShellProgram): ShellProgram {
     const waiting = this.#waiting;
     return function* (call) {
       const status = yield* program(call);

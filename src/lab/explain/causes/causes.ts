@@ -6,7 +6,7 @@ import { memoryKills } from '../../../simulation/agent/memory.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
-import type { Step } from '../diagnosis.ts';
+import type { ChainLink } from '../diagnosis.ts';
 import type { Change, Event, RunRecord } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { changeLink } from './links.ts';
@@ -14,9 +14,9 @@ import { originLinks } from './origins.ts';
 import { isTrigger } from './root.ts';
 
 /** The links from the root cause to the change itself, oldest first. */
-export function causesOf(record: RunRecord, change: Change): readonly Step[] {
+export function causesOf(record: RunRecord, change: Change): readonly ChainLink[] {
   // A loop instead of recursion, because a task that has restarted many times has a long chain.
-  const links: Step[] = [];
+  const links: ChainLink[] = [];
   for (let at = change; ; ) {
     const link = changeLink(record, at);
     if (link !== undefined) links.push(link);

@@ -4,14 +4,14 @@
 import { managersPort } from '../../../simulation/cluster/ports.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Step } from '../diagnosis.ts';
+import type { ChainLink } from '../diagnosis.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { rootLink } from './links.ts';
 
 /** An external input that disconnected or restored a machine. */
 export interface Disruption {
   readonly event: Event;
-  readonly link: Step;
+  readonly link: ChainLink;
   /** Its name in a sentence, such as `the crash`. */
   readonly what: Message;
 }

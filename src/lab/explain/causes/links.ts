@@ -10,7 +10,7 @@ import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/
 import type { Fault, LinkSettings } from '../../../simulation/sim/fault.ts';
 import { localNetwork } from '../../../simulation/sim/network.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Step } from '../diagnosis.ts';
+import type { ChainLink } from '../diagnosis.ts';
 import type { Facts, Root } from '../explanation.ts';
 import { duration, list, quote } from '../phrases.ts';
 import type { Change, Event, Note, RunRecord } from '../record.ts';
@@ -18,14 +18,14 @@ import { describeCommand, type Statement } from './command-text.ts';
 import { commandOutcome } from './container-commands.ts';
 
 /** A link at the time of a change or an event. */
-export function linkAt({ at, seq }: Pick<Event, 'at' | 'seq'>, actor: string, sentence: Message): Step {
+export function linkAt({ at, seq }: Pick<Event, 'at' | 'seq'>, actor: string, sentence: Message): ChainLink {
   return { at, actor, sentence, facts: {}, event: seq };
 }
 
 /** The link for a command, a fault or a timer. */
-export function rootLink(record: RunRecord, event: Event): Step {
+export function rootLink(record: RunRecord, event: Event): ChainLink {
   const { at, seq, to } = event;
-  const link = (root: Root | undefined, actor: string, sentence: Message, facts: Facts = {}): Step => ({
+  const link = (root: Root | undefined, actor: string, sentence: Message, facts: Facts = {}): ChainLink => ({
     at,
     actor,
     sentence,
@@ -152,7 +152,7 @@ function linkSettings(settings: Partial<LinkSettings>): readonly Message[] {
 }
 
 /** The link for a committed change; undefined if the change is not worth reporting. */
-export function changeLink(record: RunRecord, change: Change): Step | undefined {
+export function changeLink(record: RunRecord, change: Change): ChainLink | undefined {
   const statement = changeText(record, change);
   if (statement === undefined) return undefined;
   const [actor, sentence, facts = {}] = statement;

@@ -5,7 +5,7 @@ import { second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Step } from '../diagnosis.ts';
+import type { ChainLink } from '../diagnosis.ts';
 import { raftNotes, rootBefore } from '../raft/raft-facts.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { type Disruption, disruptionSince, lastDisruption, managerBefore } from './disruptions.ts';
@@ -15,14 +15,14 @@ import { changeLink, rootLink } from './links.ts';
 const faultWindow = 60 * second;
 
 /** The link of an event, preceded by the user's action if the event is a timer. */
-export function originLinks(record: RunRecord, event: Event): readonly Step[] {
+export function originLinks(record: RunRecord, event: Event): readonly ChainLink[] {
   return [...(event.cause === 0 ? [] : timerOrigin(record, event)), rootLink(record, event)];
 }
 
 /** The links from the user's action up to a timer, without the timer itself. */
-export function timerOrigin(record: RunRecord, event: Event): readonly Step[] {
+export function timerOrigin(record: RunRecord, event: Event): readonly ChainLink[] {
   const { body } = event;
-  let found: readonly Step[] = [];
+  let found: readonly ChainLink[] = [];
   if (body.kind === 'agent.container') {
     const task = record.taskOf(body.taskId);
     const hang = record.lastEvent(
@@ -50,7 +50,7 @@ export function inputBefore(record: RunRecord, seq: number): Event {
 }
 
 /** The command that gave a task its spec, and the creation of the task. */
-export function specLinks(record: RunRecord, task: Task): readonly Step[] {
+export function specLinks(record: RunRecord, task: Task): readonly ChainLink[] {
   const created = record.changesOf('task').find(({ event }) => event.id === task.id);
   if (created === undefined) return [];
   const commands = record
@@ -109,7 +109,7 @@ export function heartbeatSilence(
   record: RunRecord,
   host: string,
   expired: Event,
-): { readonly links: readonly Step[]; readonly isHealthy: boolean } {
+): { readonly links: readonly ChainLink[]; readonly isHealthy: boolean } {
   const begun = record.eventOf(expired.cause);
   const own = lastDisruption(record, host, expired.seq) ?? lastDisruption(record, host, begun.seq);
   const repaired = own ?? disruptionSince(record, host, expired.seq, begun.at);
@@ -130,7 +130,7 @@ export function heartbeatSilence(
   );
   const last = retries.at(-1);
   if (last === undefined) return { links: [fault.link], isHealthy: true };
-  const reconnects: Step = {
+  const reconnects: ChainLink = {
     at: last.at,
     actor: 'agent',
     sentence: msg('agentReconnects', host, retries.length),

@@ -5,7 +5,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import { linkAt, rootLink } from '../causes/links.ts';
 import { originLinks } from '../causes/origins.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { containerOf, type Event, type RunRecord } from '../record.ts';
 import type { Request } from './recorded-requests.ts';
@@ -44,7 +44,7 @@ export function explainAborted(
 }
 
 /** Why a container got its stop signal. */
-function stopLinks(record: RunRecord, taskId: string, signalled: Event): readonly Step[] {
+function stopLinks(record: RunRecord, taskId: string, signalled: Event): readonly ChainLink[] {
   if (signalled.kind === 'command') return [rootLink(record, signalled)];
   const request = record
     .changesOf('task')

@@ -3,7 +3,7 @@
 import type { Hop } from '../../../simulation/model/networking/traffic.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { linkAt } from '../causes/links.ts';
-import type { CitedRule, Step } from '../diagnosis.ts';
+import type { ChainLink, CitedRule } from '../diagnosis.ts';
 import type { RunRecord } from '../record.ts';
 import type { Request } from './recorded-requests.ts';
 
@@ -12,7 +12,7 @@ export interface BrokenHop {
   /** A clause. */
   readonly reason: Message;
   /** One for each step of the request. */
-  readonly links: readonly Step[];
+  readonly links: readonly ChainLink[];
   readonly rule?: CitedRule;
 }
 

@@ -5,7 +5,7 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { specLinks } from '../causes/origins.ts';
-import type { CitedRule, Diagnosis, Fix, Step } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Diagnosis, Fix } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { type Advice, changeService, verifiedAdvice } from '../future/advice.ts';
 import { list } from '../phrases.ts';
@@ -25,7 +25,7 @@ export function serviceNamed(record: RunRecord, dnsName: string): Service | unde
 
 /** A client task and a service that have no network in common. */
 export interface NetworkGap {
-  readonly link: Step;
+  readonly link: ChainLink;
   readonly youCan: readonly Fix[] | undefined;
 }
 
@@ -80,7 +80,7 @@ export function explainDependency(record: RunRecord, task: Task): Diagnosis | un
   const [dnsName = address] = address.split(':');
   const target = serviceNamed(record, dnsName);
   const gap = target && networkGap(record, task, target);
-  const link = (sentence: Message): Step => ({
+  const link = (sentence: Message): ChainLink => ({
     at: record.world.now,
     actor: name,
     sentence,

@@ -7,7 +7,7 @@ import { formatTime } from '../../base/time.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
 import { faultSummary, rootLink } from '../causes/links.ts';
 import { type Causes, inputsBehind } from '../causes/without-inputs.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { isUserCause } from '../explanation.ts';
 import { fitLine, list, quantity, quote } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
@@ -24,7 +24,7 @@ const defaultTimeout = 5 * second;
 /** What replays say about a request. */
 export interface PastCauses extends Pick<Diagnosis, 'rule' | 'ifOnly'> {
   /** Oldest first. Empty if the request fails without the faults and commands that were tried, too. */
-  readonly chain: readonly Step[];
+  readonly chain: readonly ChainLink[];
   /**
    * Undefined without a cause.
    * @param outcome the start of the line
@@ -40,7 +40,7 @@ export interface PastCauses extends Pick<Diagnosis, 'rule' | 'ifOnly'> {
 export function pastCausesOf(
   record: RunRecord,
   request: Request,
-  evidence: readonly Step[] = [],
+  evidence: readonly ChainLink[] = [],
 ): PastCauses {
   const suspects = new Set(evidence.filter(isUserCause).map(({ event }) => event));
   const { sets, possible, untried } = inputsBehindRequest(record, request, suspects);

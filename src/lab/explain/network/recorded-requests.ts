@@ -10,7 +10,7 @@ import { mainSession } from '../../../simulation/container/system.ts';
 import { msg } from '../catalogue/message.ts';
 import { linkAt, rootLink } from '../causes/links.ts';
 import { specLinks } from '../causes/origins.ts';
-import type { Step } from '../diagnosis.ts';
+import type { ChainLink } from '../diagnosis.ts';
 import type { Note, RunRecord } from '../record.ts';
 import type { RequestSource } from './network-faults.ts';
 import { isShared, lookupLink, resolvedName } from './service-names.ts';
@@ -27,7 +27,7 @@ export interface Request extends RequestSource {
   /** Microseconds that its client waits; absent for a command in a container. */
   readonly timeout?: number;
   /** The links from the user's command to the request. */
-  readonly origin: () => readonly Step[];
+  readonly origin: () => readonly ChainLink[];
   /** Set if it shares a connection with the other requests of this stream. */
   readonly keptStream?: number;
 }
@@ -87,7 +87,7 @@ function commandRequest(record: RunRecord, ended: Note, note: ConnectionNote): R
     machine === undefined
       ? { kind: 'container', taskId: container, to: name, port }
       : { kind: 'port', host: machine, port, protocol: 'tcp' };
-  const origin = (): readonly Step[] => {
+  const origin = (): readonly ChainLink[] => {
     const client = record.taskNameOf(container);
     const sent = linkAt(ended, client, msg('containerConnects', client, program, name, port));
     const found = resolvedName(record, name, address, ended.seq);
@@ -102,7 +102,7 @@ function commandRequest(record: RunRecord, ended: Note, note: ConnectionNote): R
 }
 
 /** The `docker exec` of a session, or the command that has created its container. */
-function commandLinks(record: RunRecord, container: string, session: string): readonly Step[] {
+function commandLinks(record: RunRecord, container: string, session: string): readonly ChainLink[] {
   const task = record.taskOf(container);
   if (session === mainSession && task !== undefined) return specLinks(record, task).slice(0, 1);
   const event =

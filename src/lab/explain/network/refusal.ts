@@ -7,7 +7,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import { linkAt } from '../causes/links.ts';
 import { specLinks } from '../causes/origins.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { type Note, type RunRecord, stateOf } from '../record.ts';
 import { pastCausesOf } from './past-causes.ts';
@@ -83,10 +83,10 @@ function reasonLinks(
   at: Note,
   { container, reason, listensAfter }: Refusal,
   name: string,
-): readonly Step[] {
+): readonly ChainLink[] {
   const task = record.taskOf(container);
   const image = shortImage(record.imageOf(container));
-  const byImage = (sentence: Message): readonly Step[] => [
+  const byImage = (sentence: Message): readonly ChainLink[] => [
     ...(task === undefined ? [] : specLinks(record, task).slice(0, 1)),
     { ...linkAt(at, name, sentence), root: 'image' },
   ];

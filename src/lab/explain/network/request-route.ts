@@ -10,7 +10,7 @@ import type {
 import { type Message, msg } from '../catalogue/message.ts';
 import { linkAt, rootLink } from '../causes/links.ts';
 import { inputBefore } from '../causes/origins.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { explainSharedName, isShared, lookupLink, resolvedName, sharingClause } from './service-names.ts';
@@ -76,7 +76,7 @@ function explainHops(record: RunRecord, request: string): Diagnosis | undefined 
 function explainInnerRoute(
   record: RunRecord,
   request: string,
-  links: readonly Step[],
+  links: readonly ChainLink[],
   outcome: Message,
 ): Diagnosis {
   const route: Diagnosis = {
@@ -130,8 +130,8 @@ function keyOf({ id, route }: TrafficMessage, to: string): string {
   return `${route[0] ?? to}/${id}`;
 }
 
-function linkOf(record: RunRecord, { at, from, to, seq }: Event, body: TrafficMessage): readonly Step[] {
-  const link = (actor: string, sentence: Message): readonly Step[] => [
+function linkOf(record: RunRecord, { at, from, to, seq }: Event, body: TrafficMessage): readonly ChainLink[] {
+  const link = (actor: string, sentence: Message): readonly ChainLink[] => [
     { at, actor, sentence, facts: {}, event: seq },
   ];
   switch (body.kind) {

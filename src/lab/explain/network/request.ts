@@ -12,7 +12,7 @@ import { currentOutage } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
 import { addressOf } from '../causes/command-text.ts';
 import { specLinks } from '../causes/origins.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf, isUserCause, maxLinks } from '../explanation.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { containerOf, type RunRecord } from '../record.ts';
@@ -95,7 +95,7 @@ function explainIdle(record: RunRecord, request: Request): Diagnosis | undefined
 }
 
 /** The links from the user's command to the end of the request. */
-function ownLinks(request: Request): readonly Step[] {
+function ownLinks(request: Request): readonly ChainLink[] {
   const { ended, host, target, time, origin } = request;
   if (time === undefined) return origin();
   const sentence = msg('requestEnded', addressOf(target), outcomeText(request), duration(time, 2));
@@ -195,13 +195,13 @@ function explainByService(incident: Incident, service: Service | undefined, outc
 
 /** A chain with the causes and the end of the request, and as many of the latest details as fit. */
 function chainAround(
-  causes: readonly Step[],
-  details: readonly Step[],
-  own: readonly Step[],
-): readonly Step[] {
+  causes: readonly ChainLink[],
+  details: readonly ChainLink[],
+  own: readonly ChainLink[],
+): readonly ChainLink[] {
   const [first] = causes;
   if (first === undefined) return chainOf([...details, ...own]);
-  const isNew = (link: Step, i: number) =>
+  const isNew = (link: ChainLink, i: number) =>
     link.at >= first.at &&
     causes.every(({ event }) => event !== link.event) &&
     details.slice(i + 1).every(({ sentence }) => !equalData(sentence, link.sentence));
@@ -252,7 +252,7 @@ function explainUnknownName(
   outcome: Message,
 ): Pick<Diagnosis, 'line' | 'chain' | 'rule'> | undefined {
   if (ending.kind !== 'unknown' || target.kind !== 'container') return undefined;
-  const because = (reason: Message, chain: readonly Step[] = []) => ({
+  const because = (reason: Message, chain: readonly ChainLink[] = []) => ({
     line: fitLine(msg('because', outcome, reason), msg('sentence', outcome)),
     chain,
     rule: nameRule,
@@ -302,7 +302,7 @@ function isAnyName(record: RunRecord, dnsName: string): boolean {
 }
 
 /** The causes of the last change to the service's tasks before the request ended. */
-function changesBefore(record: RunRecord, { id }: Service, { ended }: Request): readonly Step[] {
+function changesBefore(record: RunRecord, { id }: Service, { ended }: Request): readonly ChainLink[] {
   const last = record
     .changesOf('task')
     .findLast(

@@ -8,7 +8,7 @@ import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import { linkAt } from '../causes/links.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { list } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
@@ -95,7 +95,7 @@ function networksWithAddress(
   return [...ofServices, ...ofTasks].map(({ networkId }) => networkId);
 }
 
-export function lookupLink(moment: Pick<Event, 'at' | 'seq'>, found: ServiceName): Step {
+export function lookupLink(moment: Pick<Event, 'at' | 'seq'>, found: ServiceName): ChainLink {
   return linkAt(moment, 'DNS', msg('nameResolves', found.name, found.network, ownersOf(found)));
 }
 

@@ -3,7 +3,7 @@
 import { msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';
 import { linkAt } from '../causes/links.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { restoreAdvice } from '../future/advice.ts';
 import { list } from '../phrases.ts';
@@ -27,7 +27,7 @@ export function explainLocked(record: RunRecord, host: string): Diagnosis | unde
 }
 
 /** One link that names those of the machines that are locked; none if none is. */
-export function lockLinks(record: RunRecord, hosts: readonly string[]): readonly Step[] {
+export function lockLinks(record: RunRecord, hosts: readonly string[]): readonly ChainLink[] {
   const locked = hosts.filter((host) => currentOutage(record, host)?.state === 'locked');
   const [first] = locked;
   if (first === undefined) return [];

@@ -12,7 +12,7 @@ import { causesOf } from '../causes/causes.ts';
 import { lastDisruption, lastRecovery } from '../causes/disruptions.ts';
 import { linkAt } from '../causes/links.ts';
 import { heartbeatSilence, timerOrigin } from '../causes/origins.ts';
-import type { CitedRule, Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
 import {
   forceUpdate,
@@ -155,7 +155,7 @@ function graceFrom(record: RunRecord, node: Node, seq: number, periods: number):
 }
 
 /** The start of a grace period, and the heartbeat period that applies at time `at`. */
-function graceLinks({ host, begun, period, base, drawn }: GracePeriod, at: number): readonly Step[] {
+function graceLinks({ host, begun, period, base, drawn }: GracePeriod, at: number): readonly ChainLink[] {
   const isHeartbeat = begun.body.kind === 'call' && begun.body.call.method === 'dispatcher.heartbeat';
   const range = { from: base - periodJitter, to: base + periodJitter };
   return [
@@ -198,7 +198,7 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
   const advice = recovery && verifiedAdvice(record, [recovery], (world) => isReady(world, node.id));
   const limit = periods * grace.period;
   const silent = expired.at - grace.begun.at;
-  const chain: Step[] = [
+  const chain: ChainLink[] = [
     ...timerOrigin(record, expired),
     ...graceLinks(grace, expired.at).slice(isHealthy ? 0 : -1),
     {
@@ -280,7 +280,7 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
 }
 
 /** The causes of a node's change. If the node is back from being down, they begin with why it was. */
-export function returnLinks(record: RunRecord, change: Change<'node'>): readonly Step[] {
+export function returnLinks(record: RunRecord, change: Change<'node'>): readonly ChainLink[] {
   const { event } = change;
   const links = causesOf(record, change);
   if (event.action !== 'update' || event.before.status.state !== 'down') return links;
@@ -397,7 +397,7 @@ function explainEmpty(
     force &&
     verifiedAdvice(record, [force], (world) => (stateOf(world)?.tasksOfNode(id) ?? []).some(isMeantToRun));
   const { at, seq } = change;
-  const linkOf = (actor: string, sentence: Message, facts: Step['facts']): Step => ({
+  const linkOf = (actor: string, sentence: Message, facts: ChainLink['facts']): ChainLink => ({
     at,
     actor,
     sentence,

@@ -9,7 +9,7 @@ import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/
 import { type Message, msg, type Text } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import { linkAt } from '../causes/links.ts';
-import type { CitedRule, Diagnosis, NodeFindings, Step } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Diagnosis, NodeFindings } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import {
   type Advice,
@@ -246,7 +246,7 @@ function absenceLinks(
   service: Service,
   node: Node,
   { reason }: NodeStatus,
-): readonly Step[] {
+): readonly ChainLink[] {
   const cause: Change | undefined = record.changes.findLast(
     ({ event }) =>
       (event.kind === 'node' && event.id === node.id && affectsPlacement(event)) ||

@@ -10,7 +10,7 @@ import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import { linkAt } from '../causes/links.ts';
-import type { Diagnosis, Fix, NodeFindings, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis, Fix, NodeFindings } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import {
   comesTrue,
@@ -109,8 +109,8 @@ function startAtLoss(
   record: RunRecord,
   task: Task,
   { change }: LostNode,
-  links: readonly Step[],
-): readonly Step[] {
+  links: readonly ChainLink[],
+): readonly ChainLink[] {
   if (links.some(({ event }) => event === change.seq)) return links;
   const isReplacement = record
     .changesOf('task')
@@ -124,7 +124,7 @@ function startAtLoss(
 function blockerLinks(
   moment: Pick<Event, 'at' | 'seq'>,
   { sentence, held, facts }: Blocker,
-): readonly Step[] {
+): readonly ChainLink[] {
   const sentences = held === undefined ? [sentence] : [sentence, held];
   return sentences.map((text) => ({ ...linkAt(moment, 'scheduler', text), facts }));
 }
@@ -179,7 +179,7 @@ function forceAdvice(record: RunRecord, serviceId: string): Pick<Diagnosis, 'you
 interface Blocker {
   readonly filter: FilterName;
   readonly sentence: Message;
-  readonly facts: Step['facts'];
+  readonly facts: ChainLink['facts'];
   /** A sentence that names the tasks holding the missing resource. */
   readonly held?: Message;
 }

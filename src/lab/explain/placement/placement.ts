@@ -7,7 +7,7 @@ import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts'
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
-import type { CitedRule, Diagnosis, NodeFindings, Step } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Diagnosis, NodeFindings } from '../diagnosis.ts';
 import { chainOf, type Decider } from '../explanation.ts';
 import { list } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
@@ -32,7 +32,7 @@ export function explainPlaced(record: RunRecord, change: Change<'task'>): Diagno
   const fit = verdicts.filter(({ failing }) => failing.length === 0);
   const decision = decisionOf(record, view, event.before, verdicts, task.nodeId);
   const begun = record.eventOf(origin.begun);
-  const link = (sentence: Message, facts: Step['facts']): Step => ({
+  const link = (sentence: Message, facts: ChainLink['facts']): ChainLink => ({
     at: begun.at,
     actor: 'scheduler',
     sentence,

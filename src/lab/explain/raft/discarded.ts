@@ -4,7 +4,7 @@ import { commandOfEntry } from '../../observe/raft/entry-command.ts';
 import { msg } from '../catalogue/message.ts';
 import { rootLink } from '../causes/links.ts';
 import { faultAround, inputBefore } from '../causes/origins.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { quote } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
@@ -33,7 +33,7 @@ export function explainDiscarded(record: RunRecord, name?: string): Diagnosis | 
   const won = raftNotes(record, 'raft.elected').findLast(
     (each) => each.term > term && record.isBefore(each.seq, seq),
   );
-  const links: Step[] = fault ? [fault.link] : [];
+  const links: ChainLink[] = fault ? [fault.link] : [];
   if (origin !== undefined && appended !== undefined) {
     if (command !== undefined) links.push(rootLink(record, inputBefore(record, origin.requested)));
     const sentence = msg('appendsUncommitted', origin.host, index, term);

@@ -10,7 +10,7 @@ import { lastDisruption, lastRecovery } from '../causes/disruptions.ts';
 import { rootLink } from '../causes/links.ts';
 import { faultAround, originLinks, timerOrigin } from '../causes/origins.ts';
 import { isTrigger } from '../causes/root.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { duration, list, repeats } from '../phrases.ts';
 import { type Event, managerOn, type RunRecord } from '../record.ts';
@@ -77,7 +77,7 @@ function explainVacancy(record: RunRecord): Diagnosis {
   return (general.rule?.reference === 'R-R3' && explainOpenSplit(record, 'leader')) || general;
 }
 
-function rootsOf({ chain }: Diagnosis): readonly Step[] {
+function rootsOf({ chain }: Diagnosis): readonly ChainLink[] {
   return chain.filter(({ root }) => root !== undefined).slice(0, 1);
 }
 
@@ -184,7 +184,7 @@ function withFailedVotes(record: RunRecord, election: Election, explanation: Dia
   };
 }
 
-function victoryLink({ won: { at, seq, host, term }, voters, members }: Election): Step {
+function victoryLink({ won: { at, seq, host, term }, voters, members }: Election): ChainLink {
   return {
     at,
     actor: host,
@@ -195,7 +195,7 @@ function victoryLink({ won: { at, seq, host, term }, voters, members }: Election
 }
 
 /** The winner's randomized election timeout, compared with those of the other managers. */
-function drawLinks(record: RunRecord, { won: { host }, start }: Election): Step[] {
+function drawLinks(record: RunRecord, { won: { host }, start }: Election): ChainLink[] {
   if (start.body.kind === 'node.election-timeout') return [rootLink(record, start)];
   const draw = drawBefore(record, host, start.seq);
   if (draw === undefined) return [];
@@ -288,7 +288,7 @@ function explainHigherTerm(
   const failedCampaigns = disruptor === undefined ? [] : campaignsOf(record, disruptor, from, deposed.seq);
   const [first] = failedCampaigns;
   const timers = failedCampaigns.slice(-5).map(({ timeout }) => timeout);
-  const campaignLinks: Step[] =
+  const campaignLinks: ChainLink[] =
     disruptor === undefined || first === undefined
       ? []
       : [
@@ -357,7 +357,7 @@ function explainSilence(record: RunRecord, election: Election): Diagnosis {
   const { host, term } = won;
   const disruption = previous && lastDisruption(record, previous.host, start.seq);
   const heard = lastHeard(record, host, start);
-  const lastContactLinks: Step[] =
+  const lastContactLinks: ChainLink[] =
     heard === undefined
       ? []
       : [
@@ -369,7 +369,7 @@ function explainSilence(record: RunRecord, election: Election): Diagnosis {
             event: heard.seq,
           },
         ];
-  const campaignLink: Step = {
+  const campaignLink: ChainLink = {
     at: start.at,
     actor: host,
     sentence: msg('electionStarts', host, term),

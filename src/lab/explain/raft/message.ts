@@ -5,7 +5,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { lastDisruption } from '../causes/disruptions.ts';
 import { originLinks, timerOrigin } from '../causes/origins.ts';
 import { isTrigger } from '../causes/root.ts';
-import type { CitedRule, Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { messageKind } from '../message-kind.ts';
 import { duration } from '../phrases.ts';
@@ -42,7 +42,7 @@ export function explainMessage(record: RunRecord, { kind, sent, to }: SentMessag
 }
 
 /** For a message that only leaders send, the election that the sender won. */
-function electionLinks(record: RunRecord, kind: FlightKind, event: Event): readonly Step[] {
+function electionLinks(record: RunRecord, kind: FlightKind, event: Event): readonly ChainLink[] {
   const from = event.to;
   if (kind === 'heartbeat' || kind === 'entries' || kind === 'snapshot') {
     const won = raftNotes(record, 'raft.elected').findLast(
@@ -56,7 +56,7 @@ function electionLinks(record: RunRecord, kind: FlightKind, event: Event): reado
 }
 
 /** The root of a chain of messages. A tick that starts a campaign gets its own cause: no leader was heard. */
-function rootLinks(record: RunRecord, event: Event): readonly Step[] {
+function rootLinks(record: RunRecord, event: Event): readonly ChainLink[] {
   // A manager whose election timer expires picks its next timeout on the same tick.
   const isCampaign =
     event.body.kind === 'manager.tick' &&
@@ -78,8 +78,8 @@ function rootLinks(record: RunRecord, event: Event): readonly Step[] {
 }
 
 /** The messages that led to an event, back to a command, a fault or a timer. */
-function causesBefore(record: RunRecord, event: Event): readonly Step[] {
-  const links: Step[] = [];
+function causesBefore(record: RunRecord, event: Event): readonly ChainLink[] {
+  const links: ChainLink[] = [];
   for (let at = event; ; at = record.eventOf(at.cause)) {
     if (isTrigger(at) || at.cause === 0) return [...rootLinks(record, at), ...links.reverse()];
     if (at.kind !== 'message' || at.from === at.to) continue;

@@ -4,7 +4,7 @@
 import { second } from '../../../simulation/model/duration.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { lastDisruption, lastRecovery } from '../causes/disruptions.ts';
-import type { Step } from '../diagnosis.ts';
+import type { ChainLink } from '../diagnosis.ts';
 import type { RunRecord } from '../record.ts';
 import { type RaftNote, raftNotes } from './raft-facts.ts';
 
@@ -17,7 +17,7 @@ interface QuorumGap {
   /** Microseconds without a majority. */
   readonly length: number;
   /** What took the managers away, oldest first, and the last repair. */
-  readonly links: readonly Step[];
+  readonly links: readonly ChainLink[];
 }
 
 /** Undefined if no fault or command had taken a manager away when the gap began. */
@@ -38,7 +38,7 @@ export function quorumGapBefore(
     next = contact;
   }
   const begun = record.lastEvent(won.seq, ({ at }) => at <= start + silence)?.seq ?? won.seq;
-  const byTime = (a: Step, b: Step) => a.at - b.at;
+  const byTime = (a: ChainLink, b: ChainLink) => a.at - b.at;
   const causes = managers.flatMap((host) => lastDisruption(record, host, begun)?.link ?? []).sort(byTime);
   if (causes.length === 0) return undefined;
   const repairs = managers

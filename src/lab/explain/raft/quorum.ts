@@ -5,7 +5,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';
 import type { Disruption } from '../causes/disruptions.ts';
 import { originLinks } from '../causes/origins.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { comesTrue, forceNewCluster, restoreHosts, verifiedAdvice } from '../future/advice.ts';
 import { lockLinks } from '../nodes/lock.ts';
@@ -73,7 +73,7 @@ function electionLine(record: RunRecord, { group, members }: ManagerReach): Mess
 }
 
 /** @param disruption what silenced the last manager; undefined if none is silent */
-function stepsSince(disruption: Disruption | undefined, record: RunRecord, reach: ManagerReach): Step[] {
+function stepsSince(disruption: Disruption | undefined, record: RunRecord, reach: ManagerReach): ChainLink[] {
   const stepDown = stepDownAfter(record, disruption);
   const steps = [
     ...silenceLinks(reach.silent),
@@ -97,7 +97,7 @@ function stepDownAfter(record: RunRecord, disruption: Disruption | undefined): R
   });
 }
 
-function stepDownLinks(stepDown: RaftNote | undefined, { members, needed }: ManagerReach): Step[] {
+function stepDownLinks(stepDown: RaftNote | undefined, { members, needed }: ManagerReach): ChainLink[] {
   if (stepDown === undefined) return [];
   return [
     {
@@ -111,7 +111,7 @@ function stepDownLinks(stepDown: RaftNote | undefined, { members, needed }: Mana
 }
 
 /** One step for all the elections that the group has started since the event `from`. */
-function campaignLinks(record: RunRecord, { group }: ManagerReach, from: number | undefined): Step[] {
+function campaignLinks(record: RunRecord, { group }: ManagerReach, from: number | undefined): ChainLink[] {
   if (from === undefined) return [];
   const campaigns = group
     .flatMap((host) => campaignsOf(record, host, from, record.last.seq).map((each) => ({ ...each, host })))
@@ -137,7 +137,7 @@ function campaignLinks(record: RunRecord, { group }: ManagerReach, from: number 
   ];
 }
 
-function silenceLinks(silent: readonly SilentManager[]): Step[] {
+function silenceLinks(silent: readonly SilentManager[]): ChainLink[] {
   const last = silent.at(-1);
   if (last === undefined) return [];
   const roots = new Map(silent.map(({ disruption }) => [disruption.event.seq, disruption.event.kind]));
@@ -169,7 +169,7 @@ function staleAnswer(
   record: RunRecord,
   disruption: Disruption | undefined,
   stepDown: RaftNote | undefined,
-): Step[] {
+): ChainLink[] {
   if (disruption === undefined || stepDown === undefined) return [];
   const answer = record.notes.findLast(
     ({ note, host, seq }) =>
@@ -194,8 +194,8 @@ function staleAnswer(
 }
 
 /** The last two distinct errors that operators received since the disruption. */
-function commandErrors(record: RunRecord, disruption: Disruption | undefined): Step[] {
-  const links = new Map<string, Step>();
+function commandErrors(record: RunRecord, disruption: Disruption | undefined): ChainLink[] {
+  const links = new Map<string, ChainLink>();
   for (const { note, host, at, seq } of record.notes) {
     if (note.kind !== 'answer' || (disruption !== undefined && !record.isBefore(disruption.event.seq, seq)))
       continue;

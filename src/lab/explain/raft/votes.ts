@@ -6,7 +6,7 @@ import { msg } from '../catalogue/message.ts';
 import { lastDisruption } from '../causes/disruptions.ts';
 import { rootLink } from '../causes/links.ts';
 import { faultAround, timerOrigin } from '../causes/origins.ts';
-import type { CitedRule, Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
 import { chainOf, maxLinks } from '../explanation.ts';
 import { list } from '../phrases.ts';
 import type { Event, Note, RunRecord } from '../record.ts';
@@ -33,10 +33,10 @@ export function splitBetween(record: RunRecord, after: number, until: number): S
  */
 export function withContest(
   record: RunRecord,
-  chain: readonly Step[],
+  chain: readonly ChainLink[],
   after: number,
   until: number,
-): readonly Step[] {
+): readonly ChainLink[] {
   const split = splitBetween(record, after, until);
   const refusals = refusalsOf(record).filter(
     ({ seq }) => record.isBefore(after, seq) && !record.isBefore(until, seq),
@@ -55,7 +55,7 @@ export function withContest(
 }
 
 /** `lab timeout`, `lab drop` and `lab delay` after event `after`, in the minute before `until`. */
-function interventions(record: RunRecord, after: number, until: Event): readonly Step[] {
+function interventions(record: RunRecord, after: number, until: Event): readonly ChainLink[] {
   return record.events
     .filter(
       ({ body: { kind }, seq, at }) =>
@@ -103,7 +103,7 @@ export function refusalBefore(
   host: string,
   candidate: string,
   seq: number,
-): readonly Step[] {
+): readonly ChainLink[] {
   const refusal = refusalsOf(record).findLast(
     (each) => each.host === host && each.note.candidate === candidate && !record.isBefore(seq, each.seq),
   );
@@ -111,13 +111,13 @@ export function refusalBefore(
 }
 
 /** The fault that made a manager miss entries. */
-function lastAbsence(record: RunRecord, host: string, seq: number): readonly Step[] {
+function lastAbsence(record: RunRecord, host: string, seq: number): readonly ChainLink[] {
   const fault = faultAround(record, [host], record.eventOf(seq));
   return fault ? [fault.link] : [];
 }
 
 /** Why the campaign began that event `seq` belongs to. */
-function campaignCause(record: RunRecord, seq: number): readonly Step[] {
+function campaignCause(record: RunRecord, seq: number): readonly ChainLink[] {
   const start = rootBefore(record, seq);
   const leader = raftNotes(record, 'raft.elected').findLast((won) => record.isBefore(won.seq, seq));
   const loss = leader && lastDisruption(record, leader.host, seq);
@@ -135,7 +135,7 @@ const rules: Readonly<Record<VoteRefusal['reason'], CitedRule>> = {
   'later term': { text: msg('ruleOldTerm'), tag: 'src', reference: 'R-R59' },
 };
 
-function splitLink({ at, seq, term, candidates, needed }: Split): Step {
+function splitLink({ at, seq, term, candidates, needed }: Split): ChainLink {
   const votes = candidates.map((each) => each.votes).join(':');
   const names = candidates.map(({ name }) => name);
   return {
@@ -147,7 +147,7 @@ function splitLink({ at, seq, term, candidates, needed }: Split): Step {
   };
 }
 
-function refusalLink({ at, seq, host, note: { candidate, term, refusal } }: Refusal): Step {
+function refusalLink({ at, seq, host, note: { candidate, term, refusal } }: Refusal): ChainLink {
   return {
     at,
     actor: host,

@@ -8,7 +8,7 @@ import { compareStrings } from '../../base/wording.ts';
 import { msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import { linkAt } from '../causes/links.ts';
-import type { Step } from '../diagnosis.ts';
+import type { ChainLink } from '../diagnosis.ts';
 import { list } from '../phrases.ts';
 import { branchOf, valueText } from '../placement/decision.ts';
 import { explainPlaced } from '../placement/placement.ts';
@@ -16,7 +16,7 @@ import { type Change, containerOf, type RunRecord } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 
 /** @param running the running tasks of one service */
-export function circumstancesOf(record: RunRecord, running: readonly Task[]): readonly Step[] {
+export function circumstancesOf(record: RunRecord, running: readonly Task[]): readonly ChainLink[] {
   const placed = lastReaching(record, running, TaskState.Assigned);
   const started = lastReaching(record, running, TaskState.Running);
   const newest = running.find(({ id }) => id === started?.event.id);
@@ -48,7 +48,7 @@ export function lastReaching(
 }
 
 /** The command that last changed the availability of a node, up to event `seq`. */
-function availabilityCommand(record: RunRecord, nodeId: string, seq: number): readonly Step[] {
+function availabilityCommand(record: RunRecord, nodeId: string, seq: number): readonly ChainLink[] {
   const change = record
     .changesOf('node')
     .findLast(
@@ -62,7 +62,7 @@ function availabilityCommand(record: RunRecord, nodeId: string, seq: number): re
 }
 
 /** The nodes that would have qualified for a task, had they not been paused. */
-function pausedLinks(record: RunRecord, placed: Change<'task'>): readonly Step[] {
+function pausedLinks(record: RunRecord, placed: Change<'task'>): readonly ChainLink[] {
   const paused = (record.state()?.list('node') ?? []).filter(
     ({ id }) => record.nodeBefore(id, placed.seq)?.spec.availability === 'pause',
   );
@@ -85,7 +85,7 @@ function spreadLinks(
   running: readonly Task[],
   { spec }: Task,
   placed: Change<'task'>,
-): readonly Step[] {
+): readonly ChainLink[] {
   const [descriptor = ''] = spec.placement.spread;
   const valueIn = branchOf(descriptor);
   if (valueIn === undefined) return [];
@@ -101,7 +101,7 @@ function spreadLinks(
 }
 
 /** The report, since `task` was created, that the last running task of its service has shut down. */
-function outageLinks(record: RunRecord, task: Task): readonly Step[] {
+function outageLinks(record: RunRecord, task: Task): readonly ChainLink[] {
   const running = new Set<string>();
   let isCreated = false;
   for (const change of record.changesOf('task')) {
@@ -121,7 +121,7 @@ function outageLinks(record: RunRecord, task: Task): readonly Step[] {
 }
 
 /** The volume of the newest task that lacks its predecessor's data: it is on another node, or it is anonymous. */
-export function volumeLinks(record: RunRecord, running: readonly Task[]): readonly Step[] {
+export function volumeLinks(record: RunRecord, running: readonly Task[]): readonly ChainLink[] {
   const started = lastReaching(record, running, TaskState.Running);
   const task = running.find(({ id }) => id === started?.event.id);
   if (started === undefined || task === undefined) return [];

@@ -6,7 +6,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import { linkAt } from '../causes/links.ts';
 import { originLinks } from '../causes/origins.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
 import { runsNewTask, verifiedSteps } from '../future/advice.ts';
 import { explainSharedName, sharedNameAround, sharingClause } from '../network/service-names.ts';
@@ -72,7 +72,7 @@ export function lastOutageOf(record: RunRecord, { id }: Service): Outage | undef
   );
 }
 
-function outageCauses(record: RunRecord, { start: { event, task }, end }: Outage): readonly Step[] {
+function outageCauses(record: RunRecord, { start: { event, task }, end }: Outage): readonly ChainLink[] {
   const isInput = event.cause === 0;
   if (isInput || task.id === end.task.id) return originLinks(record, event);
   const ended = findTask(record, task.id).find(
@@ -85,7 +85,7 @@ function outageCauses(record: RunRecord, { start: { event, task }, end }: Outage
 }
 
 /** If a chain has the return of a node, why that node was away. */
-function absenceLinks(record: RunRecord, { chain }: Diagnosis): readonly Step[] {
+function absenceLinks(record: RunRecord, { chain }: Diagnosis): readonly ChainLink[] {
   return record
     .changesOf('node')
     .filter(({ event }) => event.action === 'update' && event.before.status.state === 'down')

@@ -10,7 +10,7 @@ import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { jobProgress } from '../../observe/converged.ts';
 import { msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { type Change, managerOn, type RunRecord } from '../record.ts';
 
@@ -85,7 +85,7 @@ function explainDuplicates(record: RunRecord, service: Service): Diagnosis | und
 }
 
 /** How many job orchestrators the leader had when it created a task. */
-function leakLinks(record: RunRecord, { origin }: Change<'task'>): Step[] {
+function leakLinks(record: RunRecord, { origin }: Change<'task'>): ChainLink[] {
   const leader = origin && managerOn(record.worldAfter(origin.begun), origin.host);
   if (origin === undefined || leader === undefined) return [];
   const orchestrators = 1 + leader.endedLeaderships;

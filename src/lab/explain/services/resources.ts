@@ -8,7 +8,7 @@ import { msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import { linkAt, rootLink } from '../causes/links.ts';
 import { inputBefore } from '../causes/origins.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { list, quantity } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
@@ -92,6 +92,6 @@ function liveTasks(record: RunRecord, test: (task: Task) => boolean): readonly T
   );
 }
 
-function commandLink(record: RunRecord, { origin, seq }: Change): Step {
+function commandLink(record: RunRecord, { origin, seq }: Change): ChainLink {
   return rootLink(record, inputBefore(record, origin?.requested ?? seq));
 }

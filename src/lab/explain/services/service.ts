@@ -13,7 +13,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage, runningContainers } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
 import { specLinks } from '../causes/origins.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService, restoreAdvice, runsMoreSlots, verifiedAdvice } from '../future/advice.ts';
 import { explainDependency } from '../network/dependencies.ts';
@@ -100,7 +100,7 @@ export function explainService(record: RunRecord, service: Service): Diagnosis {
   return present.isWell ? withHindsight(record, service, summary, present) : present;
 }
 
-function withLinks(diagnosis: Diagnosis | undefined, links: readonly Step[]): Diagnosis | undefined {
+function withLinks(diagnosis: Diagnosis | undefined, links: readonly ChainLink[]): Diagnosis | undefined {
   return diagnosis && { ...diagnosis, chain: chainOf([...diagnosis.chain, ...links]) };
 }
 
@@ -315,7 +315,7 @@ function isPaused({ updateStatus }: Service): boolean {
 }
 
 /** The command that gave a created task its spec. */
-function specLinksOf(record: RunRecord, { event }: Change<'task'>): readonly Step[] {
+function specLinksOf(record: RunRecord, { event }: Change<'task'>): readonly ChainLink[] {
   return event.action === 'remove' ? [] : specLinks(record, event.after).slice(0, 1);
 }
 

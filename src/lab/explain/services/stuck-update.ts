@@ -4,7 +4,7 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService, forced, runsNewTask, verifiedAdvice } from '../future/advice.ts';
 import { fitLine, list } from '../phrases.ts';
@@ -20,7 +20,7 @@ export function explainStuck(
   record: RunRecord,
   service: Service,
   recorded: RecordedUpdate,
-  startLinks: readonly Step[],
+  startLinks: readonly ChainLink[],
 ): Diagnosis | undefined {
   return (
     explainDeadlock(record, service, recorded, startLinks) ??
@@ -33,7 +33,7 @@ function explainPending(
   record: RunRecord,
   service: Service,
   { update }: RecordedUpdate,
-  startLinks: readonly Step[],
+  startLinks: readonly ChainLink[],
 ): Diagnosis | undefined {
   const state = record.state();
   const waiting = [...update.lanes.values()]
@@ -66,7 +66,7 @@ function explainPending(
   };
 }
 
-function link(at: number, event: number, sentence: Message): Step {
+function link(at: number, event: number, sentence: Message): ChainLink {
   return { at, actor: 'updater', sentence, facts: {}, event };
 }
 
@@ -75,7 +75,7 @@ function explainDeadlock(
   record: RunRecord,
   service: Service,
   { update, at: seenAt, seq }: RecordedUpdate,
-  startLinks: readonly Step[],
+  startLinks: readonly ChainLink[],
 ): Diagnosis | undefined {
   const state = record.state();
   const leader = record.leader();

@@ -8,7 +8,7 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { rollbackAdvice } from '../future/advice.ts';
 import { duration, quantity } from '../phrases.ts';
@@ -122,12 +122,12 @@ function comparison({ counted, slots, ratio, limit }: UpdateProgress): Message {
   return msg('failureRatio', counted, quantity(slots, 'slot'), ratio.toFixed(2), greater, limit.toFixed(2));
 }
 
-function factsOf({ counted, slots, ratio, limit, crashes, seen }: UpdateProgress): Step['facts'] {
+function factsOf({ counted, slots, ratio, limit, crashes, seen }: UpdateProgress): ChainLink['facts'] {
   return { counted, slots, ratio, limit, crashes: crashes.length, monitor: seen.update.window };
 }
 
 /** The causes of the spec change that started the update. */
-function startLinks(record: RunRecord, { seen }: UpdateProgress): readonly Step[] {
+function startLinks(record: RunRecord, { seen }: UpdateProgress): readonly ChainLink[] {
   const began = record
     .changesOf('service')
     .findLast(
@@ -140,7 +140,7 @@ function startLinks(record: RunRecord, { seen }: UpdateProgress): readonly Step[
 }
 
 /** The causes of the first task failure. */
-function crashLinks(record: RunRecord, crashes: readonly Change<'task'>[]): readonly Step[] {
+function crashLinks(record: RunRecord, crashes: readonly Change<'task'>[]): readonly ChainLink[] {
   const [first] = crashes;
   return first === undefined ? [] : causesOf(record, first);
 }
@@ -177,7 +177,7 @@ function lastCountedFailure(
   return { at: record.eventOf(event).at, event };
 }
 
-function updaterLink(at: number, event: number, sentence: Message, facts: Step['facts']): Step {
+function updaterLink(at: number, event: number, sentence: Message, facts: ChainLink['facts']): ChainLink {
   return { at, actor: 'updater', sentence, facts, event };
 }
 
@@ -374,7 +374,7 @@ function explainStopped(
 function headStartLinks(
   record: RunRecord,
   { seen: { update }, crashes, slots }: UpdateProgress,
-): readonly Step[] {
+): readonly ChainLink[] {
   const created = record
     .changesOf('task')
     .filter(

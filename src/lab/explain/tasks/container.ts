@@ -8,7 +8,7 @@ import { currentOutage } from '../causes/availability.ts';
 import { disruptionSince, lastDisruption } from '../causes/disruptions.ts';
 import { linkAt, rootLink } from '../causes/links.ts';
 import { faultAround } from '../causes/origins.ts';
-import type { CitedRule, Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { type Advice, restoreAdvice, restoreHosts, verifiedAdvice } from '../future/advice.ts';
 import { fitLine, list, quote, repeats } from '../phrases.ts';
@@ -125,13 +125,17 @@ function startAdvice(record: RunRecord, { host, container }: StandaloneContainer
 }
 
 /** A transition, preceded by what has caused it. */
-function linksOf(record: RunRecord, found: StandaloneContainer, transition: Transition): readonly Step[] {
+function linksOf(
+  record: RunRecord,
+  found: StandaloneContainer,
+  transition: Transition,
+): readonly ChainLink[] {
   const { event, phase, startError } = transition;
   const { host, container } = found;
   const { name } = container.config;
   const isInput = event.kind === 'command' || event.kind === 'fault';
   const input = isInput ? [rootLink(record, event)] : [];
-  const byDaemon = (sentence: Message): Step => linkAt(event, 'daemon', sentence);
+  const byDaemon = (sentence: Message): ChainLink => linkAt(event, 'daemon', sentence);
   if (startError !== '') {
     const failed = {
       ...byDaemon(msg('daemonCannotStart', host, name, quote(startError))),
@@ -156,7 +160,7 @@ function linksOf(record: RunRecord, found: StandaloneContainer, transition: Tran
 }
 
 /** Why the managers did not attach a container in time. */
-function attachFault(record: RunRecord, host: string, event: Event): readonly Step[] {
+function attachFault(record: RunRecord, host: string, event: Event): readonly ChainLink[] {
   const own =
     lastDisruption(record, host, event.seq) ??
     disruptionSince(record, host, event.seq, event.at - attachTimeout);
@@ -169,7 +173,7 @@ function exitLinks(
   record: RunRecord,
   { host, container, transitions }: StandaloneContainer,
   exit: Event,
-): readonly Step[] {
+): readonly ChainLink[] {
   const own = rootLink(record, exit);
   if (own.root === 'image') return [own];
   const started = transitions.findLast(

@@ -8,7 +8,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage, isContainerRunning } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
 import { linkAt } from '../causes/links.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { failedUpdateAdvice, restoreAdvice } from '../future/advice.ts';
 import { duration, fitLine, quantity, quote, repeats } from '../phrases.ts';
@@ -72,7 +72,10 @@ export function explainCrashLoop(record: RunRecord, task: Task): Diagnosis | und
 }
 
 /** Why a slot is restarted more often than its policy has attempts. */
-export function windowLinks({ spec: { restart } }: Task, ends: readonly Change<'task'>[]): readonly Step[] {
+export function windowLinks(
+  { spec: { restart } }: Task,
+  ends: readonly Change<'task'>[],
+): readonly ChainLink[] {
   const last = ends.at(-1);
   if (
     last === undefined ||

@@ -7,7 +7,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage, runningContainers } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
 import { lastDisruption } from '../causes/disruptions.ts';
-import type { Diagnosis, Fix, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis, Fix } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { failedUpdateAdvice, refillAdvice, restoreAdvice } from '../future/advice.ts';
 import { explainDependency } from '../network/dependencies.ts';
@@ -206,7 +206,7 @@ function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Diag
               sentence: msg('attemptsCounted', maxAttempts, maxAttempts),
               facts: { attempts: createdCount - 1, most: maxAttempts },
               event: last.seq,
-            } satisfies Step,
+            } satisfies ChainLink,
           ]
         : []),
     ]),

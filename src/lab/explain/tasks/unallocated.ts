@@ -12,7 +12,7 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { NetworkSpec } from '../../../simulation/model/spec.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
-import type { Diagnosis, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { type Advice, changeService, runsInSlot, verifiedAdvice } from '../future/advice.ts';
 import { list, quantity } from '../phrases.ts';
@@ -38,7 +38,7 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
     };
   }
   const advice = shortage.remedy && verifiedAdvice(record, [shortage.remedy], runsInSlot(record, task));
-  const missing: Step = {
+  const missing: ChainLink = {
     at: record.world.now,
     actor: 'allocator',
     sentence: shortage.sentence,

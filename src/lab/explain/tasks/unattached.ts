@@ -8,7 +8,7 @@ import type { Network, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
-import type { Diagnosis, Fix, Step } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis, Fix } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService, runsMoreSlots, verifiedAdvice } from '../future/advice.ts';
 import { list, quantity } from '../phrases.ts';
@@ -45,7 +45,7 @@ export function explainUnattached(
       chain: chainOf(links),
     };
   }
-  const full: Step = {
+  const full: ChainLink = {
     at: record.world.now,
     actor: 'allocator',
     sentence: msg('networkFull', network.spec.name, subnets, holdersOf(allocator, network.id)),

@@ -27,7 +27,7 @@ interface Command extends Effects {
 type Machines = ReadonlyMap<string, readonly Command[]>;
 
 /** A line of the script, and the time before which it does not run. */
-interface Step {
+interface ScriptLine {
   readonly at: number;
   readonly text: string;
 }
@@ -181,8 +181,8 @@ function stepsOf(
   commands: readonly Command[],
   end = Number.POSITIVE_INFINITY,
   lastRunsOn = false,
-): readonly Step[] {
-  return commands.flatMap((command, i): readonly Step[] => {
+): readonly ScriptLine[] {
+  return commands.flatMap((command, i): readonly ScriptLine[] => {
     const { at, text, interruptedAt } = command;
     const next = commands[i + 1];
     if (interruptedAt === undefined)
@@ -203,7 +203,7 @@ function asJob({ text }: Command): string {
 }
 
 /** Starts a paragraph with `lab wait to` whenever time moves on. */
-function paragraphs(steps: readonly Step[], start: number): string {
+function paragraphs(steps: readonly ScriptLine[], start: number): string {
   const lines = steps.map(({ at, text }, i) =>
     at > (steps[i - 1]?.at ?? start) ? `\nlab wait to ${formatDuration(at)}\n${text}` : text,
   );

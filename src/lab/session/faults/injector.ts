@@ -26,11 +26,11 @@ import { ClientRequests } from './client-requests.ts';
 import { OwnChanges } from './own-changes.ts';
 import {
   endOf,
+  type FaultLine,
   type FaultSchedule,
   type LeaderChange,
   leadLine,
   type ScheduledFault,
-  type Step,
   scheduleText,
   slowJoinsLine,
 } from './schedule.ts';
@@ -142,7 +142,7 @@ export class FaultInjector {
   /** True while the injector itself changes the world. */
   isActing = false;
   /** What the injector has done so far. It does nothing more once a property is violated. */
-  steps: Step[] = [];
+  steps: FaultLine[] = [];
   /** Called just before each injection. */
   beforeFault: (fault: TargetedFault) => void = () => {};
   /** Called after each injection, and before each repair, with the command line that does the same. */

@@ -178,7 +178,7 @@ export function parseTime(what: string, text: unknown): number {
 }
 
 /** An injection or a repair, as a command line. */
-export interface Step {
+export interface FaultLine {
   /** Microseconds since faults began. */
   readonly at: number;
   readonly line: string;
@@ -218,7 +218,7 @@ export function scheduleLines(
 }
 
 /** @param until the lines last at least until then */
-export function stepLines(steps: readonly Step[], until: number): readonly string[] {
+export function stepLines(steps: readonly FaultLine[], until: number): readonly string[] {
   const sleep = (from = 0, to = 0): readonly string[] => (to > from ? [`sleep ${(to - from) / second}`] : []);
   return [
     ...steps.flatMap(({ at, line }, i) => [...sleep(steps[i - 1]?.at, at), line]),

@@ -10,7 +10,7 @@ import { parseTemplate, TemplateError } from '../../../simulation/model/template
 import { fromJson } from '../../../simulation/model/template/value.ts';
 import { Matcher } from '../../../simulation/text/matcher/matcher.ts';
 import { runProgram, runScript } from '../../bash/programs.ts';
-import type { Call, Program } from '../../bash/shell.ts';
+import type { Call, ShellProgram } from '../../bash/shell.ts';
 import type { Session } from '../../session/session.ts';
 import { namesOf } from '../../setup/cluster.ts';
 import { addressOf, isPoweredOn, machineNamed } from '../machine.ts';
@@ -43,7 +43,7 @@ const listHeaders = {
 };
 const driver = 'lab';
 
-export function dockerMachineProgram({ session }: ProgramContext, files: MachineFiles): Program {
+export function dockerMachineProgram({ session }: ProgramContext, files: MachineFiles): ShellProgram {
   return function* (call) {
     try {
       return yield* new DockerMachine(session, files, call).run();

@@ -13,7 +13,7 @@ import { scriptFolder } from '../../base/script-folder.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { wrapped } from '../../base/wrap.ts';
 import type { Node } from '../../bash/files.ts';
-import type { Call, Program } from '../../bash/shell.ts';
+import type { Call, ShellProgram } from '../../bash/shell.ts';
 import { Printer } from '../../bash/streams.ts';
 import { lab } from '../../commands/lab.ts';
 import { readOnlyDocker } from '../../commands/read-only-docker.ts';
@@ -37,7 +37,7 @@ const socketActivation = {
   remedy: 'stop docker.socket too',
 } as const;
 
-export function dockerProgram(surroundings: ProgramContext, system: LabSystem): Program {
+export function dockerProgram(surroundings: ProgramContext, system: LabSystem): ShellProgram {
   const client = dockerClient(surroundings, system);
   return function* (call) {
     const status = yield* client(call);
@@ -47,7 +47,7 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
   };
 }
 
-function dockerClient(surroundings: ProgramContext, system: LabSystem): Program {
+function dockerClient(surroundings: ProgramContext, system: LabSystem): ShellProgram {
   const { session } = surroundings;
   const emptyLogs = new EmptyLogs();
   return reporting('docker', surroundings, function* (args, terminal) {
@@ -117,7 +117,7 @@ function oldConfig({ args, shell }: Call): Omission {
 }
 
 /** `docker-compose` is the plugin under its own name, as it has been since Compose 2. */
-export function composeProgram(surroundings: ProgramContext, system: LabSystem): Program {
+export function composeProgram(surroundings: ProgramContext, system: LabSystem): ShellProgram {
   const run = dockerProgram(surroundings, system);
   return (call) => {
     if (call.args.at(-1) === 'config')
@@ -126,7 +126,7 @@ export function composeProgram(surroundings: ProgramContext, system: LabSystem):
   };
 }
 
-export function labProgram(surroundings: ProgramContext): Program {
+export function labProgram(surroundings: ProgramContext): ShellProgram {
   const { session, skipsLab, holdsLabUntil, withRealFiles = (terminal) => terminal } = surroundings;
   return reporting('lab', surroundings, function* (args, terminal) {
     if (skipsLab?.(args)) return 0;
@@ -142,7 +142,7 @@ function reporting(
   surroundings: ProgramContext,
   command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
   report: 'reportFailure' | 'reportError' = 'reportFailure',
-): Program {
+): ShellProgram {
   if (surroundings.onFailure === undefined) return terminalProgram(surroundings, command);
   return function* (call) {
     let message = '';
@@ -158,7 +158,7 @@ function reporting(
   };
 }
 
-export function curlProgram(surroundings: ProgramContext): Program {
+export function curlProgram(surroundings: ProgramContext): ShellProgram {
   return reporting(
     'curl',
     surroundings,
@@ -168,7 +168,7 @@ export function curlProgram(surroundings: ProgramContext): Program {
 }
 
 /** `wget -qO- URL...`: 4 for an error of the network, else 8 for one of the server. */
-export function wgetProgram(surroundings: ProgramContext): Program {
+export function wgetProgram(surroundings: ProgramContext): ShellProgram {
   return terminalProgram(surroundings, function* (args, terminal) {
     const commands = curlArguments(args);
     if ('what' in commands) {
@@ -218,7 +218,7 @@ function withWordWrap(terminal: Terminal): Terminal {
 function terminalProgram(
   { session, interrupt, isShared }: ProgramContext,
   command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
-): Program {
+): ShellProgram {
   return function* (call) {
     const input = readsInput(call.args) && !call.input.isTerminal ? yield* call.input.all() : '';
     const { proc } = call.shell;

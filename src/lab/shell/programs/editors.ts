@@ -6,7 +6,7 @@
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { FileSystemError } from '../../bash/files.ts';
 import { runProgram } from '../../bash/programs.ts';
-import type { Call, Program } from '../../bash/shell.ts';
+import type { Call, ShellProgram } from '../../bash/shell.ts';
 import { quotedForTerminal, withInput } from '../../session/plan/input.ts';
 import type { ProgramContext } from '../program-context.ts';
 
@@ -29,7 +29,10 @@ export type Editor = (request: EditRequest) => EditResult;
 const editors = ['editor', 'vi', 'vim', 'nvim', 'nano', 'pico', 'emacs', 'sudoedit'];
 const pagers = ['less', 'more', 'pager'];
 
-export function editorPrograms({ session, typing }: ProgramContext): readonly (readonly [string, Program])[] {
+export function editorPrograms({
+  session,
+  typing,
+}: ProgramContext): readonly (readonly [string, ShellProgram])[] {
   const queued: { readonly path: string; readonly result: EditResult }[] = [];
   let hasExplained = false;
 
@@ -69,7 +72,7 @@ export function editorPrograms({ session, typing }: ProgramContext): readonly (r
     return result.kind === 'fail' ? `${result.problem}; ${file} is unchanged` : undefined;
   };
 
-  const editorProgram = (editor: string): Program =>
+  const editorProgram = (editor: string): ShellProgram =>
     function* (call) {
       const { args, input, errors, shell } = call;
       // Options, such as `+12` or `-w`, differ between editors, and the real one may be another.
@@ -114,7 +117,7 @@ function withFileErrors(file: string, action: () => string | undefined): string 
 }
 
 /** Prints its files or its input at once, as a pager does when its output is not a terminal. */
-function pagerProgram(name: string): Program {
+function pagerProgram(name: string): ShellProgram {
   return function* ({ args, input, errors, shell }): Fiber<number> {
     const files = args.filter((arg) => !/^[-+]./.test(arg));
     const missing = files.find((file) => file !== '-' && shell.files.find(shell.path(file)) === undefined);

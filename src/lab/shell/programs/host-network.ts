@@ -1,7 +1,7 @@
 // Programs that show or change a machine's network settings: `ip`, `sysctl`, `iptables` and others. Those
 // that would change addresses, links, routes or packet filters fail, and name the `lab` command to use.
 
-import type { Call, Program } from '../../bash/shell.ts';
+import type { Call, ShellProgram } from '../../bash/shell.ts';
 import { addressOf } from '../machine.ts';
 import type { ProgramContext } from '../program-context.ts';
 
@@ -35,13 +35,15 @@ export function refuse({ errors, shell }: Call, name: string, what: string, reme
   return 1;
 }
 
-export function hostNetworkPrograms({ session }: ProgramContext): readonly (readonly [string, Program])[] {
+export function hostNetworkPrograms({
+  session,
+}: ProgramContext): readonly (readonly [string, ShellProgram])[] {
   const addressAt = ({ shell }: Call): string => addressOf(session.swarm, shell.host);
   const gatewayAt = (call: Call): string => addressAt(call).replace(/\d+$/, '1');
   const wordsOf = ({ args }: Call): readonly string[] => args.filter((arg) => !arg.startsWith('-'));
 
   /** `ip -4 addr show eth0` and `ip route get 1`, which scripts use to find the machine's address. */
-  const ip: Program = function* (call) {
+  const ip: ShellProgram = function* (call) {
     const own = addressAt(call);
     const [object = '', verb = 'show', target = '1.0.0.0'] = wordsOf(call).filter((word) => word !== 'inet');
     const is = (word: string, full: string): boolean => word !== '' && full.startsWith(word);
@@ -93,7 +95,7 @@ export function hostNetworkPrograms({ session }: ProgramContext): readonly (read
     return 1;
   };
 
-  const ifconfig: Program = function* (call) {
+  const ifconfig: ShellProgram = function* (call) {
     const [device = 'eth0', ...settings] = wordsOf(call);
     if (settings.length > 0) return refuse(call, 'ifconfig', 'changing an interface', forLinks);
     if (device !== 'eth0') {
@@ -107,7 +109,7 @@ export function hostNetworkPrograms({ session }: ProgramContext): readonly (read
     return 0;
   };
 
-  const route: Program = function* (call) {
+  const route: ShellProgram = function* (call) {
     if (wordsOf(call).length > 0) return refuse(call, 'route', 'changing routes', forRoutes);
     yield* call.output.write(
       `Kernel IP routing table\nDestination     Gateway         Genmask         Flags Metric Ref    Use Iface\n0.0.0.0         ${gatewayAt(call).padEnd(15)} 0.0.0.0         UG    0      0        0 eth0\n`,
@@ -116,7 +118,7 @@ export function hostNetworkPrograms({ session }: ProgramContext): readonly (read
   };
 
   /** firewalld filters nothing, so requests to open ports are already fulfilled. */
-  const firewallCmd: Program = function* (call) {
+  const firewallCmd: ShellProgram = function* (call) {
     const isHarmless = (arg: string): boolean =>
       !arg.startsWith('-') ||
       /^(?:-q|--(?:quiet|permanent|zone|reload|complete-reload|runtime-to-permanent)(?:=.*)?)$/.test(arg) ||
@@ -131,7 +133,7 @@ export function hostNetworkPrograms({ session }: ProgramContext): readonly (read
   };
 
   /** Most kernel parameters do not affect the simulation, and are accepted. */
-  const sysctl: Program = function* (call) {
+  const sysctl: ShellProgram = function* (call) {
     const { args, shell } = call;
     const loads = args.some((arg) => /^-\w*p|^--(?:load|system)$/.test(arg));
     const read = (path: string): readonly string[] => {
@@ -155,14 +157,14 @@ export function hostNetworkPrograms({ session }: ProgramContext): readonly (read
     return 0;
   };
 
-  const modprobe: Program = function* (call) {
+  const modprobe: ShellProgram = function* (call) {
     yield* [];
     const removes = call.args.some((arg) => /^-\w*r|^--remove$/.test(arg));
     const needed = wordsOf(call).find((name) => /^(?:vxlan|ip_vs\w*|br_netfilter|bridge|veth)$/.test(name));
     return removes && needed !== undefined ? refuse(call, 'modprobe', `removing ${needed}`, forPorts) : 0;
   };
 
-  const hostnamectl: Program = function* (call) {
+  const hostnamectl: ShellProgram = function* (call) {
     const { host } = call.shell;
     const [verb = 'status', name] = wordsOf(call);
     if (name === host && /^(?:set-)?hostname$/.test(verb)) return 0;
@@ -174,7 +176,7 @@ export function hostNetworkPrograms({ session }: ProgramContext): readonly (read
     return 0;
   };
 
-  const refusing = (name: string, remedy: string): Program =>
+  const refusing = (name: string, remedy: string): ShellProgram =>
     function* (call) {
       yield* [];
       return refuse(call, name, 'this command', remedy);

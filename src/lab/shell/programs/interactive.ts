@@ -8,7 +8,7 @@ import { widthOf, wrapped } from '../../base/wrap.ts';
 import { interact } from '../../bash/interact.ts';
 import { runShellToExit } from '../../bash/lifecycle.ts';
 import { createShell } from '../../bash/programs.ts';
-import type { Call, Program, Shell } from '../../bash/shell.ts';
+import type { Call, Shell, ShellProgram } from '../../bash/shell.ts';
 import { runWords } from '../../bash/simple-command.ts';
 import { shellProgram } from '../../bash/tools/launchers.ts';
 import { promptTimeText } from '../catalogue/en/prompt.ts';
@@ -42,7 +42,7 @@ const footer =
   'This is bash, with pipes and loops. See `docker --help` and `lab --help` for all commands, or `help docker service` for one. `pause` stops time at the prompt, and `resume` lets it run. Ctrl-C stops a command, `exit` quits.';
 
 /** `help`, or `help docker service` for the help of a command. */
-const help: Program = function* ({ args, output, shell, env }) {
+const help: ShellProgram = function* ({ args, output, shell, env }) {
   if (args.length > 0) return yield* runWords(shell, [...args, '--help'], true);
   const { paint = noColour, columns = () => Number.POSITIVE_INFINITY } = output.screen ?? {};
   const { helpTasks, helpFooter = footer } = translationFor(output.screen, env) ?? {};
@@ -61,7 +61,7 @@ function* clear({ output }: Call): Fiber<number> {
 }
 
 /** `pause` and `resume`. They succeed where they have no effect, because a plan may contain them. */
-function clockProgram(name: 'pause' | 'resume', { promptClock }: Typing): Program {
+function clockProgram(name: 'pause' | 'resume', { promptClock }: Typing): ShellProgram {
   return function* ({ args, output, errors }) {
     if (args.length > 0) {
       errors.print(
@@ -93,7 +93,7 @@ export function* runInnerShell(
 }
 
 /** Without a script, a shell at a terminal prompts. `sudo -i` starts one. */
-function promptingShell(name: string, typing: Typing): Program {
+function promptingShell(name: string, typing: Typing): ShellProgram {
   const runScript = shellProgram(name);
   return (call) =>
     call.input.isTerminal && call.args.every((arg) => /^-[il]+$|^--login$/.test(arg))
@@ -101,9 +101,9 @@ function promptingShell(name: string, typing: Typing): Program {
       : runScript(call);
 }
 
-export function interactivePrograms(typing: Typing): readonly (readonly [string, Program])[] {
+export function interactivePrograms(typing: Typing): readonly (readonly [string, ShellProgram])[] {
   /** Every user is root, so only `-c COMMAND` matters. */
-  const su: Program = (call) => {
+  const su: ShellProgram = (call) => {
     const at = call.args.findIndex((arg) => /^-l?c$|^--command$/.test(arg));
     return promptingShell('bash', typing)({ ...call, args: at < 0 ? [] : ['-c', call.args[at + 1] ?? ''] });
   };

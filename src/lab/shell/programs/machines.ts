@@ -1,6 +1,6 @@
 // Programs that describe or control a machine: `hostname -I`, `uname`, `nproc`, and those of the files beside this one.
 
-import type { Call, Program } from '../../bash/shell.ts';
+import type { Call, ShellProgram } from '../../bash/shell.ts';
 import { parseShortOptions } from '../../bash/short-options.ts';
 import { addressOf, machineNamed } from '../machine.ts';
 import type { ProgramContext } from '../program-context.ts';
@@ -11,16 +11,16 @@ import { ufwProgram } from './ufw.ts';
 
 const kernel = '6.1.0-28-amd64';
 
-export function machinePrograms(surroundings: ProgramContext): readonly (readonly [string, Program])[] {
+export function machinePrograms(surroundings: ProgramContext): readonly (readonly [string, ShellProgram])[] {
   const { session } = surroundings;
   const address = (host: string): string => addressOf(session.swarm, host);
-  const printing = (text: (call: Call) => string): Program =>
+  const printing = (text: (call: Call) => string): ShellProgram =>
     function* (call) {
       yield* call.output.write(`${text(call)}\n`);
       return 0;
     };
 
-  const hostname: Program = function* (call) {
+  const hostname: ShellProgram = function* (call) {
     const { args, output, shell } = call;
     const name = args.find((arg) => !arg.startsWith('-'));
     if (name !== undefined) return name === shell.host ? 0 : refuse(call, 'hostname', 'renaming', forNames);
@@ -29,7 +29,7 @@ export function machinePrograms(surroundings: ProgramContext): readonly (readonl
     return 0;
   };
 
-  const uname: Program = printing(({ args, shell: { host } }) => {
+  const uname: ShellProgram = printing(({ args, shell: { host } }) => {
     const { letters } = parseShortOptions(
       args.map((arg) => (arg === '--all' ? '-a' : arg)),
       '',
@@ -49,18 +49,18 @@ export function machinePrograms(surroundings: ProgramContext): readonly (readonl
     return shown.map(([, text]) => text).join(' ');
   });
 
-  const id: Program = printing(({ args }) => {
+  const id: ShellProgram = printing(({ args }) => {
     const letters = args.filter((arg) => arg.startsWith('-')).join('');
     if (!/[ugG]/.test(letters)) return 'uid=0(root) gid=0(root) groups=0(root)';
     return letters.includes('n') ? 'root' : '0';
   });
 
-  const nproc: Program = printing(({ shell: { host } }) => {
+  const nproc: ShellProgram = printing(({ shell: { host } }) => {
     const config = session.swarm.world.configOf(host);
     return String(config.role === 'node' ? Math.floor(config.description.resources.nanoCpus / 1e9) : 1);
   });
 
-  const getent: Program = function* ({ args, output }) {
+  const getent: ShellProgram = function* ({ args, output }) {
     const [database, ...names] = args;
     const found = names.map((name) => machineNamed(session, name));
     if (database === undefined || !/^(?:ahosts(?:v4)?|hosts)$/.test(database))

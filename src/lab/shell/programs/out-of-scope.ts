@@ -1,7 +1,7 @@
 // Commands that tutorials use and swarmlab does not simulate, each with what to do instead.
 
 import type { Omission } from '../../../simulation/model/not-simulated.ts';
-import type { Program } from '../../bash/shell.ts';
+import type { ShellProgram } from '../../bash/shell.ts';
 import type { ProgramContext } from '../program-context.ts';
 
 /** For a program that has no remedy of its own. */
@@ -84,7 +84,7 @@ export function whyNotInstalled(name: string): Omission | undefined {
 }
 
 /** They fail where a user types. In a script they succeed, because provisioning scripts rely on that. */
-export function packageManagers({ typing }: ProgramContext): readonly (readonly [string, Program])[] {
+export function packageManagers({ typing }: ProgramContext): readonly (readonly [string, ShellProgram])[] {
   return ['apt', 'apt-get', 'yum', 'dnf', 'apk'].map((name) => [
     name,
     function* ({ errors, shell }) {

@@ -3,7 +3,7 @@
 
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import { millisecond, second } from '../../../simulation/model/duration.ts';
-import type { Call, Program } from '../../bash/shell.ts';
+import type { Call, ShellProgram } from '../../bash/shell.ts';
 import { parseShortOptions } from '../../bash/short-options.ts';
 import { addressOf, isPoweredOn, machineNamed } from '../machine.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
@@ -35,7 +35,9 @@ const curlTimedOut = 28;
 /** In seconds. */
 const defaultTimeout = 10;
 
-export function reachabilityPrograms({ session }: ProgramContext): readonly (readonly [string, Program])[] {
+export function reachabilityPrograms({
+  session,
+}: ProgramContext): readonly (readonly [string, ShellProgram])[] {
   const answers = (host: string, from: string): boolean => {
     const { world } = session.swarm;
     return (
@@ -49,7 +51,7 @@ export function reachabilityPrograms({ session }: ProgramContext): readonly (rea
     inWorld(session, sleepUntil(session.swarm.world.now + Math.round(seconds * second)));
 
   /** Sends one packet a second until `-c`, `-w` or SIGINT. A reply takes the links' latency, without their jitter. */
-  const ping: Program = function* ({ args, output, errors, shell }) {
+  const ping: ShellProgram = function* ({ args, output, errors, shell }) {
     const { letters, values, rest } = parseShortOptions(args, 'cWiwIst', 'q46n');
     const [name = '', ...later] = rest;
     const host = loopback.test(name) ? shell.host : machineNamed(session, name);
@@ -130,7 +132,7 @@ export function reachabilityPrograms({ session }: ProgramContext): readonly (rea
     return 'silent';
   }
 
-  const netcat: Program = function* (call) {
+  const netcat: ShellProgram = function* (call) {
     const { letters, values, rest } = parseShortOptions(call.args, 'wpsi', 'zvnutlk46');
     const [name = '', port = ''] = rest;
     const isLocal = loopback.test(name);

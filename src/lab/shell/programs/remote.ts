@@ -6,7 +6,7 @@ import { absolute, FileSystemError } from '../../bash/files.ts';
 import { startShell } from '../../bash/lifecycle.ts';
 import { until } from '../../bash/processes.ts';
 import { runScript } from '../../bash/programs.ts';
-import type { Call, Program, Shell } from '../../bash/shell.ts';
+import type { Call, Shell, ShellProgram } from '../../bash/shell.ts';
 import { parseShortOptions } from '../../bash/short-options.ts';
 import { TextInput } from '../../bash/streams.ts';
 import { addressOf, isPoweredOn, machineNamed } from '../machine.ts';
@@ -23,7 +23,7 @@ export function remotePrograms({
   session,
   typing,
   hostStandIns,
-}: ProgramContext): readonly (readonly [string, Program])[] {
+}: ProgramContext): readonly (readonly [string, ShellProgram])[] {
   const isOn = (host: string): boolean => isPoweredOn(session, host);
   const isBlocked = (host: string, port: string, from: string): boolean =>
     host !== from && session.swarm.world.isClosed(host, port, from);
@@ -67,7 +67,7 @@ export function remotePrograms({
     return status;
   };
 
-  const ssh: Program = function* ({ args, env, input, errors, shell }) {
+  const ssh: ShellProgram = function* ({ args, env, input, errors, shell }) {
     // Options may come before or after the destination.
     const before = parseShortOptions(args, optionsWithValue, switches);
     const [target = '', ...more] = before.rest;
@@ -114,7 +114,7 @@ export function remotePrograms({
     return { host: reached.host, path: absolute(path.replace(/^~(?=\/|$)/, '.') || '.', '/root') };
   };
 
-  const scp: Program = function* ({ args, errors, shell }) {
+  const scp: ShellProgram = function* ({ args, errors, shell }) {
     yield* [];
     const { letters, rest } = parseShortOptions(args, 'cFiJloPSX', '346ABCOpqRrsTv');
     const sources = rest.slice(0, -1);

@@ -5,7 +5,7 @@ import { parseInterval } from '../../../simulation/text/date.ts';
 import { ToolFailure, unsupported } from '../../../simulation/text/failure.ts';
 import { startShell } from '../../bash/lifecycle.ts';
 import { type Signal, signals, stopSignals, until } from '../../bash/processes.ts';
-import type { Program } from '../../bash/shell.ts';
+import type { ShellProgram } from '../../bash/shell.ts';
 import { runWords } from '../../bash/simple-command.ts';
 import { type ToolCall, tool } from '../../bash/tools/tool.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
@@ -24,8 +24,8 @@ function parseDuration(text: string): number {
   return Math.min(parseInterval(text) ?? Number.NaN, Number.MAX_SAFE_INTEGER / 2);
 }
 
-export function timePrograms({ session }: ProgramContext): readonly (readonly [string, Program])[] {
-  const sleep: Program = function* ({ args, errors }) {
+export function timePrograms({ session }: ProgramContext): readonly (readonly [string, ShellProgram])[] {
+  const sleep: ShellProgram = function* ({ args, errors }) {
     const duration = args.map(parseDuration).reduce((sum, each) => sum + each, 0);
     if (args.length === 0 || Number.isNaN(duration)) {
       errors.print('sleep: invalid time interval; use a value such as 5, 0.5, 10s, 2m or 1h\n');

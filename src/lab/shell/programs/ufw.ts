@@ -9,7 +9,7 @@ import {
   isAdmitting,
 } from '../../../simulation/sim/firewall.ts';
 import { strftime } from '../../../simulation/text/calendar.ts';
-import type { Call, Program } from '../../bash/shell.ts';
+import type { Call, ShellProgram } from '../../bash/shell.ts';
 import type { ProgramContext } from '../program-context.ts';
 import { formatRules, notSimulated, parseRule, profiles, UfwError } from './ufw-rule.ts';
 
@@ -22,7 +22,7 @@ interface Outcome {
   readonly question?: string;
 }
 
-export function ufwProgram({ session }: ProgramContext): Program {
+export function ufwProgram({ session }: ProgramContext): ShellProgram {
   return function* (call) {
     const { args, env, output, errors, shell } = call;
     const flags = args.filter((arg) => /^(?:--force|-f|--dry-run)$/.test(arg));

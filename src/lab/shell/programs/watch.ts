@@ -7,7 +7,7 @@ import type { Screen } from '../../base/screen.ts';
 import { startShell } from '../../bash/lifecycle.ts';
 import { until } from '../../bash/processes.ts';
 import { runText } from '../../bash/programs.ts';
-import type { Program, Shell } from '../../bash/shell.ts';
+import type { Shell, ShellProgram } from '../../bash/shell.ts';
 import { parseShortOptions } from '../../bash/short-options.ts';
 import { runWords } from '../../bash/simple-command.ts';
 import { Capture } from '../../bash/streams.ts';
@@ -32,7 +32,7 @@ const shortNames: ReadonlyMap<string, string> = new Map([
   ['--no-wrap', '-w'],
 ]);
 
-export function watchProgram({ session, interrupt }: ProgramContext): Program {
+export function watchProgram({ session, interrupt }: ProgramContext): ShellProgram {
   return function* ({ args, output, errors, shell }) {
     const short = args.map((arg) =>
       arg.replace(/^(--[a-z-]+)=?/, (all, name) => shortNames.get(name) ?? all),

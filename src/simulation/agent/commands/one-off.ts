@@ -1,5 +1,5 @@
-// A one-off container, such as a migration: `docker run --rm IMAGE PROGRAM`, whose client waits for its end. Where
-// its program is not simulated, it exits. Any other container keeps running, because it may be a server.
+// A one-off container, such as a migration: `docker run --rm IMAGE PROGRAM`, whose client waits for its end. If we
+// cannot run its program, we assume that it exits with 0. Any other container keeps running, because it may be a server.
 
 import { buildOf } from '../../model/images/known-images.ts';
 import { argvOf, type Container } from '../container.ts';
@@ -7,14 +7,24 @@ import type { AgentContext } from '../context.ts';
 
 export const oneOffCaveat = 'one-off-command';
 
+/** Whether a container whose program is not simulated should exit by itself. */
 export function isOneOff(context: AgentContext, container: Container): boolean {
   const { config, behaviour } = container;
-  if (!config.autoRemove || config.request?.AttachStdout !== true) return false;
+  const isAwaited = config.autoRemove && config.request?.AttachStdout === true;
+  if (!isAwaited) return false;
+  // The user has said so, with `lab image --one-off-exit`.
   if (behaviour.oneOffExit !== undefined) return true;
-  if (behaviour.run !== undefined || config.ports.length > 0 || argvOf(container).length === 0) return false;
-  // The program of a well-known image is often a check, such as `nginx -t`, or a script needs its output.
+  // The profile of its image already says how long it runs.
+  if (behaviour.run !== undefined) return false;
+  const mayBeServer = config.ports.length > 0 || argvOf(container).length === 0;
+  if (mayBeServer) return false;
+
   const image = context.findImage(config.image);
-  return image !== undefined && (image.built !== undefined || buildOf(image.name) === undefined);
+  if (image === undefined) return false;
+  // The program of a well-known image is often a check, such as `nginx -t`, or a script needs its output. To assume
+  // its success could be a false pass, so it is reported as not simulated instead.
+  const isWellKnown = image.built === undefined && buildOf(image.name) !== undefined;
+  return !isWellKnown;
 }
 
 /** The exit code that the user has set. Otherwise notes the assumption that the program succeeds. */

@@ -10,6 +10,9 @@
 //
 // A table of backends on every node would take memory for nodes x tasks. In a large swarm, a balancer
 // therefore has none until its first request, and then builds it from the node's gossip records.
+//
+// `balancers`, `tables` and `hostCounts` have the same keys, except that a table may be missing. A balancer with a
+// table is removed with its last backend. One without is removed when `hostCounts` says that no host has a task for it.
 
 import { type ProbeMark, probedAmong } from '../../model/networking/probe.ts';
 import type { Protocol, ServiceEndpoint } from '../../model/networking/traffic.ts';
@@ -23,18 +26,11 @@ export function rebind(
   before: readonly ServiceEndpoint[],
   after: readonly ServiceEndpoint[],
 ): void {
-  const { balancers, tables, hostCounts } = network;
-  if (network.members.size === largeSwarm + 1) dropIdleTables(network);
+  const hasJustBecomeLarge = network.members.size === largeSwarm + 1;
+  if (hasJustBecomeLarge) dropIdleTables(network);
   const { changes, gained, lost } = differenceOf(before, after);
-  for (const key of gained) hostCounts.set(key, (hostCounts.get(key) ?? 0) + 1);
-  for (const key of lost) {
-    const count = (hostCounts.get(key) ?? 0) - 1;
-    if (count > 0) hostCounts.set(key, count);
-    else {
-      hostCounts.delete(key);
-      if (!tables.has(key)) balancers.delete(key);
-    }
-  }
+  for (const key of gained) addHost(network, key);
+  for (const key of lost) removeHost(network, key);
   for (const { kind, key, endpoint } of changes) {
     if (kind === 'removed') unbind(network, key, endpoint);
     else if (kind === 'disabled') disable(network, key, endpoint);
@@ -42,7 +38,24 @@ export function rebind(
   }
 }
 
-/** Whether every service has a balancer without a table. `rebind` then has no effect while a host keeps its services. */
+function addHost({ hostCounts }: NetworkState, key: string): void {
+  hostCounts.set(key, (hostCounts.get(key) ?? 0) + 1);
+}
+
+function removeHost({ balancers, tables, hostCounts }: NetworkState, key: string): void {
+  const remaining = (hostCounts.get(key) ?? 0) - 1;
+  if (remaining > 0) {
+    hostCounts.set(key, remaining);
+    return;
+  }
+  hostCounts.delete(key);
+  if (!tables.has(key)) balancers.delete(key);
+}
+
+/**
+ * Whether there is no table to update, and no balancer to create. Gossip can then skip `rebind` for a host that still
+ * runs the same services.
+ */
 export function balancersAreIdle({ balancers, tables, hostCounts }: NetworkState): boolean {
   return tables.size === 0 && balancers.size === hostCounts.size;
 }
@@ -145,7 +158,10 @@ function buildTable(network: NetworkState, balancer: Balancer): Map<string, Back
   return new Map(found.map(({ host, endpoint }) => [endpoint.taskId, backendOf(balancer, host, endpoint)]));
 }
 
-/** The programmed balancer for a published port of the node. Of several, the newest marks the packets last, and gets them. */
+/**
+ * The programmed balancer for a published port of the node. Of several, the newest marks the packets last, and gets them.
+ * On older engines only the oldest is programmed (R-N8).
+ */
 export function balancerOfPort(
   { balancers, sharesVirtualIps }: NetworkState,
   port: number,
@@ -175,12 +191,16 @@ export function balancerOfAddress(
 /** The table of a balancer that gets a request. It keeps it from then on. */
 export function tableInUse(network: NetworkState, balancer: Balancer): ReadonlyMap<string, Backend> {
   const table = network.tables.get(balancer.key) ?? buildTable(network, balancer);
-  if (!balancer.needsTable) network.tables.set(balancer.key, table);
+  const isAlreadyKept = balancer.needsTable;
+  if (!isAlreadyKept) network.tables.set(balancer.key, table);
   balancer.needsTable = true;
   return table;
 }
 
-/** As `nextTask`, for a probe that has passed `depth` services. */
+/**
+ * The task for a probe: a request that only measures a property, and so does not move the round robin on.
+ * @param depth how many services the probe has passed on its way here
+ */
 export function probedTask(
   table: ReadonlyMap<string, Backend>,
   probe: ProbeMark,
@@ -191,10 +211,14 @@ export function probedTask(
   return probedAmong(open, probe, depth);
 }
 
-/** Picks the next task in round-robin order, newest first. Undefined if none accepts new connections. */
+/**
+ * Round robin from the newest task to the oldest: the open task just older than the one chosen last (`turn`), or else
+ * the newest open one. Undefined if none accepts new connections.
+ */
 export function nextTask(network: NetworkState, balancer: Balancer): string | undefined {
   const table = tableInUse(network, balancer);
   let next: string | undefined;
+  // The table is oldest first, so this is the newest open task so far.
   let newest: string | undefined;
   for (const [taskId, { weight }] of table) {
     if (taskId === balancer.turn) next = newest;

@@ -13,7 +13,7 @@ import type { Ratio } from '../../sim/fault.ts';
 import type { AgentContext } from '../context.ts';
 import type { AgentState, LocalTask } from '../state.ts';
 import { syncWith } from './gossip.ts';
-import { beginInitialSync } from './outgoing.ts';
+import { beginInitialSync } from './initial-sync.ts';
 import { peersOf } from './peers.ts';
 import { type JoinRace, recordOf } from './state.ts';
 

@@ -16,8 +16,8 @@ import { callDependenciesAtStart, callDependenciesForRequest, dependencyAnswered
 import { endpointsAreCurrent, hasNetworkedContainer, localEndpoints, withoutPrefix } from './endpoints.ts';
 import { forwardAnswer, handleOverlayRequest, serveOnHostPort } from './forward.ts';
 import { announce, gossipRound, join, syncIfUnprobed } from './gossip.ts';
+import { endInitialSync, recallPeers, sendToService } from './initial-sync.ts';
 import { declareFailed, handleGossip, probe, probeIndirectly, startProbing } from './members.ts';
-import { endInitialSync, recallPeers, sendToService } from './outgoing.ts';
 import { sendQuery, takeQuery } from './queries.ts';
 import { closeRequestsOfExited, finishServing, sendConnected } from './serve.ts';
 import { recordOf } from './state.ts';

@@ -1,6 +1,5 @@
-// Outgoing requests to a service, from a published port of the node or from a local container.
+// The requests of a local container: to a service, to another container, or to a port of a machine.
 
-import { millisecond, second } from '../../model/duration.ts';
 import { addressInHosts } from '../../model/networking/hosts-file.ts';
 import { parseIpv4 } from '../../model/networking/ip.ts';
 import { probedAmong } from '../../model/networking/probe.ts';
@@ -11,64 +10,10 @@ import type { AgentContext } from '../context.ts';
 import type { AgentState } from '../state.ts';
 import { isVirtualIp } from './balancers.ts';
 import { withoutPrefix } from './endpoints.ts';
-import { balance, sendToContainer } from './forward.ts';
-import { announce } from './gossip.ts';
-import { networkOfAddress, resolveName } from './names.ts';
-import { peersOf, sampleHosts } from './peers.ts';
+import { sendToContainer } from './forward.ts';
+import { sendToService } from './initial-sync.ts';
+import { type NetworkMember, networkOfAddress, resolveName } from './names.ts';
 import { depthOf } from './query-ids.ts';
-import { largeSwarm, type Waiting } from './state.ts';
-
-/** How long requests wait for the initial gossip sync of a node that has not joined yet. */
-const initialSyncTimeout = second;
-/** How long of that it waits for the managers alone. */
-const managersTimeout = 100 * millisecond;
-
-/**
- * Sends a request to a service. A node that knows no peer's endpoints joins the gossip first and waits for
- * the sync. A real node would have joined when its engine started.
- */
-export function sendToService(context: AgentContext, state: AgentState, waiting: Waiting): void {
-  const { network } = state;
-  if (!network.members.has(context.host)) beginInitialSync(context, state);
-  if (network.introduction === undefined) balance(context, state, waiting);
-  else network.introduction.waiting.push(waiting);
-}
-
-/** Joins the gossip without endpoints. */
-export function beginInitialSync(context: AgentContext, state: AgentState): void {
-  const { network } = state;
-  const alone = network.members.size === 0 && peersOf(context, state).length > 0;
-  announce(context, state, []);
-  if (!alone) return;
-  const timer = context.later(managersTimeout, { kind: 'agent.network', what: 'recall' });
-  network.introduction = { timer, waiting: [] };
-}
-
-/**
- * Asks the other machines what the managers have not told. A real node has known them since its first session, and
- * routes requests without any manager (R-N1).
- */
-export function recallPeers(context: AgentContext, state: AgentState): void {
-  const { network, remotes, sessionId } = state;
-  if (network.introduction === undefined) return;
-  const timer = context.later(initialSyncTimeout - managersTimeout, {
-    kind: 'agent.network',
-    what: 'introduction',
-  });
-  network.introduction = { ...network.introduction, timer };
-  if (sessionId === '') return;
-  const others = context.hosts().filter((host) => host !== context.host && !remotes.has(host));
-  for (const host of sampleHosts(context, others, largeSwarm))
-    context.send(host, { kind: 'gossip.recall', managers: [...remotes.keys()] });
-}
-
-export function endInitialSync(context: AgentContext, state: AgentState): void {
-  const { introduction } = state.network;
-  if (introduction === undefined) return;
-  state.network.introduction = undefined;
-  context.cancel(introduction.timer);
-  for (const waiting of introduction.waiting) balance(context, state, waiting);
-}
 
 /** The destination of a local container's request. The response arrives at this host as a `PortAnswer`. */
 export interface Destination {
@@ -101,8 +46,6 @@ export function requestFrom(
   if (container?.phase !== 'running') return undefined;
   const task = isStandalone(container) ? container : state.tasks.get(taskId)?.task;
   if (task === undefined) return undefined;
-  const fixed = fixedAddressOf(container, to);
-  const found = fixed !== undefined || context.isDaemonKilled() ? undefined : resolveName(state, task, to);
   const route = [context.host];
   const noteSent = (address: string | undefined, networkId: string | undefined, machine?: string): void =>
     context.note({
@@ -118,18 +61,26 @@ export function requestFrom(
       networkId,
       machine,
     });
-  if (fixed === undefined && found === undefined) {
+
+  const found = lookUp(context, state, container, task, to);
+  if (found === undefined) {
     noteSent(undefined, undefined);
     return undefined;
   }
-  const addresses = found?.addresses ?? [fixed ?? to];
-  const address = (probe ? probedAmong(addresses, probe, depthOf(id)) : firstOf(context, addresses)) ?? to;
-  const networkId = found?.networkId ?? networkOfAddress(state, task, address);
-  const machine = networkId === undefined ? machineAt(context, state, container, address) : undefined;
-  noteSent(address, networkId, machine);
-  if (machine !== undefined) sendToMachine(context, machine, { id, connection, port, http, confirm, probe });
-  // If no machine has the address either, the request is lost.
-  if (networkId === undefined) return address;
+  // A probe only measures a property, and must not draw from the swarm's random streams.
+  const chosen = probe ? probedAmong(found.addresses, probe, depthOf(id)) : firstOf(context, found.addresses);
+  const address = chosen ?? to;
+  const networkId = found.networkId ?? networkOfAddress(state, task, address);
+  if (networkId === undefined) {
+    const machine = machineAt(context, state, container, address);
+    noteSent(address, undefined, machine);
+    // If no machine has the address either, the request is lost.
+    if (machine !== undefined)
+      sendToMachine(context, machine, { id, connection, port, http, confirm, probe });
+    return address;
+  }
+
+  noteSent(address, networkId);
   const attached = container.networks.find((each) => each.networkId === networkId);
   const client = withoutPrefix(attached?.addresses[0] ?? '');
   if (isVirtualIp(state.network, networkId, address)) {
@@ -151,9 +102,25 @@ export function requestFrom(
   return address;
 }
 
-/** The address of a destination that needs no DNS. */
+/** The addresses of a destination. Only DNS says which network they are on. */
+function lookUp(
+  context: AgentContext,
+  state: AgentState,
+  container: Container,
+  task: NetworkMember,
+  to: string,
+): { readonly addresses: readonly string[]; readonly networkId?: string } | undefined {
+  const fixed = fixedAddressOf(container, to);
+  if (fixed !== undefined) return { addresses: [fixed] };
+  // The DNS server is a part of the daemon.
+  if (context.isDaemonKilled()) return undefined;
+  return resolveName(state, task, to);
+}
+
+/** The address of a destination that needs no DNS: an address itself, or a name in the container's /etc/hosts. */
 export function fixedAddressOf({ config: { extraHosts } }: Container, to: string): string | undefined {
-  return parseIpv4(to) === undefined ? extraHosts && addressInHosts(extraHosts, to) : to;
+  if (parseIpv4(to) !== undefined) return to;
+  return extraHosts && addressInHosts(extraHosts, to);
 }
 
 /** A client takes the first address of an answer, and the answer is shuffled. */

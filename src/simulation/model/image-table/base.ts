@@ -1,6 +1,6 @@
 // Rows of the table of well-known images: operating systems and compilers.
 
-import { type Build, either, runs } from './row.ts';
+import { type Build, runs, withBashOrNc } from './row.ts';
 
 const compiler: Build = { ...runs('bash'), variants: [[/alpine/, runs('/bin/sh')]] };
 
@@ -31,5 +31,5 @@ export const baseBuilds: Readonly<Record<string, Build>> = {
   'library/ubuntu': runs('/bin/bash'),
   'library/golang': compiler,
   'library/rust': compiler,
-  'library/ruby': { ...runs('irb'), ...either },
+  'library/ruby': { ...runs('irb'), ...withBashOrNc },
 };

@@ -1,7 +1,7 @@
 // Rows of the table of well-known images: databases and object stores.
 
 import { mariadbRefusals, mongoRefusals, mysqlRefusals, postgresRefusals } from './refusals.ts';
-import { type Build, bitnami, healthCheck, member, type Rows, script } from './row.ts';
+import { type Build, bitnami, healthCheck, member, type Rows, usualEntrypoint } from './row.ts';
 
 const database = { writer: 'single', isDatabase: true } as const;
 const databaseMember = { ...member, isDatabase: true } as const;
@@ -98,7 +98,7 @@ export const databases: Rows = {
     recognizedBy: /^\/var\/lib\/postgresql\b/,
     builds: {
       'library/postgres': {
-        entrypoint: script,
+        entrypoint: usualEntrypoint,
         cmd: ['postgres'],
         ports: [5432],
         requires: 'POSTGRES_PASSWORD POSTGRES_HOST_AUTH_METHOD',
@@ -143,7 +143,7 @@ export const databases: Rows = {
     recognizedBy: /^\/data\/db\b/,
     builds: {
       'library/mongo': {
-        entrypoint: script,
+        entrypoint: usualEntrypoint,
         cmd: ['mongod'],
         ports: [27_017],
         volumes: ['/data/configdb', '/data/db'],
@@ -169,7 +169,7 @@ export const databases: Rows = {
     settingsDirectory: '/etc/mysql',
     builds: {
       'library/mysql': {
-        entrypoint: script,
+        entrypoint: usualEntrypoint,
         cmd: ['mysqld'],
         ports: [3306, 33_060],
         volumes: mysql.data,
@@ -197,7 +197,7 @@ export const databases: Rows = {
     ...database,
     builds: {
       'library/mariadb': {
-        entrypoint: script,
+        entrypoint: usualEntrypoint,
         cmd: ['mariadbd'],
         ports: [3306],
         volumes: mysql.data,

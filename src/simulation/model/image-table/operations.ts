@@ -3,7 +3,7 @@
 import { type Build, commonLog, durableMember, healthCheck, type Rows } from './row.ts';
 
 const durable = { writer: 'single', needsVolume: true } as const;
-const localSocket = [/^/, /DOCKER_HOST=/] as const;
+const localSocket = { when: /^/, unless: /DOCKER_HOST=/ };
 
 const cadvisor: Build = {
   ports: [8080],

@@ -1,7 +1,16 @@
 // Rows of the table of well-known images: caches and queues.
 
 import { rabbitRefusals } from './refusals.ts';
-import { type Build, bitnami, durableMember, either, healthCheck, member, type Rows, script } from './row.ts';
+import {
+  type Build,
+  bitnami,
+  durableMember,
+  healthCheck,
+  member,
+  type Rows,
+  usualEntrypoint,
+  withBashOrNc,
+} from './row.ts';
 
 const rabbitPorts = [4369, 5671, 5672, 15_691, 15_692, 25_672];
 /** Unlike the official image, it logs every write to disk by default. */
@@ -32,11 +41,11 @@ export const queues: Rows = {
     tools: 'redis-cli valkey-cli',
     builds: {
       'library/redis': {
-        entrypoint: script,
+        entrypoint: usualEntrypoint,
         cmd: ['redis-server'],
         ports: [6379],
         volumes: ['/data'],
-        ...either,
+        ...withBashOrNc,
       },
       'valkey/valkey': { volumes: ['/data'] },
       'eqalpha/keydb': { volumes: ['/data'] },
@@ -69,7 +78,14 @@ export const queues: Rows = {
     sources: ['docker-library/memcached/1'],
     respondsAfter: '1s',
     data: [],
-    builds: { 'library/memcached': { entrypoint: script, cmd: ['memcached'], ports: [11_211], ...either } },
+    builds: {
+      'library/memcached': {
+        entrypoint: usualEntrypoint,
+        cmd: ['memcached'],
+        ports: [11_211],
+        ...withBashOrNc,
+      },
+    },
   },
   rabbitmq: {
     names: 'rabbitmq',
@@ -82,12 +98,12 @@ export const queues: Rows = {
     recognizedBy: /^\/var\/lib\/rabbitmq\b/,
     builds: {
       'library/rabbitmq': {
-        entrypoint: script,
+        entrypoint: usualEntrypoint,
         cmd: ['rabbitmq-server'],
         ports: rabbitPorts,
         volumes: ['/var/lib/rabbitmq'],
         refuses: rabbitRefusals,
-        ...either,
+        ...withBashOrNc,
         variants: [[/management/, { ports: [...rabbitPorts, 15_671, 15_672] }]],
       },
     },

@@ -144,8 +144,8 @@ export interface ImageKind {
   readonly oneOffTools?: string;
   /** It is only a client of other servers if its options match the first and not the second. */
   readonly clientWith?: readonly [options: RegExp, unless?: RegExp];
-  /** It uses the swarm's API, which only a manager's socket serves, if its options match the first and not the second. */
-  readonly needsManager?: readonly [options: RegExp, unless: RegExp];
+  /** It uses the swarm's API, which only a manager's socket serves, with these options. */
+  readonly needsManager?: { readonly when: RegExp; readonly unless: RegExp };
   /** It starts the services that have this label as jobs. */
   readonly jobLabel?: string;
 
@@ -164,7 +164,7 @@ export interface ImageKind {
   /** Its row among the simulated proxies, by a pattern for the tag. The first match wins. */
   readonly products?: readonly (readonly [tag: RegExp, product: ProductName])[];
   /** The tags that insist on one version of the Engine API. */
-  readonly fixedApi?: readonly [tag: RegExp, version: string];
+  readonly fixedApi?: { readonly tags: RegExp; readonly version: string };
   /** A mount at such a path may replace its options. */
   readonly settingsFile?: RegExp;
   /** Its clients answer without it: it monitors, administers, notifies, converts documents or only caches. */
@@ -178,8 +178,8 @@ export type Rows = Readonly<Record<string, ImageKind>>;
 
 export const member = { writer: 'own', isClustered: true } as const;
 export const durableMember = { ...member, needsVolume: true } as const;
-export const either = { healthTool: 'bash or nc' } as const;
-export const script = ['docker-entrypoint.sh'];
+export const withBashOrNc = { healthTool: 'bash or nc' } as const;
+export const usualEntrypoint = ['docker-entrypoint.sh'];
 export const commonLog = '{client} - - [{time}] "{request}" {status} {bytes}';
 
 /** The entrypoint scripts of `bash`, `node` and `php` only run their arguments, so they are left out. */

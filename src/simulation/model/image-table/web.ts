@@ -1,21 +1,36 @@
-// Rows of the table of well-known images: proxies, web servers and language runtimes.
+// Rows of the table of well-known images: proxies, web servers and language runtimes. row.ts explains the columns.
+// `data: []` says that an image is stateless. Without `data`, that depends on its settings.
 
-import { type Build, commonLog, either, healthCheck, type Rows, runs, script } from './row.ts';
+import { type Build, commonLog, healthCheck, type Rows, runs, usualEntrypoint, withBashOrNc } from './row.ts';
 
 const nginx: Build = {
   requestLog: `${commonLog} "-" "{agent}" "-"`,
   entrypoint: ['/docker-entrypoint.sh'],
   cmd: ['nginx', '-g', 'daemon off;'],
-  ...either,
+  ...withBashOrNc,
 };
 const apache: Build = {
   requestLog: `${commonLog} "-" "{agent}"`,
   cmd: ['apache2-foreground'],
   ports: [80],
-  ...either,
+  ...withBashOrNc,
 };
 const fpm: Build = { cmd: ['php-fpm'], requestLog: undefined, ports: [9000] };
 const php = { entrypoint: ['docker-php-entrypoint'], runsCommand: false };
+
+const always = /^/;
+
+/** Patterns for the tags of Traefik. One such as `v3.6` stands for its last release. */
+const traefikTags = {
+  version1: /^v?1\b/,
+  version2: /^v?2\b/,
+  before3_2_2: /^v?3\.(?:[01]|2\.[01])\b/,
+  fromVersion2: /^(?:v?[2-9]|latest$)/,
+  /** Before 2.11.31 and 3.6.1, it always asks for API 1.24, whatever the engine offers. */
+  withFixedApi: /^v?(?:1|2\.(?:\d|10|11\.(?:[12]?\d|30))|3\.(?:[0-5]|6\.0))\b/,
+  /** Any tag that is not version 2 or later, `latest`, empty or Alpine: the default image of version 1 has no shell. */
+  withoutShell: /^(?!v?[2-9]|latest$|$|.*alpine)/,
+};
 
 export const webServers: Rows = {
   nginx: {
@@ -38,7 +53,7 @@ export const webServers: Rows = {
     respondsAfter: '1s',
     data: [],
     builds: {
-      'library/httpd': { cmd: ['httpd-foreground'], requestLog: commonLog, ports: [80], ...either },
+      'library/httpd': { cmd: ['httpd-foreground'], requestLog: commonLog, ports: [80], ...withBashOrNc },
     },
   },
   traefik: {
@@ -47,7 +62,7 @@ export const webServers: Rows = {
     respondsAfter: '3s',
     writer: 'single',
     isProxy: true,
-    needsManager: [/providers[._]swarm|swarmmode(?!=false)/i, /endpoint=(?:tcp|http)/i],
+    needsManager: { when: /providers[._]swarm|swarmmode(?!=false)/i, unless: /endpoint=(?:tcp|http)/i },
     hasReadOnlySettings: true,
     oneOffTools: 'storeconfig',
     routes: {
@@ -60,13 +75,12 @@ export const webServers: Rows = {
       name: /(?:^|[-_/])traefik$/,
     },
     products: [
-      [/^v?1\b/, 'traefik-1'],
-      [/^v?2\b/, 'traefik-2'],
-      [/^v?3\.(?:[01]|2\.[01])\b/, 'traefik-3.0'],
-      [/^/, 'traefik-3'],
+      [traefikTags.version1, 'traefik-1'],
+      [traefikTags.version2, 'traefik-2'],
+      [traefikTags.before3_2_2, 'traefik-3.0'],
+      [always, 'traefik-3'],
     ],
-    // Before 2.11.31 and 3.6.1. A tag such as `v3.6` stands for its last release.
-    fixedApi: [/^v?(?:1|2\.(?:\d|10|11\.(?:[12]?\d|30))|3\.(?:[0-5]|6\.0))\b/, '1.24'],
+    fixedApi: { tags: traefikTags.withFixedApi, version: '1.24' },
     settingsFile: /^\/etc\/traefik\/?$|^(?:\/etc\/traefik)?\/?traefik\.(?:toml|ya?ml)$/,
     builds: {
       'library/traefik': {
@@ -74,17 +88,15 @@ export const webServers: Rows = {
         cmd: ['traefik'],
         ports: [80],
         healthTool: 'nc',
+        // Later versions exit if they get the flags of version 1.
         refuses: [
           {
             reason: 'version 1',
             settings: '--docker --docker.swarmMode --docker.swarmmode --docker.watch --docker.domain --web',
-            tags: /^(?:v?[2-9]|latest$)/,
+            tags: traefikTags.fromVersion2,
           },
         ],
-        // Before version 2, the default image has no shell.
-        variants: [
-          [/^(?!v?[2-9]|latest$|$|.*alpine)/, { entrypoint: ['/traefik'], cmd: [], healthTool: undefined }],
-        ],
+        variants: [[traefikTags.withoutShell, { entrypoint: ['/traefik'], cmd: [], healthTool: undefined }]],
       },
     },
   },
@@ -95,13 +107,13 @@ export const webServers: Rows = {
     data: ['/data'],
     isProxy: true,
     hasReadOnlySettings: true,
-    needsManager: [/^/, /DOCKER_HOST=|MODE=server/],
+    needsManager: { when: always, unless: /DOCKER_HOST=|MODE=server/ },
     routes: { by: /^caddy(?:_\d+)?[.=]/m, port: /upstreams (?:\w+ )?(\d+)/ },
     customBuild: {
       options: /^(?:\S*caddy )?docker-proxy\b|\bCADDY_(?:INGRESS_NETWORKS=|DOCKER_)/,
       name: /(?:^|[-_/])caddy$/,
     },
-    products: [[/^/, 'caddy-docker-proxy']],
+    products: [[always, 'caddy-docker-proxy']],
   },
   caddy: {
     names: 'caddy',
@@ -126,9 +138,9 @@ export const webServers: Rows = {
     isProxy: true,
     builds: {
       'library/haproxy': {
-        entrypoint: script,
+        entrypoint: usualEntrypoint,
         cmd: ['haproxy', '-f', '/usr/local/etc/haproxy/haproxy.cfg'],
-        ...either,
+        ...withBashOrNc,
       },
     },
   },
@@ -194,7 +206,7 @@ export const webServers: Rows = {
     data: ['/var/www/html', '/bitnami/wordpress'],
     builds: {
       'library/wordpress': {
-        entrypoint: script,
+        entrypoint: usualEntrypoint,
         ...apache,
         volumes: ['/var/www/html'],
         variants: [[/fpm/, fpm]],
@@ -222,7 +234,7 @@ export const webServers: Rows = {
     builds: {
       'library/php': {
         ...runs('php', '-a'),
-        ...either,
+        ...withBashOrNc,
         variants: [
           [/apache/, { ...php, ...apache }],
           [/fpm/, { ...php, ...fpm }],
@@ -240,8 +252,8 @@ export const webServers: Rows = {
     ],
     respondsAfter: '12s',
     builds: {
-      'library/tomcat': { cmd: ['catalina.sh', 'run'], ports: [8080], ...either },
-      'library/eclipse-temurin': either,
+      'library/tomcat': { cmd: ['catalina.sh', 'run'], ports: [8080], ...withBashOrNc },
+      'library/eclipse-temurin': withBashOrNc,
     },
   },
   node: {
@@ -249,13 +261,15 @@ export const webServers: Rows = {
     sources: ['nodejs/docker-node/22'],
     respondsAfter: '3s',
     stopsIn: 'ignores',
-    builds: { 'library/node': { ...runs('node'), ...either } },
+    builds: { 'library/node': { ...runs('node'), ...withBashOrNc } },
   },
   python: {
     names: 'python',
     sources: ['docker-library/python/3.12'],
     respondsAfter: '3s',
     stopsIn: 'ignores',
-    builds: { 'library/python': { ...runs('python3'), ...either, variants: [[/^2\b/, runs('python2')]] } },
+    builds: {
+      'library/python': { ...runs('python3'), ...withBashOrNc, variants: [[/^2\b/, runs('python2')]] },
+    },
   },
 };

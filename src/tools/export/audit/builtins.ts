@@ -1,6 +1,6 @@
 // The rules for the builtins of bash. One that is not here is refused.
 
-import { type Context, onMachine, type Rule, safeOptions, Unsafe, words } from './context.ts';
+import { type CommandAudit, type Context, onMachine, safeOptions, Unsafe, words } from './context.ts';
 import { pathsOf, relative, requireInScratch } from './files.ts';
 import {
   anyName,
@@ -50,7 +50,7 @@ export function assignArgument(argument: string, context: Context): string {
   return name;
 }
 
-function declaring(command: string): Rule {
+function declaring(command: string): CommandAudit {
   return (args, context) => {
     const { variables } = context;
     const options = safeOptions(args, 'a A f F g i p r x', true);
@@ -68,7 +68,7 @@ function declaring(command: string): Rule {
 }
 
 /** Their arguments are not plain: they only pass them on. */
-export const declarations: ReadonlyMap<string, Rule> = new Map(
+export const declarations: ReadonlyMap<string, CommandAudit> = new Map(
   words('export readonly local declare typeset').map((name) => [name, declaring(name)]),
 );
 
@@ -77,7 +77,7 @@ export function setArguments(args: readonly string[], { variables }: Context): v
 }
 
 /** A folder that may be missing leaves the script where it was. */
-const cd: Rule = (args, context) => {
+const cd: CommandAudit = (args, context) => {
   const { variables, files } = context;
   const [path] = safeOptions(args, 'L P').operands;
   const before = variables.get('PWD');
@@ -111,28 +111,28 @@ export function runFile(file: string, context: Context): void {
   variables.set('BASH_SOURCE', caller);
 }
 
-const source: Rule = ([file = '', ...args], context) => {
+const source: CommandAudit = ([file = '', ...args], context) => {
   const before = context.variables.get('@');
   if (args.length > 0) setArguments(args, context);
   runFile(file, context);
   context.variables.add('@', before);
 };
 
-function reading(table: string): Rule {
+function reading(table: string): CommandAudit {
   return (args, context) => {
     const options = safeOptions(args, table, true);
     for (const name of [...options.operands, ...options.values('a')]) assign(name, [anyWords], context);
   };
 }
 
-const jump: Rule = (_, { variables }) => variables.jump();
+const jump: CommandAudit = (_, { variables }) => variables.jump();
 const mapfile = reading('t d= n= O= s= u=');
 
 export const harmlessBuiltins = words(
   ': true false echo test [ pwd wait jobs type umask ulimit times caller',
 );
 
-export const builtins: Readonly<Record<string, Rule>> = {
+export const builtins: Readonly<Record<string, CommandAudit>> = {
   cd,
   source,
   '.': source,

@@ -1,6 +1,6 @@
 // The rules for `docker` and `curl`. The runner sees to it that they reach only the swarm, so these are about what else they do.
 
-import { type Context, onMachine, type Rule, safeOptions, Unsafe, words } from './context.ts';
+import { type CommandAudit, type Context, onMachine, safeOptions, Unsafe, words } from './context.ts';
 import { checkWrite, includeWhole } from './files.ts';
 import { anyName, isKnown, plain } from './values.ts';
 
@@ -14,7 +14,7 @@ const buildOptions = `t,tag= f,file= q,quiet build-arg= label= target= platform=
   force-rm load`;
 
 /** Its arguments are not plain, so that the operator's variables still reach the swarm. */
-export const docker: Rule = (args, context) => {
+export const docker: CommandAudit = (args, context) => {
   const { operands } = safeOptions(args, 'c,context= H,host= v,version help', true);
   const group = plain(operands[0] ?? '');
   const isBuilder = group === 'builder' || group === 'buildx';
@@ -42,7 +42,7 @@ export const docker: Rule = (args, context) => {
   else throw unknownCommand(context);
 };
 
-export const compose: Rule = (args, context) => {
+export const compose: CommandAudit = (args, context) => {
   const [command = 'version', ...rest] = safeOptions(
     args,
     'f,file= p,project-name= env-file= profile= v,version',
@@ -65,7 +65,7 @@ const curlOptions = `s,silent S,show-error f,fail fail-with-body i,include I,hea
   no-progress-meter retry-connrefused retry-all-errors X,request= d,data,data-raw,data-binary,json= H,header= A,user-agent= u,user=
   o,output= w,write-out= m,max-time= connect-timeout= retry= retry-delay= retry-max-time=`;
 
-export const curl: Rule = (args, context) => {
+export const curl: CommandAudit = (args, context) => {
   const options = safeOptions(args, curlOptions);
   for (const path of options.values('o')) checkWrite(path, context);
   for (const url of options.operands) {

@@ -11,7 +11,7 @@ import {
   setArguments,
 } from './builtins.ts';
 import { compose, curl, docker } from './clients.ts';
-import { type Context, onMachine, type Rule, safeOptions, Unsafe } from './context.ts';
+import { type CommandAudit, type Context, onMachine, safeOptions, Unsafe } from './context.ts';
 import { harmlessTools, tools } from './tools.ts';
 import { anyText, anyWords, isKnown, plain, unknown } from './values.ts';
 
@@ -26,7 +26,7 @@ function inNewShell([name = 'bash', ...args]: readonly string[], context: Contex
   });
 }
 
-const shell: Rule = (args, context) => {
+const shell: CommandAudit = (args, context) => {
   const options = safeOptions(args, 'c e u x v n E o=', true);
   const [first = anyText, ...rest] = options.operands;
   const script = context.relyOn(first);
@@ -35,7 +35,7 @@ const shell: Rule = (args, context) => {
 };
 
 /** @param skipped how many operands come before the command */
-function launching(table: string, skipped = 0): Rule {
+function launching(table: string, skipped = 0): CommandAudit {
   return (args, context) =>
     context.inSubshell(() => {
       const rest = safeOptions(args, table, true).operands.slice(skipped);
@@ -45,7 +45,7 @@ function launching(table: string, skipped = 0): Rule {
     });
 }
 
-const xargs: Rule = (args, context) => {
+const xargs: CommandAudit = (args, context) => {
   const options = safeOptions(
     args,
     '0,null r,no-run-if-empty t n,max-args= L= P,max-procs= d,delimiter= I=',
@@ -60,13 +60,13 @@ const xargs: Rule = (args, context) => {
   );
 };
 
-const lab: Rule = (args, context) => {
+const lab: CommandAudit = (args, context) => {
   const [command = '', what = '', ...rest] = args;
   if (context.relyOn(command) !== 'wait' || context.relyOn(what) !== 'until') return;
   for (const line of safeOptions(rest, 'timeout=').operands) shell(['-c', line], context);
 };
 
-const launchers: Readonly<Record<string, Rule>> = {
+const launchers: Readonly<Record<string, CommandAudit>> = {
   bash: shell,
   sh: shell,
   xargs,
@@ -77,10 +77,10 @@ const launchers: Readonly<Record<string, Rule>> = {
   timeout: launching('s,signal= k,kill-after= preserve-status foreground', 1),
 };
 
-const allow: Rule = () => {};
+const allow: CommandAudit = () => {};
 
 /** The runner has its own programs of these names. */
-const standIns: Readonly<Record<string, Rule>> = {
+const standIns: Readonly<Record<string, CommandAudit>> = {
   lab,
   docker,
   'docker-compose': withPlainArguments(compose),
@@ -96,7 +96,7 @@ export const allowedPrograms: readonly string[] = [
   ...['echo', 'printf', 'test', 'true', 'false'],
 ];
 
-function withPlainArguments(rule: Rule): Rule {
+function withPlainArguments(rule: CommandAudit): CommandAudit {
   return (args, context) =>
     rule(
       args.map((arg) => context.relyOn(arg)),
@@ -104,12 +104,12 @@ function withPlainArguments(rule: Rule): Rule {
     );
 }
 
-const printf: Rule = ([first = '', second = ''], context) => {
+const printf: CommandAudit = ([first = '', second = ''], context) => {
   if (first.startsWith('-v')) assign(context.relyOn(first.slice(2) || second), unknown, context);
 };
 
 /** The workload's PATH lacks git, as swarmlab does. If the script appends the operator's, these commands only read. */
-const git: Rule = (args, context) => {
+const git: CommandAudit = (args, context) => {
   if (!/^(?:(?:rev-parse|describe)\b|branch --show-current$|--version$)/.test(args.join(' ')))
     throw new Unsafe(
       `this git command is not known to be safe: run it before the test, or ${onMachine(context)}`,
@@ -124,7 +124,7 @@ function remedyFor(program: string, context: Context): string {
   return onMachine(context);
 }
 
-const rules: ReadonlyMap<string, Rule> = new Map([
+const rules: ReadonlyMap<string, CommandAudit> = new Map([
   ...[...harmlessBuiltins, ...harmlessTools].map((name) => [name, allow] as const),
   ...Object.entries({ ...builtins, ...tools, git }).map(
     ([name, rule]) => [name, withPlainArguments(rule)] as const,

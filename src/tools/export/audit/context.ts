@@ -31,7 +31,7 @@ export interface Context {
 }
 
 /** Checks one call of a command, and follows its effect on the variables. @throws Unsafe */
-export type Rule = (args: readonly string[], context: Context) => void;
+export type CommandAudit = (args: readonly string[], context: Context) => void;
 
 /** @throws Unsafe if a parser of swarmlab's own tools rejects the text */
 export function understood<T>(what: string, parse: () => T): T {

@@ -1,18 +1,18 @@
 // The rules for the tools that create, copy and remove files. They may change only the scratch folder.
 
-import { type Context, type Rule, safeOptions, Unsafe } from './context.ts';
+import { type CommandAudit, type Context, safeOptions, Unsafe } from './context.ts';
 import { checkWrite, includeWhole, pathsOf, requireInScratch } from './files.ts';
 import { isKnown } from './values.ts';
 
 /** A rule for a tool that changes its operands, but not their content. */
-function touching(safe: string): Rule {
+function touching(safe: string): CommandAudit {
   return (args, context) => {
     for (const path of safeOptions(args, safe).operands) requireInScratch(path, context);
   };
 }
 
 /** A rule for a tool that removes its operands. */
-function removing(safe: string): Rule {
+function removing(safe: string): CommandAudit {
   return (args, context) => {
     for (const path of safeOptions(args, safe).operands) checkRemoval(path, context);
   };
@@ -25,7 +25,7 @@ function checkRemoval(path: string, context: Context): void {
 }
 
 /** The rule for `cp` or `mv`. The audit follows the texts of the files, because the script may run the copy. */
-function copying(tool: 'cp' | 'mv'): Rule {
+function copying(tool: 'cp' | 'mv'): CommandAudit {
   return (args, context) => {
     const options = safeOptions(args, 'r,R,a,recursive,archive f,force n,no-clobber p u,update v,verbose');
     const sources = options.operands.slice(0, -1);
@@ -57,7 +57,7 @@ function checkCopy(source: string, copy: string, context: Context): void {
 const safeFindArgument =
   /^-(?:i?name|i?path|i?regex|type|m(?:ax|in)depth|[acm](?:time|min)|newer|size|perm|empty|print[0f]?|prune|quit|not|and|or|[ao]|\d+\w?|delete)$/;
 
-const find: Rule = (args, context) => {
+const find: CommandAudit = (args, context) => {
   if (args.some((arg) => arg.startsWith('-') && !safeFindArgument.test(arg)))
     throw new Unsafe('it has an action that is not known to be safe: use a `for` loop, or run it over `ssh`');
   if (!args.includes('-delete')) return;
@@ -66,21 +66,21 @@ const find: Rule = (args, context) => {
   for (const folder of folders) checkRemoval(folder, context);
 };
 
-const gzip: Rule = (args, context) => {
+const gzip: CommandAudit = (args, context) => {
   const options = safeOptions(args, 'c,stdout d,decompress f,force k,keep q 1 9');
   if (options.has('c')) return;
   // It replaces NAME by NAME.gz, or the reverse.
   for (const path of options.operands) checkWrite(`${path.replace(/\.gz$/, '')}*`, context);
 };
 
-const mktemp: Rule = (args, context) => {
+const mktemp: CommandAudit = (args, context) => {
   const options = safeOptions(args, 'd,directory q,quiet u,dry-run t p= tmpdir=? suffix=');
   for (const path of [...options.operands, ...options.values('p'), ...options.values('tmpdir')])
     requireInScratch(path, context);
 };
 
 /** It may create and list, but not extract: an archive can hold symbolic links. */
-const tar: Rule = ([first = '', ...rest], context) => {
+const tar: CommandAudit = ([first = '', ...rest], context) => {
   // `tar czf` is short for `tar -czf`.
   const args = [first.startsWith('-') ? first : `-${first}`, ...rest];
   const options = safeOptions(args, 'c,create t,list z,gzip v f,file= C,directory= exclude=');
@@ -89,7 +89,7 @@ const tar: Rule = ([first = '', ...rest], context) => {
   for (const path of options.operands.filter(isKnown)) includeWhole(`${folder}/${path}`, context);
 };
 
-export const fileTools: Readonly<Record<string, Rule>> = {
+export const fileTools: Readonly<Record<string, CommandAudit>> = {
   cp: copying('cp'),
   mv: copying('mv'),
   rm: removing('r,R,recursive f,force d,dir v,verbose'),

@@ -3,7 +3,7 @@
 import { parseProgram } from '../../../lab/bash/tools/awk/parse.ts';
 import { parseScript } from '../../../lab/bash/tools/sed/parse.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
-import { type Context, type Rule, safeOptions, Unsafe, understood } from './context.ts';
+import { type CommandAudit, type Context, safeOptions, Unsafe, understood } from './context.ts';
 import { checkWrite } from './files.ts';
 import { anyName } from './values.ts';
 
@@ -12,7 +12,7 @@ function parsable(program: string): string {
   return program.replaceAll(anyName, '1');
 }
 
-const sed: Rule = (args, context) => {
+const sed: CommandAudit = (args, context) => {
   const options = safeOptions(
     args,
     'n,quiet,silent E,r,regexp-extended e,expression= i,in-place=? s,separate u,unbuffered z,null-data',
@@ -30,7 +30,7 @@ const sed: Rule = (args, context) => {
   if (options.has('i')) for (const path of [...files, ...options.values('i')]) checkWrite(path, context);
 };
 
-const awk: Rule = (args, context) => {
+const awk: CommandAudit = (args, context) => {
   const [program = ''] = safeOptions(args, 'F= v=', true).operands;
   const { functions, ...rules } = understood('a program', () => parseProgram(parsable(program)));
   checkAwkTree([rules, ...functions.values()], context);
@@ -51,11 +51,11 @@ function checkAwkNode({ kind, name, mode }: Readonly<Record<string, unknown>>, c
     throw new Unsafe('its awk program runs a command or chooses a file to write: do that in bash');
 }
 
-const tee: Rule = (args, context) => {
+const tee: CommandAudit = (args, context) => {
   for (const path of safeOptions(args, 'a,append i').operands) checkWrite(path, context);
 };
 
-const sort: Rule = (args, context) => {
+const sort: CommandAudit = (args, context) => {
   const options = safeOptions(
     args,
     'b c d f g h n,numeric-sort r,reverse R s u,unique V,version-sort z k,key= t,field-separator= o,output=',
@@ -63,12 +63,12 @@ const sort: Rule = (args, context) => {
   for (const path of options.values('o')) checkWrite(path, context);
 };
 
-const uniq: Rule = (args, context) => {
+const uniq: CommandAudit = (args, context) => {
   const [, output] = safeOptions(args, 'c,count d,repeated i u,unique f= s= w=').operands;
   if (output !== undefined) checkWrite(output, context);
 };
 
-const yq: Rule = (args, context) => {
+const yq: CommandAudit = (args, context) => {
   const options = safeOptions(args, 'i,inplace r c e n P o,output-format= p,input-format= I,indent=');
   if (!options.has('i')) return;
   // `yq [eval] EXPRESSION FILE...`
@@ -76,4 +76,4 @@ const yq: Rule = (args, context) => {
   for (const path of files) checkWrite(path, context);
 };
 
-export const textTools: Readonly<Record<string, Rule>> = { sed, awk, gawk: awk, tee, sort, uniq, yq };
+export const textTools: Readonly<Record<string, CommandAudit>> = { sed, awk, gawk: awk, tee, sort, uniq, yq };

@@ -1,7 +1,7 @@
 // The programs that an exported script may run on the user's computer, besides docker, ssh and curl. A program
 // without a rule is refused. A rule names the safe options in the notation of `optionTable`, and refuses any other.
 
-import { type Rule, safeOptions, Unsafe, words } from './context.ts';
+import { type CommandAudit, safeOptions, Unsafe, words } from './context.ts';
 import { fileTools } from './file-tools.ts';
 import { textTools } from './text-tools.ts';
 
@@ -15,7 +15,7 @@ export const harmlessTools =
  * A rule for a tool that only prints, unless an operand tells it to set something, as in `hostname NAME`.
  * @param safeOperand default: none is safe
  */
-function querying(safe: string, safeOperand = /^$/): Rule {
+function querying(safe: string, safeOperand = /^$/): CommandAudit {
   return (args) => {
     if (!safeOptions(args, safe).operands.every((operand) => safeOperand.test(operand)))
       throw new Unsafe('it has an argument that is not known to be safe: simplify it, or run it over `ssh`');
@@ -23,12 +23,12 @@ function querying(safe: string, safeOperand = /^$/): Rule {
 }
 
 /** Only `openssl rand [-hex|-base64] LENGTH`. Its long options have one dash, so no table can list them. */
-const openssl: Rule = (args, context) => {
+const openssl: CommandAudit = (args, context) => {
   const others = args.filter((arg) => arg !== '-hex' && arg !== '-base64');
   querying('', /^(?:rand|\d+)$/)(others, context);
 };
 
-export const tools: Readonly<Record<string, Rule>> = {
+export const tools: Readonly<Record<string, CommandAudit>> = {
   ...textTools,
   ...fileTools,
   date: querying('u,utc d,date= r,reference= R,rfc-email I,iso-8601=? rfc-3339=', /^\+/),

@@ -1,168 +1,240 @@
 // Assigns the labels that placement constraints require, and those of the user's settings, to machines.
+//
+// How many machines get a label:
+//   - as many as the user's settings say, if they name it
+//   - one for each replica, if it pins a service with local files
+//   - as many as the project's commands label, as with `docker node update --label-add db=1 node2`
+//   - otherwise all eligible machines, divided among the values of its key
 
+import { byDescending } from '../../../lab/base/order.ts';
 import type { MachineRequest } from '../../../lab/setup/cluster.ts';
 import type { Constraint } from '../../../simulation/model/constraint.ts';
 import { type NodeLabel, scriptHost } from '../load/stack-file.ts';
 import { allowed, type Machine, namesMachine, type Placement, preferred } from './machines.ts';
 
-type NodeLabels = readonly NodeLabel[];
+/** The labels that the project's commands add, each with the name of its node. */
+type ScriptedLabels = readonly NodeLabel[];
 
-interface RequiredLabel {
+interface Label {
   readonly kind: 'labels' | 'engineLabels';
-  readonly label: string;
+  readonly key: string;
   readonly value: string;
-  readonly users: Placement[];
+  /** The services whose constraints require it. */
+  readonly services: Placement[];
 }
 
 /**
- * A label that pins a service with local files goes on one machine per replica, and different labels go on
- * different machines. One that a command gives to some nodes goes on as many. Any other label goes on all eligible
- * machines, which are divided among its values.
  * @param counts the user's number of machines, by `KEY=VALUE`
- * @param scripted what the project's commands give to which node. The labels of one node stay together
  * @returns the labels by machine
  */
 export function labelsFor(
   placed: readonly Placement[],
   machines: readonly Machine[],
   counts: ReadonlyMap<string, number>,
-  scripted: NodeLabels,
+  scripted: ScriptedLabels,
 ): ReadonlyMap<string, MachineRequest> {
-  // A label that needs a role decides that of the machine that it shares with others.
-  const decidesRole = (each: RequiredLabel): number =>
-    Number(
-      nodesOf(each, scripted).length > 0 &&
-        each.users.some(({ constraints }) => constraints.some(({ field }) => field === 'role')),
-    );
-  const required = requiredLabels(placed).toSorted((a, b) => decidesRole(b) - decidesRole(a));
-  const assigned = new Map<RequiredLabel, readonly Machine[]>();
-  const labelsOn = (machine: Machine): readonly RequiredLabel[] =>
-    [...assigned].flatMap(([label, on]) => (on.includes(machine) ? [label] : []));
-  for (const each of [...required.filter(pinsFiles), ...required.filter((other) => !pinsFiles(other))]) {
-    const { kind, label, value, users } = each;
-    const isSameKey = (other: RequiredLabel): boolean => other.kind === kind && other.label === label;
-    const free = machines.filter((machine) => !labelsOn(machine).some(isSameKey));
-    const values = required.filter((other) => isSameKey(other) && !assigned.has(other)).length;
-    const allValues = required.filter(isSameKey).length;
-    const chosen = new Set<Machine>();
-    // Users that can share the machines go first, so that the others reuse those.
-    for (const user of users.toSorted((a, b) => b.constraints.length - a.constraints.length)) {
-      const eligible = allowed(user.constraints, free).filter((machine) => hasAllowedName(user, machine));
-      const pool = preferred(eligible);
-      const rank = (machine: Machine): number => {
-        const labels = labelsOn(machine);
-        const alsoRequired = labels.filter(
-          (other) => other.users.includes(user) || shareNode(each, other, scripted),
-        ).length;
-        return (
-          Number(chosen.has(machine)) * 1e6 +
-          Number(isNamedBy(machine, each, scripted)) * 1e5 +
-          alsoRequired * 1e4 +
-          Number(pool.includes(machine)) * 1e2 -
-          labels.length
-        );
-      };
-      const share = Math.max(1, Math.floor(pool.length / values));
-      // Each further value of the label needs a machine too.
-      const available = Math.max(1, free.length - values + 1);
-      const needed = Math.min(machinesNeeded(each, scripted, allValues), available);
-      const isExact = pinsFiles(each) || nodesOf(each, scripted).length > 0;
-      const wanted =
-        counts.get(`${label}=${value}`) ?? (isExact && needed > 0 ? needed : Math.max(needed, share));
-      for (const machine of eligible
-        .toReversed()
-        .sort((a, b) => rank(b) - rank(a))
-        .slice(0, wanted))
-        chosen.add(machine);
-    }
-    assigned.set(each, [...chosen]);
+  // The labels with the least freedom choose first.
+  const required = requiredLabels(placed).toSorted(
+    byDescending(pinsFiles, (label) => isScriptedForRole(label, scripted)),
+  );
+  const assignment = new Assignment(machines, required, scripted);
+  for (const label of required) assignment.addRequired(label, counts.get(pairOf(label)));
+  for (const [pair, count] of counts) {
+    const label = parseLabel(pair);
+    if (!required.some((other) => isSamePair(label, other))) assignment.addUnused(label, count);
   }
-  // The user's other labels, such as zones, go on the workers first.
-  for (const [pair, wanted] of counts) {
-    const [, label = pair, value = ''] = /^([^=]*)=(.*)$/.exec(pair) ?? [];
-    if (required.some((each) => each.label === label && each.value.toLowerCase() === value.toLowerCase()))
-      continue;
-    const free = machines.filter((machine) => !labelsOn(machine).some((other) => other.label === label));
-    const own: RequiredLabel = { kind: 'labels', label, value, users: [] };
-    const alike = free.filter((machine) =>
-      labelsOn(machine).some((other) => shareNode(own, other, scripted)),
-    );
-    assigned.set(own, [...new Set([...alike, ...preferred(free), ...free])].slice(0, wanted));
-  }
-  return new Map(machines.map((machine) => [machine.name, requestFor(labelsOn(machine))]));
+  return new Map(machines.map((machine) => [machine.name, requestFor(assignment.labelsOn(machine))]));
 }
 
-/** The fewest machines that must have the label. @param values how many values its key has */
-function machinesNeeded(label: RequiredLabel, scripted: NodeLabels, values: number): number {
-  const { users } = label;
-  const named = new Set(nodesOf(label, scripted)).size;
-  if (pinsFiles(label) || named > 0)
-    return Math.max(named, ...users.map((user) => machinesOfPinned(user, users, values)));
+/** Which machines have which labels so far. */
+class Assignment {
+  readonly #machines: readonly Machine[];
+  readonly #required: readonly Label[];
+  readonly #scripted: ScriptedLabels;
+  readonly #machinesByLabel = new Map<Label, readonly Machine[]>();
+
+  constructor(machines: readonly Machine[], required: readonly Label[], scripted: ScriptedLabels) {
+    this.#machines = machines;
+    this.#required = required;
+    this.#scripted = scripted;
+  }
+
+  labelsOn(machine: Machine): readonly Label[] {
+    return [...this.#machinesByLabel].flatMap(([label, machines]) =>
+      machines.includes(machine) ? [label] : [],
+    );
+  }
+
+  /** @param count the number of machines, if the user has set it */
+  addRequired(label: Label, count: number | undefined): void {
+    // A machine has only one value for each key.
+    const free = this.#machines.filter(
+      (machine) => !this.labelsOn(machine).some((other) => isSameKey(label, other)),
+    );
+    const chosen = new Set<Machine>();
+    // The service with the most constraints chooses first, so that the others can reuse its machines.
+    for (const service of label.services.toSorted(byDescending(({ constraints }) => constraints.length))) {
+      const eligible = allowed(service.constraints, free).filter((machine) =>
+        hasAllowedName(service, machine),
+      );
+      const wanted = count ?? this.#defaultCount(label, free, eligible);
+      for (const machine of this.#bestFirst(eligible, label, service, chosen).slice(0, wanted))
+        chosen.add(machine);
+    }
+    this.#machinesByLabel.set(label, [...chosen]);
+  }
+
+  /** Adds a label of the settings that no constraint requires, such as a zone. It goes on the workers first. */
+  addUnused(label: Label, count: number): void {
+    const free = this.#machines.filter(
+      (machine) => !this.labelsOn(machine).some(({ key }) => key === label.key),
+    );
+    const ofSameNode = free.filter((machine) =>
+      this.labelsOn(machine).some((other) => shareNode(label, other, this.#scripted)),
+    );
+    const bestFirst = new Set([...ofSameNode, ...preferred(free), ...free]);
+    this.#machinesByLabel.set(label, [...bestFirst].slice(0, count));
+  }
+
+  #defaultCount(label: Label, free: readonly Machine[], eligible: readonly Machine[]): number {
+    const values = this.#required.filter((other) => isSameKey(label, other));
+    const openValues = values.filter((other) => !this.#machinesByLabel.has(other)).length;
+    // Each further value of the key needs a machine too.
+    const available = Math.max(1, free.length - (openValues - 1));
+    const needed = Math.min(machinesNeeded(label, this.#scripted, values.length), available);
+    if (needed > 0 && hasExactCount(label, this.#scripted)) return needed;
+    const equalShare = Math.floor(preferred(eligible).length / openValues);
+    return Math.max(1, needed, equalShare);
+  }
+
+  /** @param chosen the machines that get the label for other services */
+  #bestFirst(
+    eligible: readonly Machine[],
+    label: Label,
+    service: Placement,
+    chosen: ReadonlySet<Machine>,
+  ): readonly Machine[] {
+    const workers = preferred(eligible);
+    const belongsWithLabel = (other: Label): boolean =>
+      other.services.includes(service) || shareNode(label, other, this.#scripted);
+    return eligible.toSorted(
+      byDescending(
+        (machine) => chosen.has(machine),
+        (machine) => isNamedBy(machine, label, this.#scripted),
+        (machine) => this.labelsOn(machine).filter(belongsWithLabel).length,
+        (machine) => workers.includes(machine),
+        // The fewest labels, so that different labels go on different machines.
+        (machine) => -this.labelsOn(machine).length,
+        // Of equal machines, the last.
+        (machine) => eligible.indexOf(machine),
+      ),
+    );
+  }
+}
+
+function pairOf({ key, value }: Label): string {
+  return `${key}=${value}`;
+}
+
+function parseLabel(pair: string): Label {
+  const [, key = pair, value = ''] = /^([^=]*)=(.*)$/.exec(pair) ?? [];
+  return { kind: 'labels', key, value, services: [] };
+}
+
+function isSameKey(one: Label, other: Label): boolean {
+  return one.kind === other.kind && one.key === other.key;
+}
+
+function isSamePair(one: Label, other: Label): boolean {
+  return one.key === other.key && one.value.toLowerCase() === other.value.toLowerCase();
+}
+
+/** Its service needs a manager or a worker, so all labels of its node must go on such a machine. */
+function isScriptedForRole(label: Label, scripted: ScriptedLabels): boolean {
+  const needsRole = ({ constraints }: Placement): boolean =>
+    constraints.some(({ field }) => field === 'role');
+  return nodesOf(label, scripted).length > 0 && label.services.some(needsRole);
+}
+
+function hasExactCount(label: Label, scripted: ScriptedLabels): boolean {
+  return pinsFiles(label) || nodesOf(label, scripted).length > 0;
+}
+
+/** The fewest machines that must have the label. @param valueCount how many values its key has */
+function machinesNeeded(label: Label, scripted: ScriptedLabels, valueCount: number): number {
+  const { services } = label;
+  if (hasExactCount(label, scripted)) {
+    const named = new Set(nodesOf(label, scripted)).size;
+    return Math.max(named, ...services.map((service) => machinesOfPinned(service, services, valueCount)));
+  }
   return Math.max(
-    ...users.map(({ replicas = 1, maxPerMachine }) => Math.ceil(replicas / (maxPerMachine ?? Infinity))),
+    ...services.map(({ replicas = 1, maxPerMachine }) => Math.ceil(replicas / (maxPerMachine ?? Infinity))),
   );
 }
 
-function nodesOf({ label, value }: RequiredLabel, scripted: NodeLabels): readonly string[] {
-  return scripted.filter(([node, pair]) => node !== '' && pair === `${label}=${value}`).map(([node]) => node);
+/** The nodes to which the project's commands add the label. */
+function nodesOf(label: Label, scripted: ScriptedLabels): readonly string[] {
+  return scripted.filter(([node, pair]) => node !== '' && pair === pairOf(label)).map(([node]) => node);
 }
 
 /** The node on which a script runs is any manager, and not the one that happens to have its name. */
-function isNamedBy({ name }: Machine, label: RequiredLabel, scripted: NodeLabels): boolean {
+function isNamedBy({ name }: Machine, label: Label, scripted: ScriptedLabels): boolean {
   return name !== scriptHost && nodesOf(label, scripted).includes(name);
 }
 
-function shareNode(one: RequiredLabel, other: RequiredLabel, scripted: NodeLabels): boolean {
+function shareNode(one: Label, other: Label, scripted: ScriptedLabels): boolean {
   return nodesOf(one, scripted).some((node) => nodesOf(other, scripted).includes(node));
 }
 
-function requestFor(required: readonly RequiredLabel[]): MachineRequest {
-  const [labels, engineLabels] = (['labels', 'engineLabels'] as const).map((wanted) => {
-    const pairs = required
-      .filter(({ kind }) => kind === wanted)
-      .map(({ label, value }) => [label, value] as const);
-    return pairs.length === 0 ? undefined : Object.fromEntries(pairs);
-  });
-  return { ...(labels && { labels }), ...(engineLabels && { engineLabels }) };
+function requestFor(labels: readonly Label[]): MachineRequest {
+  const request: Partial<Record<Label['kind'], Record<string, string>>> = {};
+  for (const kind of ['labels', 'engineLabels'] as const) {
+    const pairs = labels.filter((label) => label.kind === kind).map(({ key, value }) => [key, value]);
+    if (pairs.length > 0) request[kind] = Object.fromEntries(pairs);
+  }
+  return request;
 }
 
-function requiredLabels(placed: readonly Placement[]): readonly RequiredLabel[] {
-  const required = new Map<string, RequiredLabel>();
+function requiredLabels(placed: readonly Placement[]): readonly Label[] {
+  const required = new Map<string, Label>();
   for (const service of placed) {
-    for (const { field, label, operator, value } of service.constraints) {
+    for (const { field, label: key, operator, value } of service.constraints) {
       if (operator !== '==' || (field !== 'node label' && field !== 'engine label')) continue;
       const kind = field === 'node label' ? 'labels' : 'engineLabels';
       // Constraints compare values without regard to case.
-      const key = `${kind} ${label}=${value.toLowerCase()}`;
-      const known = required.get(key) ?? { kind, label, value, users: [] };
-      known.users.push(service);
-      required.set(key, known);
+      const id = `${kind} ${key}=${value.toLowerCase()}`;
+      const label = required.get(id) ?? { kind, key, value, services: [] };
+      label.services.push(service);
+      required.set(id, label);
     }
   }
   return [...required.values()];
 }
 
-function pinsFiles({ users }: RequiredLabel): boolean {
-  return users.some(({ isBound, isSingle, replicas }) => isBound && (replicas !== undefined || isSingle));
+/** Whether it keeps a service with local files on its machines. A global service has those on every machine. */
+function pinsFiles({ services }: Label): boolean {
+  return services.some(({ isBound, isSingle, replicas }) => isBound && (replicas !== undefined || isSingle));
 }
 
 /** A cluster that survives the loss of one machine needs this many. */
 const clusterMachines = 3;
 
 /**
- * The number of machines that a user of a pinning label needs. Members of a cluster are not meant to share one.
- * @param values how many values the label has. Each selects other machines, which spreads a cluster already.
+ * The number of machines that one service of a label needs. Members of a cluster are not meant to share one.
+ * @param valueCount how many values the key has. Each selects other machines, which spreads a cluster already.
  */
-function machinesOfPinned(user: Placement, users: readonly Placement[], values: number): number {
-  const { isBound, replicas = 1, maxPerMachine, cluster } = user;
-  const members = users.filter((other) => cluster !== undefined && other.cluster === cluster).length;
-  return Math.max(
-    Math.ceil(replicas / (maxPerMachine ?? (isBound ? 1 : replicas || 1))),
-    Math.min(members, Math.ceil(clusterMachines / values)),
-  );
+function machinesOfPinned(service: Placement, services: readonly Placement[], valueCount: number): number {
+  const { isBound, replicas = 1, maxPerMachine, cluster } = service;
+  // Replicas with local files get a machine each. Others can all share one.
+  const defaultPerMachine = isBound ? 1 : Math.max(1, replicas);
+  const forReplicas = Math.ceil(replicas / (maxPerMachine ?? defaultPerMachine));
+  if (cluster === undefined) return forReplicas;
+  const members = services.filter((other) => other.cluster === cluster).length;
+  return Math.max(forReplicas, Math.min(members, Math.ceil(clusterMachines / valueCount)));
 }
 
 function hasAllowedName({ constraints }: Placement, { name }: Machine): boolean {
-  const matches = ({ operator, value }: Constraint): boolean => (value === name) === (operator === '==');
-  return constraints.filter(({ field }) => namesMachine(field)).every(matches);
+  const allows = ({ operator, value }: Constraint): boolean =>
+    operator === '==' ? value === name : value !== name;
+  return constraints.filter(({ field }) => namesMachine(field)).every(allows);
 }

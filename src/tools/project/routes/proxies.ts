@@ -139,7 +139,7 @@ function versionOf({ image, profile }: StackService): string {
 
 function apiOf(service: StackService, settings: ProxySettings): string | undefined {
   if (lacksSocket(service, settings)) return 'none';
-  const [tags, api] = rowOf(service.profile).fixedApi ?? [];
+  const { tags, version: api } = rowOf(service.profile).fixedApi ?? {};
   const isOwnTag = service.profile.isRebuilt && versionOf(service) === tagOf(service.image);
   return !isOwnTag && tags?.test(versionOf(service)) ? api : undefined;
 }

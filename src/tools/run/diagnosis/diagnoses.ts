@@ -63,7 +63,7 @@ export class Diagnoses {
   }
 
   add(failure: PropertyFailure, condition: Condition, cause: Cause, session: Session): void {
-    const result = session.properties.results.find(({ text }) => text === failure.promise);
+    const result = session.properties.results.find(({ text }) => text === failure.property);
     if (condition.kind === 'running' && !failure.never) this.#counts.add(failure);
     const since = result?.outages.at(-1)?.from ?? failure.at;
     // The time of `eventually` counts from the last repair.

@@ -1,5 +1,6 @@
 // Candidate fixes, with their preconditions on role, mode and file version. `remedies.ts` chooses them for each
 // finding, `find-fixes.ts` verifies them, and `rules.ts` rejects any that is unsafe.
+// The price of a fix is the drawback that the report shows with it.
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
@@ -66,42 +67,64 @@ function startupSeconds({ profile }: StackService): number {
   return Math.ceil(parseDuration(profile.respondsAfter) / second);
 }
 
-/** @param losesRequests whether a good image does too. If it is running before it is ready, no setting of the update helps then. */
+/** Seconds that `delay` allows beyond the startup time of a task. */
+const delayMargin = 10;
+/** Seconds for `monitor`, so that a task which fails soon after its start still causes a rollback. */
+const monitorSeconds = 15;
+
+/**
+ * Changes of `update_config` and the health check, in the order in which they are tried: the smallest first.
+ * @param losesRequests whether even an update to a good image loses requests. Otherwise only a bad image does harm
+ */
 export function saferUpdates(context: FixContext, losesRequests: boolean): readonly Option[] {
+  const { service } = context;
+  const { oneByOne, wait, rollBack, watch, startFirst } = updateSettings(context);
+  const options: Option[] = [];
+
+  if (!losesRequests) {
+    // Keep a bad image from reaching all replicas.
+    options.push(oneByOne, together(oneByOne, rollBack));
+    // Without a health check, only a delay lets a new task fail before the next one is replaced.
+    if (!hasHealthCheck(service))
+      options.push(together(oneByOne, wait), together(oneByOne, wait, rollBack, watch));
+  } else if (isReadyWhenRunning(service)) {
+    // These would not help a task that gets requests before it is ready. That needs a health check.
+    options.push(oneByOne, startFirst);
+  }
+
+  const addCheck = healthCheck(context);
+  if (addCheck === false && !hasHealthCheck(service)) return options;
+  return [
+    ...options,
+    together(oneByOne, addCheck),
+    together(oneByOne, addCheck, startFirst),
+    together(oneByOne, addCheck, rollBack, watch),
+    together(oneByOne, addCheck, startFirst, rollBack, watch),
+  ];
+}
+
+/** Each is false if the service has that setting already, or cannot use it. */
+function updateSettings(
+  context: FixContext,
+): Record<'oneByOne' | 'wait' | 'rollBack' | 'watch' | 'startFirst', Option> {
   const { service } = context;
   const { spec, replicas } = service;
   const { parallelism = 1, delay = 0, monitor = 0, failureAction, order } = spec.update ?? {};
   const update = (key: string, value: Content, ...price: readonly Message[]): Fix =>
     set(service, { [`deploy.update_config.${key}`]: value }, ...price);
-  const pause = startupSeconds(service) + 10;
-  const oneByOne = replicas > 1 && parallelism !== 1 && update('parallelism', 1, msg('slowerUpdate'));
-  const wait = replicas > 1 && delay < pause * second && update('delay', `${pause}s`, msg('slowerUpdate'));
-  const check = healthCheck(context);
-  const rollBack = failureAction !== 'rollback' && update('failure_action', 'rollback');
-  const watch = monitor < 15 * second && update('monitor', '15s');
-  const startFirst =
-    order !== 'start-first' &&
-    supports(context, 4) &&
-    canOverlap(service) &&
-    (service.probe !== undefined || service.needsZeroDowntime) &&
-    update('order', 'start-first', msg('sideBySide'));
-  const isChecked = check !== false || hasHealthCheck(service);
-  return [
-    (!losesRequests || isReadyWhenRunning(service)) && oneByOne,
-    losesRequests && isReadyWhenRunning(service) && startFirst,
-    !losesRequests && together(oneByOne, rollBack),
-    ...(hasHealthCheck(service) || losesRequests
-      ? []
-      : [together(oneByOne, wait), together(oneByOne, wait, rollBack, watch)]),
-    ...(isChecked
-      ? [
-          together(oneByOne, check),
-          together(oneByOne, check, startFirst),
-          together(oneByOne, check, rollBack, watch),
-          together(oneByOne, check, startFirst, rollBack, watch),
-        ]
-      : []),
-  ];
+  const delaySeconds = startupSeconds(service) + delayMargin;
+  const mayStartFirst =
+    supports(context, 4) && canOverlap(service) && (service.probe !== undefined || service.needsZeroDowntime);
+  return {
+    oneByOne: replicas > 1 && parallelism !== 1 && update('parallelism', 1, msg('slowerUpdate')),
+    wait:
+      replicas > 1 &&
+      delay < delaySeconds * second &&
+      update('delay', `${delaySeconds}s`, msg('slowerUpdate')),
+    rollBack: failureAction !== 'rollback' && update('failure_action', 'rollback'),
+    watch: monitor < monitorSeconds * second && update('monitor', `${monitorSeconds}s`),
+    startFirst: order !== 'start-first' && mayStartFirst && update('order', 'start-first', msg('sideBySide')),
+  };
 }
 
 /** A policy can give up for two reasons, and the finding stays until neither does. */
@@ -131,7 +154,11 @@ function healthCheck(context: FixContext): Option {
   const test = healthTest(service);
   if (test === undefined || spec.task.container.healthCheck !== undefined) return false;
   if (profile.hasHealthCheck === true || role === 'quorum member') return false;
-  if (context.stack?.unset.some(({ standIn }) => standIn === String(service.port?.targetPort))) return false;
+  // An unset variable gets a made-up value, which must not end up in the user's file.
+  const isPortGuessed = context.stack?.unset.some(
+    ({ standIn }) => standIn === String(service.port?.targetPort),
+  );
+  if (isPortGuessed) return false;
   const price = msg('tryTheTest', `docker exec CONTAINER sh -c ${quoted(test)}`);
   return together(
     set(service, { 'healthcheck.test': test, 'healthcheck.interval': `${probeInterval}s` }, price),
@@ -142,6 +169,7 @@ function healthCheck(context: FixContext): Option {
 /** Files before version 3.4 have no `start_period`, so they get more retries instead. */
 export function startPeriod(context: FixContext): Fix {
   const { service } = context;
+  // It is generous, because the first check that passes ends it.
   const seconds = Math.max(60, 3 * startupSeconds(service));
   if (supports(context, 4)) return set(service, { 'healthcheck.start_period': `${seconds}s` });
   const interval = (service.spec.task.container.healthCheck?.interval || 5 * second) / second;
@@ -157,6 +185,7 @@ export function separateMembers(context: FixContext): Option {
     role === 'quorum member' &&
     spec.mode.kind === 'replicated' &&
     replicas > 1 &&
+    // The limit would leave a replica pending if two share a machine now, and block a start-first update.
     new Set(hosts).size === replicas &&
     !startsFirst(service) &&
     storage.every(({ scope, holdsData }) => !holdsData || scope === 'local') &&
@@ -179,7 +208,7 @@ function managerConstraint(name: string): Fix {
   return { changes: [{ at, value: 'node.role == manager', adds: true }], commands: [] };
 }
 
-/** False if the number is only the stand-in for a variable. */
+/** False for `replicas: ${N}` without a value for N, where the number is a guess. */
 function hasOneReplica({ service: { name, spec, replicas }, stack }: FixContext): boolean {
   const variable = replicasVariable(stack?.contents ?? [], name);
   const isGuessed = stack?.unset.some((each) => each.name === variable) === true;
@@ -229,7 +258,7 @@ export function persistence(context: FixContext): Option {
     return { ...hostname, ...priced(price) };
   const [path, ...others] = requiredPaths(profile) ?? [];
   if (path === undefined || others.length > 0) return false;
-  // Such a mount is meant for the data, and would have to be moved.
+  // A mount inside the data directory is already meant for the data. It would have to be moved, not joined by another.
   if (spec.task.container.mounts.some(({ target }) => isIn(target, path))) return false;
   const volume = unusedName(`${stack === undefined ? fullName : name}-data`, stack?.config.volumes);
   const changes = [
@@ -257,14 +286,14 @@ export function configs(context: FixContext): Option {
   const { service, stack } = context;
   const { name, storage, profile } = service;
   const binds = storage.filter(({ type, scope }) => type === 'bind' && scope === 'local');
-  const areSettings = binds.every(
-    ({ name: file, target, readOnly }) =>
-      /^\.\.?\//.test(file) &&
-      isSettingsFile(target) &&
-      !/\.(?:pem|key|sh|env|htpasswd|php|js|py|html)$/.test(target) &&
-      (readOnly || profile.data?.length === 0 || rowOf(profile).hasReadOnlySettings === true),
-  );
-  if (stack === undefined || !areSettings || !supports(context, 3)) return false;
+  const mayBeConfig = ({ name: file, target, readOnly }: (typeof binds)[number]): boolean => {
+    const isBesideStackFile = /^\.\.?\//.test(file);
+    const isKeyOrCode = /\.(?:pem|key|sh|env|htpasswd|php|js|py|html)$/.test(target);
+    const isNeverWritten =
+      readOnly || profile.data?.length === 0 || rowOf(profile).hasReadOnlySettings === true;
+    return isBesideStackFile && isSettingsFile(target) && !isKeyOrCode && isNeverWritten;
+  };
+  if (stack === undefined || !binds.every(mayBeConfig) || !supports(context, 3)) return false;
   const taken = new Map<string, unknown>(stack.config.configs);
   const changes = binds.flatMap(({ name: file, target }) => {
     const base = target.slice(target.lastIndexOf('/') + 1).replace(/[^\w.-]/g, '-');
@@ -303,7 +332,7 @@ export function largerNetworks({ service, stack }: FixContext): readonly Option[
   });
 }
 
-/** Undefined unless the subnet is IPv4. */
+/** The subnet with a prefix that is four bits shorter, and its new host bits cleared. Undefined unless it is IPv4. */
 function widened(subnet: string): string | undefined {
   const [, address, length] = /^([\d.]+)\/(\d+)$/.exec(subnet) ?? [];
   if (address === undefined) return undefined;

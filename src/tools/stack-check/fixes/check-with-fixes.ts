@@ -35,37 +35,37 @@ export async function fixStack(
         ...(groups && { groups }),
       }),
   });
-  const [mended = '', ...fixedOverrides] = fixedFiles(files, distinctFixes(fixed))
+  const [fixedText = '', ...fixedOverrides] = fixedFiles(files, distinctFixes(fixed))
     .flatMap(sourcesOf)
     .map(({ text }) => text);
   return {
     ...result,
-    weaknesses: regrouped(result, fixed),
-    mended,
+    findings: regrouped(result, fixed),
+    fixedText,
     ...(fixedOverrides.length > 0 && { fixedOverrides }),
   };
 }
 
 function distinctFixes(findings: readonly FindingWithFix[]): readonly Fix[] {
-  return [...new Set(findings.flatMap(({ mend }) => mend ?? []))];
+  return [...new Set(findings.flatMap(({ fix }) => fix ?? []))];
 }
 
 /**
  * Gives each finding the fixes of all of its services.
  * @param fixed one for each occurrence of the findings
  */
-function regrouped({ weaknesses }: StackResult, fixed: readonly FindingWithFix[]): readonly FindingWithFix[] {
-  const all = occurrences(weaknesses);
-  return weaknesses.map((finding) => {
+function regrouped({ findings }: StackResult, fixed: readonly FindingWithFix[]): readonly FindingWithFix[] {
+  const all = occurrences(findings);
+  return findings.map((finding) => {
     const own = occurrences([finding]).flatMap((each) => fixed[all.indexOf(each)] ?? []);
     const [fix, ...others] = distinctFixes(own);
-    const open = own.filter(({ mend }) => mend === undefined);
+    const open = own.filter(({ fix }) => fix === undefined);
     const { holds, holdsMessage } = own.find((each) => each.holds !== undefined) ?? {};
     const { advice, adviceMessage } = open.find((each) => each.advice !== undefined) ?? {};
     return {
       ...finding,
       ...(fix && {
-        mend: others.length === 0 ? fix : combined(fix, ...others),
+        fix: others.length === 0 ? fix : combined(fix, ...others),
         unfixed: [...new Set(open.map(({ service }) => service))],
       }),
       ...(holds !== undefined && holdsMessage && { holds, holdsMessage }),
@@ -91,10 +91,10 @@ export async function fixSwarm(
   const commands = new Map(distinctFixes(fixed).map((fix) => [fix, asCommands(fix)]));
   return {
     ...result,
-    weaknesses: regrouped(
+    findings: regrouped(
       result,
-      fixed.map((each) => (each.mend ? { ...each, mend: commands.get(each.mend) ?? each.mend } : each)),
+      fixed.map((each) => (each.fix ? { ...each, fix: commands.get(each.fix) ?? each.fix } : each)),
     ),
-    mended: '',
+    fixedText: '',
   };
 }

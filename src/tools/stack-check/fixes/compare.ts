@@ -30,14 +30,14 @@ export function affectedGroups(finding: Finding, before: StackResult): readonly 
   const groups = violatedCells(finding, before).map(({ group }) => group);
   return [
     groups.find((group) => !isCompound(group)) ?? groups[0] ?? 'deploy',
-    ...(finding.promise === 'change' ? (['new image', 'bad image'] as const) : []),
-    ...(finding.promise === 'data' && finding.name !== 'two-writers' ? (['machine drained'] as const) : []),
+    ...(finding.concern === 'change' ? (['new image', 'bad image'] as const) : []),
+    ...(finding.concern === 'data' && finding.name !== 'two-writers' ? (['machine drained'] as const) : []),
   ];
 }
 
 /** Whether the finding is gone, with evidence: a cell that is no longer tested shows nothing. */
 export function isFixed(finding: Finding, before: StackResult, after: StackResult): boolean {
-  if (after.weaknesses.some((other) => isSame(finding, other))) return false;
+  if (after.findings.some((other) => isSame(finding, other))) return false;
   // A new volume turns a missing password into a condition, which an empty volume cannot meet.
   if (finding.name === 'never-comes-up' && finding.cause[0] === 'environment') return false;
   const cells = violatedCells(finding, before).flatMap((cell) => sameCell(cell, after) ?? []);

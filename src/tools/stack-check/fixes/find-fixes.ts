@@ -35,7 +35,7 @@ interface Candidate {
 }
 
 /** The search for the fix of one finding. */
-interface Step {
+interface FindingSearch {
   readonly finding: Finding;
   /** The first is being tried, or is chosen. Undefined until the earlier findings of the service are done. */
   queue?: Candidate[] | undefined;
@@ -55,24 +55,24 @@ export async function withFixes(
     const after = await search.confirm();
     if (after !== undefined) return search.findings(after);
   }
-  return before.weaknesses.map((finding) => withAdvice(finding, before));
+  return before.findings.map((finding) => withAdvice(finding, before));
 }
 
 function byService(result: StackResult): StackResult {
-  return { ...result, weaknesses: occurrences(result.weaknesses) };
+  return { ...result, findings: occurrences(result.findings) };
 }
 
 class Search {
   readonly #before: StackResult;
   readonly #subject: FixSubject;
-  readonly #steps: readonly Step[];
+  readonly #steps: readonly FindingSearch[];
   /** Trials in which a confirmation has failed. Later rounds include them. */
   readonly #failedGroups = new Set<TrialGroup>();
 
   constructor(before: StackResult, subject: FixSubject) {
     this.#before = before;
     this.#subject = subject;
-    this.#steps = before.weaknesses.map((finding) => ({ finding }));
+    this.#steps = before.findings.map((finding) => ({ finding }));
   }
 
   /** Tries the next candidate of every service. Returns false if none is left. */
@@ -81,7 +81,7 @@ class Search {
     const trying = [...services].flatMap((service) => this.#openStep(service) ?? []);
     if (trying.length === 0) return false;
     // A candidate may remove other findings of its service too.
-    const affected = this.#before.weaknesses
+    const affected = this.#before.findings
       .filter(({ service }) => trying.some(({ finding }) => finding.service === service))
       .flatMap((finding) => affectedGroups(finding, this.#before));
     const steps = [...this.#chosen(), ...trying];
@@ -123,7 +123,7 @@ class Search {
     const harmful = [...harmed].flatMap(
       (name) => steps.findLast(({ finding }) => finding.service === name) ?? [],
     );
-    const failed = new Set<Step | undefined>([...unfixed, ...harmful]);
+    const failed = new Set<FindingSearch | undefined>([...unfixed, ...harmful]);
     if (failed.size === 0) {
       // The harm is to a service without a fix.
       const isHarmed = (result: StackResult | undefined): boolean =>
@@ -148,8 +148,8 @@ class Search {
   /** @param after the confirmed result */
   findings(after: StackResult): readonly FindingWithFix[] {
     const chosen = this.#chosen();
-    const revealed = after.weaknesses.filter(
-      (found) => !this.#before.weaknesses.some((old) => isSame(old, found)),
+    const revealed = after.findings.filter(
+      (found) => !this.#before.findings.some((old) => isSame(old, found)),
     );
     const fixes = new Map(
       chosen.map((step) => {
@@ -175,20 +175,20 @@ class Search {
       const { finding } = step;
       // The fix of another finding of the service may remove this one too.
       const other = chosen.find((each) => each.finding.service === finding.service);
-      const mend =
+      const fix =
         fixes.get(step) ?? (other && isFixed(finding, this.#before, after) ? fixes.get(other) : undefined);
-      if (mend === undefined) return withAdvice(finding, this.#before);
-      const holdsMessage = outcomeText(finding, mend, this.#before, after);
-      return { ...finding, mend, holds: inEnglish(holdsMessage), holdsMessage };
+      if (fix === undefined) return withAdvice(finding, this.#before);
+      const holdsMessage = outcomeText(finding, fix, this.#before, after);
+      return { ...finding, fix, holds: inEnglish(holdsMessage), holdsMessage };
     });
   }
 
-  #chosen(): readonly Step[] {
+  #chosen(): readonly FindingSearch[] {
     return this.#steps.filter(({ chosenIn }) => chosenIn !== undefined);
   }
 
   /** The worst finding of a service that has candidates left and no fix. */
-  #openStep(service: string): Step | undefined {
+  #openStep(service: string): FindingSearch | undefined {
     let current = this.#before;
     for (const step of this.#steps.filter(({ finding }) => finding.service === service)) {
       if (step.chosenIn !== undefined) {
@@ -204,7 +204,7 @@ class Search {
   }
 
   /** Drops the current candidate. The later fixes of the service were built on it, so they start again. */
-  #reject(step: Step | undefined): void {
+  #reject(step: FindingSearch | undefined): void {
     if (step === undefined) return;
     step.queue?.shift();
     if (step.chosenIn === undefined) return;
@@ -215,11 +215,11 @@ class Search {
   }
 
   /** Replaces a candidate that helps but causes a new finding with its chains to the fixes for that one. */
-  #chain(step: Step, after: StackResult, harmed = new Set([step.finding.service])): void {
+  #chain(step: FindingSearch, after: StackResult, harmed = new Set([step.finding.service])): void {
     const [first, ...rest] = step.queue ?? [];
     this.#reject(step);
-    const caused = after.weaknesses.find(
-      (found) => harmed.has(found.service) && !this.#before.weaknesses.some((old) => isSame(old, found)),
+    const caused = after.findings.find(
+      (found) => harmed.has(found.service) && !this.#before.findings.some((old) => isSame(old, found)),
     );
     if (first === undefined || caused === undefined || first.length === maxChain) return;
     const chains = this.#subject
@@ -257,16 +257,19 @@ class Search {
       ({ finding, queue: [candidate] = [] }) =>
         finding.service === name &&
         candidate !== undefined &&
-        (finding.promise === 'data' || candidate.fix.label !== undefined),
+        (finding.concern === 'data' || candidate.fix.label !== undefined),
     );
   }
 
-  #worse(after: StackResult, steps: readonly Step[]): readonly Cell[] {
+  #worse(after: StackResult, steps: readonly FindingSearch[]): readonly Cell[] {
     return worseCells(this.#before, after, new Set(steps.map(({ finding }) => finding.service)));
   }
 
   /** Undefined if docker rejects the fixes. That is a fault of a candidate, not of the user's file. */
-  async #recheck(steps: readonly Step[], groups?: ReadonlySet<TrialGroup>): Promise<StackResult | undefined> {
+  async #recheck(
+    steps: readonly FindingSearch[],
+    groups?: ReadonlySet<TrialGroup>,
+  ): Promise<StackResult | undefined> {
     try {
       // In the order of the findings, so that a later fix of a service overrides an earlier one.
       const fixes = fixesOf(this.#steps.filter((step) => steps.includes(step)));
@@ -279,10 +282,10 @@ class Search {
 
   /** Bisects for the first step with which the result is bad. It must be bad with all of them. */
   async #culprit(
-    steps: readonly Step[],
+    steps: readonly FindingSearch[],
     groups: ReadonlySet<TrialGroup>,
     isBad: (result: StackResult | undefined) => boolean,
-  ): Promise<Step | undefined> {
+  ): Promise<FindingSearch | undefined> {
     let [good, bad] = [0, steps.length];
     while (bad - good > 1) {
       const middle = Math.floor((good + bad) / 2);
@@ -293,7 +296,7 @@ class Search {
   }
 }
 
-function fixesOf(steps: readonly Step[]): readonly Fix[] {
+function fixesOf(steps: readonly FindingSearch[]): readonly Fix[] {
   return steps.flatMap(({ queue }) => queue?.[0]?.fix ?? []);
 }
 

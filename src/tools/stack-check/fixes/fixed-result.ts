@@ -1,5 +1,5 @@
 // The final result of a stack check: findings with their verified fixes.
-// The field names are keys of the `--json` output.
+// The field names are keys of the `--json` output, unless `report/json.ts` renames them.
 
 import { inEnglish, type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
@@ -22,7 +22,7 @@ export interface Fix {
 
 export interface FindingWithFix extends Finding {
   /** The verified fix. Absent if no candidate is safe and helps. Findings can share one. */
-  readonly mend?: Fix;
+  readonly fix?: Fix;
   /** Describes the behaviour with the fix applied. */
   readonly holds?: string;
   readonly holdsMessage?: Message;
@@ -34,9 +34,9 @@ export interface FindingWithFix extends Finding {
 }
 
 export interface ResultWithFixes extends StackResult {
-  readonly weaknesses: readonly FindingWithFix[];
+  readonly findings: readonly FindingWithFix[];
   /** The stack file with all fixes applied. */
-  readonly mended: string;
+  readonly fixedText: string;
   /** The same for each of the files that override it, and then for the files of the other stacks. */
   readonly fixedOverrides?: readonly string[];
 }

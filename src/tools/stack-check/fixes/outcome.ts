@@ -21,14 +21,14 @@ export function outcomeText(
   before: StackResult,
   { cells, comesUp }: StackResult,
 ): Message {
-  const { name, service, promise } = finding;
+  const { name, service, concern } = finding;
   if (name === 'never-comes-up' || name === 'network-full')
     return 'after' in comesUp ? msg('runsAfter', Math.round(comesUp.after)) : msg('comesUp');
   if (name === 'two-writers') return msg('oneWriter');
   if (name === 'needs-manager') return msg('onlyOnManagers');
   if (name === 'members-apart') return msg('foundAtOnce');
   if (name === 'no-majority') return msg('keepsQuorum');
-  if (promise === 'data') return msg('findsData');
+  if (concern === 'data') return msg('findsData');
   if (name === 'machine-tied') return commands.length > 0 ? msg('staysWithDirectory') : msg('startsAnywhere');
   const group =
     name === 'never-back'
@@ -37,10 +37,10 @@ export function outcomeText(
   const found = cells.find((each) => each.service === service && each.group === group);
   const { requests, update, backAfter } = found ?? {};
   const parts = [
-    promise === 'change' && update !== undefined && msg('updateEnds', update),
+    concern === 'change' && update !== undefined && msg('updateEnds', update),
     requests !== undefined &&
       (requests.lost === 0 ? msg('noRequestFails') : msg('requestsFail', requests.lostSeconds)),
-    promise === 'back' && backAfter !== undefined && msg('runsAgain', Math.round(backAfter)),
+    concern === 'back' && backAfter !== undefined && msg('runsAgain', Math.round(backAfter)),
   ].filter((part) => part !== false);
   return parts.length === 0 ? msg('holds') : msg('commaSeparated', parts);
 }

@@ -116,7 +116,7 @@ export class GridBuilder {
       kind === 'address' ? this.#addressCell(name, column, result) : this.#serviceCell(name, column, result);
     if (result === undefined) return cell;
     if (cell === undefined) return { state: 'not tested', seconds: 0, service: name, findings: [] };
-    const index = result.weaknesses.findIndex((finding) =>
+    const index = result.findings.findIndex((finding) =>
       occurrences([finding]).some(
         (each) => each.service === cell.service && cell.findings.includes(each.name),
       ),

@@ -218,7 +218,7 @@ export function failingAddress(
   if (failing === undefined) return undefined;
   return {
     name: 'address-fails',
-    promise: 'answers',
+    concern: 'answers',
     breaks: msg('failsWithoutFault', failing.address),
     why:
       failing.lastHop === undefined

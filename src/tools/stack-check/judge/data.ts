@@ -46,7 +46,7 @@ function dataLost(subject: Subject): Violation | undefined {
   }
   return {
     name: 'data-not-in-volume',
-    promise: 'data',
+    concern: 'data',
     breaks: msg('losesData', service.name),
     ...unpersisted,
   };
@@ -142,7 +142,7 @@ export function splitVolume(subject: Deployed): Violation | undefined {
     if (other === undefined) continue;
     return {
       name: 'volume-split',
-      promise: 'data',
+      concern: 'data',
       breaks: msg('seeDifferentFiles', name, other.name, volume.name),
       why: msg(
         'sharersApart',
@@ -178,7 +178,7 @@ export function splitVolume(subject: Deployed): Violation | undefined {
     return undefined;
   return {
     name: 'data-left-behind',
-    promise: 'data',
+    concern: 'data',
     breaks: msg('replicasSeeDifferentFiles', name, volume.name),
     ...localDataReason(
       subject,
@@ -210,7 +210,7 @@ function leftBehind(subject: Subject): Violation | undefined {
   if (!localData(service).includes(volume) && splitVolume(subject) !== undefined) return undefined;
   return {
     name: 'data-left-behind',
-    promise: 'data',
+    concern: 'data',
     breaks: msg('startsWithoutData', service.name),
     ...localDataReason(
       subject,
@@ -261,7 +261,7 @@ function twoWriters({ service, trial, seen: { overlap }, all }: Subject): Violat
     ...exclusiveAccessGuess(service, storage, machines.length > 1),
     ...(machines.length > 1 ? scopeGuess(storage) : []),
   ];
-  const violation = { name: 'two-writers', promise: 'data', guesses } as const;
+  const violation = { name: 'two-writers', concern: 'data', guesses } as const;
   const breaks = msg('twoContainersWrite', service.name, storage.name);
   if (overlap.isReplacement) {
     const why = msg(
@@ -317,7 +317,7 @@ function secondWriter(service: StackService, all: readonly StackService[]): Viol
     if (other === undefined || source.includes('{{')) continue;
     return {
       name: 'two-writers',
-      promise: 'data',
+      concern: 'data',
       breaks: msg('twoServicesWrite', service.name, other.name, name),
       why: msg('bothShareFiles'),
       guesses: exclusiveAccessGuess(service, volume),

@@ -89,7 +89,7 @@ export function evaluate(
         ?.judgements.some(
           (each) =>
             isViolation(each) &&
-            each.promise !== 'data' &&
+            each.concern !== 'data' &&
             each.name !== 'machine-tied' &&
             each.name !== 'ambiguous-name',
         )
@@ -224,7 +224,7 @@ function judgeSwarm(result: TrialResult, swarm: Surroundings): readonly Judgemen
       ? [
           {
             name: 'promise-broken',
-            promise: 'answers',
+            concern: 'answers',
             property: each.property,
             breaks: msg('propertyViolated', each.property),
             why: each.cause,
@@ -236,7 +236,7 @@ function judgeSwarm(result: TrialResult, swarm: Surroundings): readonly Judgemen
   if (!lostQuorum(result) || lostOnlyManager(result, swarm)) return properties;
   const noMajority: Violation = {
     name: 'no-majority',
-    promise: 'commands',
+    concern: 'commands',
     breaks: msg('quorumLost'),
     why: msg('quorumSize', majority(managers), managers),
     cause: [],

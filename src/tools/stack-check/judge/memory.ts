@@ -15,7 +15,7 @@ export function outOfMemory(
   const uses = mebibytes(memoryOf(service)?.bytes ?? 0);
   return {
     name: 'out-of-memory',
-    promise: 'back',
+    concern: 'back',
     breaks: msg('outOfMemory', service.name),
     why: isAtLimit
       ? msg('aboveLimit', uses, mebibytes(service.spec.task.limits.memoryBytes))

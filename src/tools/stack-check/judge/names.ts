@@ -26,7 +26,7 @@ function unreachableDependency({ service, trial, all }: Subject): Violation | un
   const place = cause[0] === 'environment' ? cause[1] : cause[0];
   return {
     name: 'no-shared-network',
-    promise: 'answers',
+    concern: 'answers',
     breaks: msg('cannotReach', service.name, other),
     why: msg('doesNotResolve', place ?? '', other),
     guesses: acceptedGuess(
@@ -70,7 +70,7 @@ function ambiguousName({ service, trial, all }: Subject): Violation | undefined 
     isSameNetwork && isStore(meant.profile) && cause[0] !== 'depends_on' && !service.hasGuessedNetwork;
   return {
     name: 'ambiguous-name',
-    promise: 'answers',
+    concern: 'answers',
     breaks: msg('reachesWrongService', service.name, host),
     why: msg('sharedName', host, network, list(services, 6), isSameNetwork),
     guesses: isCertain

@@ -63,7 +63,7 @@ function tiedBy(subject: Subject, mount: Storage, why: Message, holders: Message
   const isSplit = mount.holdsData && profile.writer !== 'own' && new Set(hosts).size > 1;
   return {
     name: 'machine-tied',
-    promise: 'back',
+    concern: 'back',
     breaks: msg('cannotMove', name),
     ...(isSplit && {
       alsoBreaks: msg('copiesDiffer', mount.name, name),

@@ -30,15 +30,15 @@ function isPlaced({ spec }: StackService): boolean {
 export function unplacedSocket(service: StackService): Storage | undefined {
   const { profile, spec, storage, proxyFiles } = service;
   const settings = [settingsOf(spec.task.container), ...(proxyFiles?.settings ?? [])].join(' ');
-  const [options, unless] = rowOf(profile).needsManager ?? [];
-  if (isPlaced(service) || !options?.test(settings) || unless?.test(settings)) return undefined;
+  const { when, unless } = rowOf(profile).needsManager ?? {};
+  if (isPlaced(service) || !when?.test(settings) || unless?.test(settings)) return undefined;
   return storage.find(({ source }) => source.endsWith('/docker.sock'));
 }
 
 function needsManager({ service, trial, swarm, all }: Subject): Violation | undefined {
   if (trial.group !== 'deploy' || swarm.workers === 0) return undefined;
   const { name, routing } = service;
-  const violation = { name: 'needs-manager', promise: 'answers', guesses: workersGuess(swarm) } as const;
+  const violation = { name: 'needs-manager', concern: 'answers', guesses: workersGuess(swarm) } as const;
   const socketProxy = all.find((each) => each.name === routing?.socketProxy);
   if (socketProxy !== undefined && !isPlaced(socketProxy))
     return {
@@ -63,7 +63,7 @@ function ignoredLabels({ service, trial, all, swarm }: Subject): Violation | und
   if (trial.group !== 'deploy' || doesNotStart) return undefined;
   const ignored = {
     name: 'proxy-ignores-labels',
-    promise: 'answers',
+    concern: 'answers',
     breaks: msg('noRoute', proxy, service.name),
   } as const;
   if (isSeenLocally) {
@@ -163,7 +163,7 @@ function proxyNetwork({ service, trial }: Subject): Violation | undefined {
   const { proxy, sharedNetworks, labels, byName } = link;
   const unreachable = {
     name: 'proxy-cannot-reach',
-    promise: 'answers',
+    concern: 'answers',
     breaks: msg('cannotReach', proxy, name),
   } as const;
   const guessed = (finding: Violation['name']) =>
@@ -191,7 +191,7 @@ function proxyNetwork({ service, trial }: Subject): Violation | undefined {
   if (wrong.length === 0) return undefined;
   return {
     name: 'proxy-wrong-network',
-    promise: 'answers',
+    concern: 'answers',
     breaks: msg('wrongNetwork', proxy, name),
     why: msg(
       'randomNetwork',
@@ -217,7 +217,7 @@ export function staticUpstream(
   if (down === undefined) return undefined;
   return {
     name: 'stale-addresses',
-    promise: 'change',
+    concern: 'change',
     breaks: msg('downAfterUpdate', down.address, name),
     why: msg('resolvedOnce', down.entry, name),
     cause: ['deploy', 'endpoint_mode'],
@@ -236,7 +236,7 @@ export function staleAddresses(
   if (!asksForContinuity(service) || mayRestart(service) || allStoppedFirst(service)) return undefined;
   return {
     name: 'stale-addresses',
-    promise: 'change',
+    concern: 'change',
     breaks: msg('failsInUpdate', worst.address, worst.failsFor, name, worst.staleFor),
     why: msg('staleAddresses', proxy, labels.interval / second),
     cause: serviceLabels,

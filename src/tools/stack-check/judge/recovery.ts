@@ -67,7 +67,7 @@ function needlessPin({ service, all }: Subject): Violation | undefined {
   if (pin === undefined || isBound) return undefined;
   return {
     name: 'machine-tied',
-    promise: 'back',
+    concern: 'back',
     breaks: msg('downWithMachine', name),
     why: msg('needlessPin', pin, name),
     guesses: acceptedGuess(service, 'machine-tied', msg('needsNoMachine', name), 'it needs that machine'),
@@ -84,7 +84,7 @@ function notRecovered(subject: Subject): Judgement {
   // Fewer replicas are only a note as long as the others serve.
   if (pending > 0 && ready > 0) return undefined;
   const symptom = {
-    promise: 'back',
+    concern: 'back',
     breaks: msg('notBack', name, ready > 0),
   } as const;
   if (isOutOfAddresses(pendingError)) return { ...symptom, ...networkFull(pendingError, subject.swarm) };
@@ -149,7 +149,7 @@ function longOutage(subject: Subject): Violation | undefined {
   if (lost <= outageLimit(subject)) return undefined;
   return {
     name: 'loss-silences',
-    promise: 'answers',
+    concern: 'answers',
     breaks: msg('losesRequests', service.name, lost),
     why: msg('replacedLate'),
     cause: ['deploy', 'restart_policy'],

@@ -28,7 +28,7 @@ function divergingReplicas(subject: Subject): Violation | undefined {
   const isGlobal = spec.mode.kind === 'global';
   return {
     name: 'replicas-diverge',
-    promise: 'data',
+    concern: 'data',
     breaks: msg('dataDiverges', name),
     why: msg('noReplication', isGlobal, replicas),
     guesses: [...guesses, ...(isGlobal ? severalMachinesGuesses(subject) : [])],
@@ -78,7 +78,7 @@ function swappedData(subject: Subject): Violation | undefined {
   if (identity === undefined || volume === undefined) return undefined;
   return {
     name: 'data-swapped',
-    promise: 'data',
+    concern: 'data',
     breaks: msg('dataSwapped', name, volume.source.includes('.Task.')),
     why: msg('identityFromSlot', identity, volume.name),
     guesses: [

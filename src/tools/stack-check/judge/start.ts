@@ -15,7 +15,7 @@ export const startJudges = [membersApart];
 /** @param error the last task error, or an empty string */
 export function neverUp(service: StackService, error: string, swarm: Surroundings): Violation {
   const { name, spec, profile } = service;
-  const symptom = { promise: 'back', breaks: msg('neverComesUp', name) } as const;
+  const symptom = { concern: 'back', breaks: msg('neverComesUp', name) } as const;
   if (isOutOfAddresses(error)) return { ...networkFull(error, swarm), ...symptom };
   const isUnplaced = error.includes('no suitable node');
   const check = spec.task.container.healthCheck;
@@ -81,7 +81,7 @@ function membersApart({ service, trial }: Subject): Violation | undefined {
   if (name === undefined) return undefined;
   return {
     name: 'members-apart',
-    promise: 'back',
+    concern: 'back',
     breaks: msg('membersApart', service.name),
     why: msg('noAddressUntilHealthy', name),
     guesses: acceptedGuess(

@@ -39,7 +39,7 @@ function goodUpdate(subject: Subject): Judgement {
 function incomplete(subject: Subject): Violation | undefined {
   const { service, seen } = subject;
   const { update, shortfall, rejection } = seen;
-  const stuck = { name: 'update-stuck', promise: 'change' } as const;
+  const stuck = { name: 'update-stuck', concern: 'change' } as const;
   if (update === 'completed') return undefined;
   if (update !== 'updating') {
     const breaks = msg('updateStops', service.name, update === 'paused');
@@ -76,7 +76,7 @@ function outage(subject: Subject): Violation | undefined {
   if (reason === undefined) return undefined;
   return {
     name: 'update-loses',
-    promise: 'change',
+    concern: 'change',
     ...reason,
     ...(lost === requests?.lostSeconds
       ? { breaks: msg('updateLosesRequests', name, lost), measured: requests }
@@ -151,7 +151,7 @@ function badUpdate(subject: Subject): Judgement {
   if (!isDown && !losesRequests) return undefined;
   return {
     name: 'bad-image-spreads',
-    promise: 'change',
+    concern: 'change',
     breaks: isDown
       ? msg('badImageTakesDown', service.name)
       : isRolledBack

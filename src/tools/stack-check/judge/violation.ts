@@ -38,7 +38,7 @@ export interface Subject {
 export type Deployed = Pick<Subject, 'service' | 'all' | 'swarm'>;
 
 /** The part of a finding that does not come from its trial. */
-export type Violation = Pick<Finding, 'name' | 'promise' | 'property' | 'cause' | 'measured'> &
+export type Violation = Pick<Finding, 'name' | 'concern' | 'property' | 'cause' | 'measured'> &
   Pick<FindingMessages, 'breaks' | 'alsoBreaks' | 'why'> &
   Partial<Pick<Finding, 'guesses'>>;
 

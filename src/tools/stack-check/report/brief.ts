@@ -29,7 +29,7 @@ import { questionsOfCells } from './open-cells.ts';
 import { isSettledBy, type Question, questionsOf } from './questions.ts';
 
 /** A result before or after the search for fixes. */
-type Result = Omit<StackResult, 'weaknesses'> & { readonly weaknesses: readonly FindingWithFix[] };
+type Result = Omit<StackResult, 'findings'> & { readonly findings: readonly FindingWithFix[] };
 
 interface Context {
   readonly result: Result;
@@ -58,7 +58,7 @@ export function stackBrief(
   lackingFlags: readonly string[] = [],
 ): Brief {
   const context = { result, file, t };
-  const findings: readonly FindingWithFix[] = result.weaknesses;
+  const findings: readonly FindingWithFix[] = result.findings;
   const errors = groupsOf(
     findings.filter(({ severity }) => severity === 'error'),
     causeOf,
@@ -94,7 +94,7 @@ export function stackBrief(
 export function findingsBrief(result: Result, file: string): Brief {
   const context = { result, file, t: english };
   const { verdict, headline } = stackBrief(result, file);
-  const causes = groupsOf(result.weaknesses, (finding) => [finding.severity, causeOf(finding)]);
+  const causes = groupsOf(result.findings, (finding) => [finding.severity, causeOf(finding)]);
   const entries = causes.slice(0, maxErrors).map((alike): Entry => {
     const [first] = alike;
     const others = new Set(alike.flatMap(servicesIn)).size - 1;
@@ -148,7 +148,7 @@ function causeOf({ name, cause, why }: FindingWithFix): unknown {
 
 /** One with a fix leads, because the advice for another may not suit the rest. */
 function errorEntry(group: Group<FindingWithFix>, context: Context): Entry {
-  const first = group.find(({ mend }) => mend !== undefined) ?? group[0];
+  const first = group.find(({ fix }) => fix !== undefined) ?? group[0];
   const alike = [first, ...group.filter((each) => each !== first)] as const;
   const cause = causeRows(alike, context);
   const hint = fixHint(first, context);
@@ -191,7 +191,7 @@ function questionEntry(question: Question<FindingWithFix>, index: number, contex
 
 /** Such as `error 2`, with the number that `--show` takes. */
 function nameOf(finding: FindingWithFix, { result, t }: Context): string {
-  return t.findingNumber(finding.severity, result.weaknesses.indexOf(finding) + 1);
+  return t.findingNumber(finding.severity, result.findings.indexOf(finding) + 1);
 }
 
 function titleOf(finding: FindingWithFix, { file, t }: Context): string {
@@ -230,15 +230,15 @@ function sameRows(alike: Group<FindingWithFix>, { t }: Context): readonly Row[] 
 function fixRows(alike: Group<FindingWithFix>, context: Context): readonly Row[] {
   const { result, t } = context;
   const [first] = alike;
-  if (first.mend === undefined) return fixHint(first, context);
+  if (first.fix === undefined) return fixHint(first, context);
   for (const covered of [alike, [first]]) {
-    const fixes = [...new Set(covered.flatMap(({ mend }) => mend ?? []))];
+    const fixes = [...new Set(covered.flatMap(({ fix }) => fix ?? []))];
     const steps = fixSteps(combined(...fixes), result, t, compactLines);
     if (steps.flatMap(({ text, code }) => [text, ...(code?.lines ?? [])]).length > maxFixLines) continue;
     const prices = [...new Set(fixes.flatMap((fix) => shortPrice(fix, t) ?? []))];
     if (prices.length > 1) continue;
     const left = alike.flatMap((each) =>
-      each.mend && fixes.includes(each.mend) ? (each.unfixed ?? []) : servicesIn(each),
+      each.fix && fixes.includes(each.fix) ? (each.unfixed ?? []) : servicesIn(each),
     );
     return [
       ...steps.map((step, i) => (i === 0 ? { ...step, label: t.label('fix') } : step)),
@@ -258,8 +258,8 @@ function shortPrice({ priceMessages }: Fix, t: Catalogue): string | undefined {
   return parts && t.semicolonSeparated(parts);
 }
 
-function fixHint({ mend, advice }: FindingWithFix, { t }: Context): readonly Row[] {
-  return mend === undefined ? row(t.label('advice'), advice) : row(t.label('fix'), t.fixInVerbose());
+function fixHint({ fix, advice }: FindingWithFix, { t }: Context): readonly Row[] {
+  return fix === undefined ? row(t.label('advice'), advice) : row(t.label('fix'), t.fixInVerbose());
 }
 
 /** The notes about an outage that lasts as long as a machine is down, which a pass does not rule out. */
@@ -272,7 +272,7 @@ const lastingOutages: readonly Fact['name'][] = [
 ];
 
 function noteRows(asked: readonly Question[], { result, t }: Context): readonly Row[] {
-  const { facts, weaknesses } = result;
+  const { facts, findings } = result;
   const caveats = result.caveats.filter((caveat) => !asked.some((question) => isSettledBy(question, caveat)));
   const some = (label: string, texts: readonly string[]): readonly Row[] =>
     listRows(label, atMost(maxListed, texts, t.andMore));
@@ -286,17 +286,17 @@ function noteRows(asked: readonly Question[], { result, t }: Context): readonly 
     ...some(t.label('not tested'), untested),
     ...listRows(t.label('note'), tableNotes(result.addresses, t)),
   ];
-  if (weaknesses.length > 0) return limits;
+  if (findings.length > 0) return limits;
   const outages = facts.filter(({ name }) => lastingOutages.includes(name)).map(({ text }) => text);
   return [...limits, ...some(t.label('note'), outages)];
 }
 
 function footerOf({ result, t }: Context, lackingFlags: readonly string[]): readonly string[] {
   const { tried, managers, workers, caveats } = result;
-  const findings: readonly FindingWithFix[] = result.weaknesses;
+  const findings: readonly FindingWithFix[] = result.findings;
   const flags = ['--verbose', '--html FILE'];
   if (findings.length > 0) flags.unshift('--show 1');
-  if (findings.some(({ mend }) => mend !== undefined)) flags.unshift('--diff');
+  if (findings.some(({ fix }) => fix !== undefined)) flags.unshift('--diff');
   return [
     t.sentences([
       t.simulated(tried, managers, workers),

@@ -18,13 +18,13 @@ import {
 
 /** The verdict in one sentence, and what was simulated in another. */
 export function headline(result: StackResult, t: Catalogue = english): readonly [string, string] {
-  const { stack, managers, workers, tried, weaknesses } = result;
+  const { stack, managers, workers, tried, findings } = result;
   const number = (verdict: Cell['verdict']): number =>
     shownCells(result).filter((cell) => cell.verdict === verdict).length;
-  const errors = weaknesses.filter(({ severity }) => severity === 'error').length;
-  const warnings = weaknesses.length - errors;
+  const errors = findings.filter(({ severity }) => severity === 'error').length;
+  const warnings = findings.length - errors;
   const verdicts = {
-    violated: t.failed(weaknesses.length),
+    violated: t.failed(findings.length),
     held: t.commaSeparated([t.passed(), ...limitsOf(result, t)]),
     'not tested': whyIncomplete(result, t),
   };
@@ -33,7 +33,7 @@ export function headline(result: StackResult, t: Catalogue = english): readonly 
     t.sentences([
       t.simulated(tried, managers, workers),
       t.checkCounts(number('held'), number('violated'), number('not tested'), number('not applicable')),
-      ...(weaknesses.length === 0 ? [] : [t.findingCounts(errors, warnings)]),
+      ...(findings.length === 0 ? [] : [t.findingCounts(errors, warnings)]),
       ...(result.caveats.length === 0 ? [] : [t.caveatCounts(result.caveats)]),
     ]),
   ];
@@ -41,13 +41,13 @@ export function headline(result: StackResult, t: Catalogue = english): readonly 
 
 /** What qualifies a pass. */
 export function limitsOf(result: StackResult, t: Catalogue): readonly string[] {
-  const { weaknesses, accepted, cells } = result;
+  const { findings, accepted, cells } = result;
   const untested = result.services.filter(({ name }) =>
     cells.every((cell) => cell.service !== name || !wasJudged(cell)),
   );
   const excused = cells.filter((cell) => cell.verdict === 'not tested' && cell.accepted).length;
-  const warnings = weaknesses.filter(({ severity }) => severity === 'warning').length;
-  const aboutData = weaknesses.filter(({ promise }) => promise === 'data').length;
+  const warnings = findings.filter(({ severity }) => severity === 'warning').length;
+  const aboutData = findings.filter(({ concern }) => concern === 'data').length;
   return [
     warnings > 0 && t.withWarnings(warnings, aboutData),
     accepted.length > 0 && t.acceptedFindings(accepted.length),
@@ -87,7 +87,7 @@ export interface Table {
 
 export function resultTable(result: StackResult, t: Catalogue = english): Table {
   const numbers = new Map(
-    result.weaknesses
+    result.findings
       .flatMap((finding, i) =>
         occurrences([finding]).map(({ service, name }): [string, number] => [`${service} ${name}`, i + 1]),
       )
@@ -156,7 +156,7 @@ export function sections(result: StackResult, t: Catalogue = english): readonly 
     { title: t.section('not applicable'), lines: reasons('not applicable'), isBackground: true },
     {
       title: t.section('accepted'),
-      lines: accepted.map(({ weakness: { breaks, when }, reason }) => t.acceptedLine(breaks, when, reason)),
+      lines: accepted.map(({ finding: { breaks, when }, reason }) => t.acceptedLine(breaks, when, reason)),
     },
     { title: t.section('notes'), lines: facts.map(({ text }) => text) },
     { title: t.section('made'), lines: made, isBackground: true },

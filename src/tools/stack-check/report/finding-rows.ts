@@ -70,15 +70,15 @@ export function fixRows(
   result: ResultWithFixes,
   t: Catalogue = english,
 ): readonly Row[] {
-  const { mend, holds, advice, unfixed = [] } = finding;
-  if (mend === undefined) return [...row(t.label('fix'), t.noFix()), ...row(t.label('advice'), advice)];
-  const first = result.weaknesses.findIndex((other) => other.mend === mend);
-  const isRepeated = first < result.weaknesses.indexOf(finding);
-  const steps = isRepeated ? row('', t.sameFixAs(first + 1)) : fixSteps(mend, result, t);
+  const { fix, holds, advice, unfixed = [] } = finding;
+  if (fix === undefined) return [...row(t.label('fix'), t.noFix()), ...row(t.label('advice'), advice)];
+  const first = result.findings.findIndex((other) => other.fix === fix);
+  const isRepeated = first < result.findings.indexOf(finding);
+  const steps = isRepeated ? row('', t.sameFixAs(first + 1)) : fixSteps(fix, result, t);
   return [
     ...steps.map((step, i) => (i === 0 ? { ...step, label: t.label('fix') } : step)),
     ...row(t.label('result'), holds),
-    ...row(t.label('but'), !isRepeated && mend.price),
+    ...row(t.label('but'), !isRepeated && fix.price),
     ...row(t.label('not for'), unfixed.length > 0 && t.list(unfixed, unfixed.length)),
     ...row(t.label('advice'), advice),
   ];
@@ -132,8 +132,8 @@ function mergeRow(changes: readonly Change[], file: string, t: Catalogue, write:
 }
 
 /** How to accept the findings. Undefined without any. */
-export function acceptRow({ weaknesses }: StackResult, t: Catalogue = english): Row | undefined {
-  return yamlRow('', t.toAccept(), acceptChanges(weaknesses, 'say why'))[0];
+export function acceptRow({ findings }: StackResult, t: Catalogue = english): Row | undefined {
+  return yamlRow('', t.toAccept(), acceptChanges(findings, 'say why'))[0];
 }
 
 /** Rows as lines of text, without colours or wrapping. */

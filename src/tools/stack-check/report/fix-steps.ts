@@ -4,8 +4,8 @@ import { inEnglish } from '../catalogue/message.ts';
 import type { ResultWithFixes } from '../fixes/fixed-result.ts';
 
 /** Lines of bash, to be printed with `--diff` and `--fixed`. Empty if the edits are all that there is to do. */
-export function stepsBesideEdits({ weaknesses, stack, isNameGuessed }: ResultWithFixes): readonly string[] {
-  const fixes = weaknesses.flatMap(({ mend }) => mend ?? []);
+export function stepsBesideEdits({ findings, stack, isNameGuessed }: ResultWithFixes): readonly string[] {
+  const fixes = findings.flatMap(({ fix }) => fix ?? []);
   const commands = new Set(fixes.flatMap(({ commands }) => commands));
   const prices = new Set(fixes.flatMap(({ priceMessages = [] }) => priceMessages.map(inEnglish)));
   const lines: string[] = [];

@@ -1,5 +1,6 @@
 // The report of a stack check as JSON.
 
+import { withKeysRenamed } from '../../io/json-keys.ts';
 import type { Place } from '../../project/load/locate.ts';
 import type { Message } from '../catalogue/message.ts';
 import { servicesIn } from '../finding.ts';
@@ -7,19 +8,20 @@ import type { FindingWithFix, ResultWithFixes } from '../fixes/fixed-result.ts';
 import { verdictOf } from '../result.ts';
 import { unjudged } from './content.ts';
 
+/** The fields that have another name in the JSON. */
+const keysOfResult = { findings: 'weaknesses', fixedText: 'mended' };
+const keysOfFinding = { concern: 'promise', fix: 'mend' };
+
 export function reportJson({ madeMessages: _, ...result }: ResultWithFixes): string {
   const cells = result.cells.map(({ reasonMessage: _, ...cell }) => cell);
-  return JSON.stringify({
+  const report = {
     verdict: verdictOf(result),
     ...result,
     cells,
     facts: result.facts.map(withoutMessage),
     caveats: result.caveats.map(({ answer: _, alternatives: __, ...caveat }) => withoutMessage(caveat)),
-    accepted: result.accepted.map((each) => ({ ...each, weakness: withoutMessages(each.weakness) })),
-    weaknesses: result.weaknesses.map((finding) => ({
-      ...withoutMessages(finding),
-      services: servicesIn(finding),
-    })),
+    accepted: result.accepted.map(({ finding, reason }) => ({ weakness: findingJson(finding), reason })),
+    findings: result.findings.map((finding) => ({ ...findingJson(finding), services: servicesIn(finding) })),
     services: result.services.map(({ name, image, role, roleReason, replicas, probe }) => ({
       name,
       image,
@@ -31,26 +33,28 @@ export function reportJson({ madeMessages: _, ...result }: ResultWithFixes): str
     // The released views of the cells.
     held: cells.filter(({ group, downtime }) => group !== 'deploy' && downtime !== undefined),
     untried: unjudged(cells),
-  });
+  };
+  return JSON.stringify(withKeysRenamed(report, keysOfResult));
 }
 
 function withoutMessage({ message: _, ...rest }: { readonly message?: Message }): object {
   return rest;
 }
 
-function withoutMessages({
+function findingJson({
   messages,
   holdsMessage,
   adviceMessage,
   trialStart,
   ...finding
 }: FindingWithFix): object {
-  return {
+  const withoutMessages = {
     ...finding,
     guesses: finding.guesses.map(withoutMessage),
-    sameCause: finding.sameCause.map(withoutMessages),
-    mend: finding.mend && { ...finding.mend, priceMessages: undefined },
+    sameCause: finding.sameCause.map(findingJson),
+    fix: finding.fix && { ...finding.fix, priceMessages: undefined },
   };
+  return withKeysRenamed(withoutMessages, keysOfFinding);
 }
 
 export function errorJson(message: string, place: Place): string {

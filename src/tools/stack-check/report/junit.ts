@@ -11,10 +11,10 @@ import { headline } from './content.ts';
 
 /** @param file the path of the stack file */
 export function reportJunit(result: StackResult, file: string): string {
-  const { stack, services, cells, weaknesses, accepted, failOn } = result;
+  const { stack, services, cells, findings, accepted, failOn } = result;
   const nameOf = ({ service, name }: Finding): string =>
     `${stack}: ${service === '' ? name : `${service}: ${name}`}`;
-  const failures = weaknesses.map((finding): TestCase => {
+  const failures = findings.map((finding): TestCase => {
     const { breaks, when, why, line, assumes, severity } = finding;
     const place = line === undefined ? '' : `${placeText({ file, ...finding })}: `;
     const caveat = assumes === undefined ? '' : `. This assumes that ${assumes}`;
@@ -41,7 +41,7 @@ export function reportJunit(result: StackResult, file: string): string {
   });
   return suiteText([
     ...failures,
-    ...accepted.map(({ weakness, reason }) => ({ name: nameOf(weakness), skipped: `accepted: ${reason}` })),
+    ...accepted.map(({ finding, reason }) => ({ name: nameOf(finding), skipped: `accepted: ${reason}` })),
     ...others,
     ...(verdictOf(result) === 'not tested' ? [{ name: stack, error: headline(result)[0] }] : []),
   ]);

@@ -17,7 +17,7 @@ export function reportMarkdown(result: ResultWithFixes, file: string): string {
     `## ${escapeMarkdown(verdict)}`,
     summary,
     result.addresses.length === 0 ? '' : tableText(addressRows(result.addresses, oneMachineLost)),
-    ...result.weaknesses.flatMap((finding, i) => [
+    ...result.findings.flatMap((finding, i) => [
       `### ${i + 1}. ${finding.severity}: ${escapeMarkdown(finding.breaks)} (\`${finding.name}\`)`,
       findingRows(finding, result, file)
         .map((row) => `- ${rowText(row).replaceAll('\n', '\n  ')}`)

@@ -8,16 +8,14 @@ import type { Question } from './questions.ts';
 /** The number of the question, if any, for the cells of a lost machine, of a deploy and of the data. */
 export function questionsOfCells(
   { faults, deploy, dataLost = [], route }: AddressAnswer,
-  { weaknesses, cells }: StackResult,
+  { findings, cells }: StackResult,
   questions: readonly Question<Finding>[],
 ): readonly (number | undefined)[] {
   const questionOf = (
     services: readonly string[],
     explains: (finding: Finding) => boolean,
   ): number | undefined => {
-    const causes = occurrences(weaknesses).filter(
-      (each) => services.includes(each.service) && explains(each),
-    );
+    const causes = occurrences(findings).filter((each) => services.includes(each.service) && explains(each));
     if (!services.every((name) => causes.some(({ service }) => service === name))) return undefined;
     // A pinned service is down with its machine, whether or not it needs the pin.
     if (causes.some(({ name, cause }) => name === 'machine-tied' && cause.includes('constraints')))
@@ -29,8 +27,8 @@ export function questionsOfCells(
   };
   const isOutageIn =
     (group: TrialGroup) =>
-    ({ service, name, promise }: Finding) =>
-      promise !== 'data' &&
+    ({ service, name, concern }: Finding) =>
+      concern !== 'data' &&
       cells.some((cell) => cell.service === service && cell.group === group && cell.findings.includes(name));
   const blamedIn = (answer: Availability | undefined): readonly string[] => {
     if (answer?.state === 'down' || answer?.state === 'broken') return answer.at.map(({ hop }) => hop);
@@ -39,6 +37,6 @@ export function questionsOfCells(
   return [
     questionOf(blamedIn(faults), isOutageIn(faults.state === 'broken' ? 'deploy' : 'machine lost')),
     questionOf(blamedIn(deploy), isOutageIn('new image')),
-    questionOf(dataLost, ({ promise }) => promise === 'data'),
+    questionOf(dataLost, ({ concern }) => concern === 'data'),
   ];
 }

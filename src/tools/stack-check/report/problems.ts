@@ -46,7 +46,7 @@ export function problemsOf(
   entryPlace: (entry: Acceptance) => Place,
 ): readonly Problem[] {
   const top = { file, line: 1 };
-  const findings = result.weaknesses.map(
+  const findings = result.findings.map(
     (finding): Problem => ({
       file: finding.file ?? file,
       line: finding.line ?? 1,

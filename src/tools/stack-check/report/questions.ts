@@ -38,7 +38,7 @@ export interface Answer {
   readonly changes: readonly Change[];
 }
 
-type Result<F extends Finding> = Omit<StackResult, 'weaknesses'> & { readonly weaknesses: readonly F[] };
+type Result<F extends Finding> = Omit<StackResult, 'findings'> & { readonly findings: readonly F[] };
 
 /** What rests on one guess. */
 interface Basis {
@@ -72,7 +72,7 @@ export function questionsOf<F extends Finding>(
   result: Result<F>,
   t: Catalogue = english,
 ): readonly Question<F>[] {
-  const warnings = result.weaknesses.filter(({ severity }) => severity === 'warning');
+  const warnings = result.findings.filter(({ severity }) => severity === 'warning');
   const mainKeys = warnings.map((finding) => mainKeyOf(finding, warnings));
   const wordings = new Map(Object.entries(swarmQuestions));
   return [...new Set([...wordings.keys(), ...mainKeys])].flatMap((key) => {
@@ -81,7 +81,7 @@ export function questionsOf<F extends Finding>(
     const allowsOneMachine = caveats.some(
       ({ id, answer = [] }) => id === 'swarm-size' && isOneMachine(sizeWith(answer, result)),
     );
-    const resting = result.weaknesses.filter(
+    const resting = result.findings.filter(
       (finding) => keysOf(finding).includes(key) || (allowsOneMachine && needsSecondMachine(finding)),
     );
     if (resting.length === 0 && !caveats.some((each) => decidesVerdict(each, result))) return [];

@@ -46,7 +46,7 @@ function verboseText(result: ResultWithFixes, options: TextOptions): string {
   const headingRows = [0, 1].map((line) => ['', ...headings.map((heading) => heading[line])]);
   const table = [...headingRows, ...rows].map((row) => row.map((cell = '') => printable(cell)).join('\t'));
   const prose = (lines: readonly string[]): string => wrapped(lines.join('\n'), columns);
-  const findings = result.weaknesses.map((finding, i) => {
+  const findings = result.findings.map((finding, i) => {
     const heading = prose([title(finding, i + 1, paint, t)]);
     const own = findingRows(finding, result, options.file, t);
     return `${[heading, ...own.flatMap((row) => rowLines(row, options))].join('\n')}\n\n`;
@@ -84,7 +84,7 @@ function addressTable({ addresses }: StackResult, t: Catalogue): string {
 
 /** The verdict, and one line for each finding. */
 export function findingsSummary(result: StackResult): string {
-  const findings = result.weaknesses.map((finding, i) => title(finding, i + 1, noColour, english));
+  const findings = result.findings.map((finding, i) => title(finding, i + 1, noColour, english));
   return [printable(headline(result)[0]), ...findings].join('\n');
 }
 

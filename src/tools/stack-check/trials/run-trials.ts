@@ -146,7 +146,7 @@ function checkBaseline({ trial, properties }: TrialResult): void {
   for (const each of trial === deployTrial ? properties : [])
     if (isFailure(each))
       throw new ScenarioFailure(
-        `even without a fault, ${verdictText({ promise: each.property, verdict: each.verdict, found: each.cause })}`,
+        `even without a fault, ${verdictText({ property: each.property, verdict: each.verdict, found: each.cause })}`,
       );
 }
 

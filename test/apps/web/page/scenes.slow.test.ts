@@ -120,7 +120,7 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
       const { frame, take } = window;
       if (frame.beside === undefined) return;
       const { picture, marks } = frame.beside;
-      const timelineEvents = [...marks.timelineEvents, { at: frame.now, what: 'mended' as const }];
+      const timelineEvents = [...marks.timelineEvents, { at: frame.now, what: 'healed' as const }];
       take({ kind: 'frame', frame: { ...frame, beside: { picture, marks: { ...marks, timelineEvents } } } });
     });
     await expect.poll(compared).toBe(before + 1);

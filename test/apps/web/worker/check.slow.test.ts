@@ -57,7 +57,13 @@ async function violatedBy({ replay }: Pick<GridCell, 'replay'>): Promise<string 
     { workload: planWorkload(plan), skipsRepair: true },
     { seed: plan.seed },
   );
-  return broken && `${broken.verdict}: ${broken.promise}`;
+  return broken && `${broken.verdict}: ${broken.property}`;
+}
+
+interface ReportJson extends Pick<ResultWithFixes, 'addresses' | 'caveats' | 'cells' | 'fixedOverrides'> {
+  readonly verdict: string;
+  readonly weaknesses: readonly { breaks: string; severity: string; mend?: object }[];
+  readonly mended: string;
 }
 
 async function expectSameAnswer(
@@ -66,7 +72,7 @@ async function expectSameAnswer(
 ): Promise<void> {
   const root = folderWith(files);
   const { out } = await captured(() => stackCommand([root], { json: true }));
-  const command: ResultWithFixes & { verdict: string } = JSON.parse(out);
+  const command: ReportJson = JSON.parse(out);
   expect(report.verdict).toBe(command.verdict);
   expect(report.findings.map(({ breaks, severity, fix }) => [breaks, severity, fix !== undefined])).toEqual(
     command.weaknesses.map(({ breaks, severity, mend }) => [breaks, severity, mend !== undefined]),

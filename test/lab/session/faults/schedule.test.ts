@@ -102,7 +102,7 @@ describe('a script', () => {
   test('that fails because of a fault is reported with its line', async () => {
     const text = `set -e\n${small}\ntrap 'true' EXIT\nlab faults begin\nsleep 2\ndocker node ls\necho done`;
     expect((await run(script(text), 'crash leader for 1m')).broken).toMatchObject({
-      promise: 'the workload succeeds',
+      property: 'the workload succeeds',
       location: 'test.sh: line 6',
       found: expect.stringMatching(
         /^test.sh: line 6 fails because of a fault: docker node ls: Cannot connect to the Docker daemon/,
@@ -180,6 +180,6 @@ describe('a scenario', () => {
 
   test('stops at a violation', async () => {
     const { broken, time } = await run(workload, 'crash worker1 at 1s for 5m', 'web.running >= 1 within 10s');
-    expect([broken?.promise, time < 40 * second]).toEqual(['web.running >= 1 within 10s', true]);
+    expect([broken?.property, time < 40 * second]).toEqual(['web.running >= 1 within 10s', true]);
   });
 });

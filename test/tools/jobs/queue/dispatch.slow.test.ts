@@ -81,7 +81,7 @@ describe.skipIf(!hasRedis)('a queue', () => {
     expect(second?.outcomes).toEqual(await locally(other, broken));
     expect(second?.outcomes.at(-1)).toMatchObject({
       passed: false,
-      broken: { promise: 'web.running >= 99' },
+      broken: { property: 'web.running >= 99' },
     });
     expect([first?.trouble, second?.trouble]).toEqual([undefined, undefined]);
     expect(first?.said.join()).toMatch(/^no worker waits at redis:.* yet: start some with /);

@@ -177,8 +177,6 @@ async function searchFunction(project: string, system: System, options: Options)
 async function stackCheck(project: string): Promise<Answer> {
   const stacks = stackFilesOf(readProject([project], {}));
   const result = await checkStack(stacks, readSettings(...settingsBeside(join(project, 'app.yml'))));
-  const text = result.weaknesses
-    .map(({ name, breaks, when }) => `${name}: ${breaks} when ${when}`)
-    .join('; ');
+  const text = result.findings.map(({ name, breaks, when }) => `${name}: ${breaks} when ${when}`).join('; ');
   return { frontEnd: 'check', verdict: verdictOf(result), caveats: result.caveats, text };
 }

@@ -1,6 +1,6 @@
 // The `docker` of a dry run. It has no engine: it records what a swarm would get, and answers as a manager.
 
-import type { Call, Program } from '../../../../lab/bash/shell.ts';
+import type { Call, ShellProgram } from '../../../../lab/bash/shell.ts';
 import type { Fiber } from '../../../../simulation/engine/fiber.ts';
 import { attempt } from '../../../../simulation/model/failure.ts';
 import { ToolFailure } from '../../../../simulation/text/failure.ts';
@@ -74,7 +74,7 @@ export class DockerRecorder {
     this.#stackFiles = stackFiles;
   }
 
-  get programs(): readonly (readonly [string, Program])[] {
+  get programs(): readonly (readonly [string, ShellProgram])[] {
     return [
       ['docker', (call) => this.#docker(call, optionsOf(call.args, 'docker').operands)],
       ['docker-compose', (call) => this.#docker(call, ['compose', ...call.args])],

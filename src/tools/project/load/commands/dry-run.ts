@@ -6,7 +6,7 @@ import { FileSystemError, type FileTree } from '../../../../lab/bash/files.ts';
 import { evaluate } from '../../../../lab/bash/interpreter.ts';
 import { Processes } from '../../../../lab/bash/processes.ts';
 import { createShell, locate, runScript } from '../../../../lab/bash/programs.ts';
-import type { Call, Interceptor, Program, Shell, System } from '../../../../lab/bash/shell.ts';
+import type { Call, Interceptor, Shell, ShellProgram, System } from '../../../../lab/bash/shell.ts';
 import { AbsentKeyboard, Printer } from '../../../../lab/bash/streams.ts';
 import { launcherPrograms } from '../../../../lab/bash/tools/launchers.ts';
 import { filePrograms } from '../../../../lab/bash/tools/small-tools.ts';
@@ -69,7 +69,7 @@ export function dryRun(script: string, cwd: string, setting: DrySetting): Record
 }
 
 function systemOf(copy: FolderCopy, docker: DockerRecorder, tools: Tools): System {
-  const programs = new Map<string, Program>([
+  const programs = new Map<string, ShellProgram>([
     ...tools.programs,
     ...filePrograms,
     ...launcherPrograms,
@@ -96,7 +96,7 @@ function systemOf(copy: FolderCopy, docker: DockerRecorder, tools: Tools): Syste
   };
 }
 
-function printing(line: string): Program {
+function printing(line: string): ShellProgram {
   return function* ({ output }) {
     yield* output.write(`${line}\n`);
     return 0;

@@ -11,7 +11,7 @@ import { withoutRequirements } from './copy.ts';
 import { textAt } from './docker.ts';
 import { argumentsOf, type Locals, MakeVariables, stemOf, wordsOf } from './make-variables.ts';
 
-interface Rule {
+interface MakeRule {
   readonly targets: readonly string[];
   readonly needs: readonly string[];
   readonly recipe: string[];
@@ -39,7 +39,7 @@ class Makefile {
   readonly #call: Call;
   readonly #cwd: string;
   readonly #variables: MakeVariables;
-  readonly #rules: Rule[] = [];
+  readonly #rules: MakeRule[] = [];
   readonly #exported: Set<string>;
   readonly #overridden = new Set<string>();
   readonly #included = new Set<string>();
@@ -100,7 +100,7 @@ class Makefile {
     this.#built.add(target);
     const named = this.#rules.filter(({ targets }) => targets.includes(target));
     const hasRecipe = named.some(({ recipe }) => recipe.length > 0);
-    const stemIn = ({ targets }: Rule) => targets.map((each) => stemOf(each, target)).find(Boolean);
+    const stemIn = ({ targets }: MakeRule) => targets.map((each) => stemOf(each, target)).find(Boolean);
     const rules = hasRecipe ? named : [...named, ...this.#rules.filter(stemIn).slice(0, 1)];
     for (const rule of rules) yield* this.#read(rule.assignment ?? '');
     for (const rule of rules) {
@@ -166,7 +166,7 @@ class Makefile {
 }
 
 /** @param rest what follows the colon */
-function ruleOf(names: string, rest: string): Rule {
+function ruleOf(names: string, rest: string): MakeRule {
   const targets = wordsOf(names);
   if (assignment.test(rest)) return { targets, needs: [], recipe: [], assignment: rest };
   const [needs = '', ...commands] = rest.split(';');

@@ -6,7 +6,7 @@ import type { Severity } from '../../../project/load/finding-records.ts';
 import type { Role } from '../../../project/services/roles.ts';
 import { caveatCount, caveatHeadings } from '../../../sweep/caveat-text.ts';
 import type { Caveat } from '../../../sweep/caveats.ts';
-import type { Verdict } from '../../../sweep/judge.ts';
+import type { Verdict } from '../../../sweep/evidence.ts';
 import type { TrialGroup } from '../../result.ts';
 
 /** The column headings, in two lines each. */

@@ -90,7 +90,7 @@ export const storyTexts = {
         return say`The simulated registry has an image for every name, so also for ${b(timelineEvent.image)}. To make it missing: lab image ${timelineEvent.image} --missing`;
       case 'cut-off':
         return say`${b(timelineEvent.machine)} is cut off from the others.`;
-      case 'mended':
+      case 'healed':
         return say`The network is restored.`;
       case 'fault':
         return say`${timelineEvent.text}.`;

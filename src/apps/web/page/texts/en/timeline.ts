@@ -55,7 +55,7 @@ export const timelineTexts = {
         return `Docker starts on ${timelineEvent.machine}`;
       case 'cut-off':
         return `${timelineEvent.machine} is cut off`;
-      case 'mended':
+      case 'healed':
         return 'network restored';
       case 'fault':
         return timelineEvent.text;

@@ -98,7 +98,7 @@ export const storyTexts: typeof english = {
         return say`模拟的镜像仓库中任何名称的镜像都存在，${b(timelineEvent.image)} 也不例外。要让它不存在：lab image ${timelineEvent.image} --missing`;
       case 'cut-off':
         return say`${b(timelineEvent.machine)} 被网络隔断。`;
-      case 'mended':
+      case 'healed':
         return say`网络已恢复。`;
       case 'fault':
         return say`${faultText(timelineEvent.fault)}。`;

@@ -54,7 +54,7 @@ export const timelineTexts: typeof english = {
         return `${timelineEvent.machine} 的 Docker 启动`;
       case 'cut-off':
         return `${timelineEvent.machine} 被隔断`;
-      case 'mended':
+      case 'healed':
         return '网络已恢复';
       case 'fault':
         return faultText(timelineEvent.fault);

@@ -1,0 +1,182 @@
+// `swarmlab run` with one seed: runs a script, a plan, a stack or one scenario, and prints its outcome.
+//
+// A scenario prints its story and its outcome on stdout. For anything else, stdout belongs to the user's commands,
+// so the outcome goes to stderr.
+
+import process from 'node:process';
+import { exitCodes } from '../../../lab/base/exit-codes.ts';
+import { formatTime } from '../../../lab/base/time.ts';
+import { wrapped } from '../../../lab/base/wrap.ts';
+import { explain } from '../../../lab/explain/explain.ts';
+import { explanationText } from '../../../lab/explain/text.ts';
+import { typedCommands } from '../../../lab/explain/typed-commands.ts';
+import type { StoryLine } from '../../../lab/observe/story/story.ts';
+import { storyFormatter } from '../../../lab/observe/story/story-text.ts';
+import type { Session } from '../../../lab/session/session.ts';
+import { limitHeapGrowth } from '../../../tools/io/heap-growth.ts';
+import { outcomeText, painter, print, printError, StreamWriter } from '../../../tools/io/output.ts';
+import { startProgress } from '../../../tools/io/run-progress.ts';
+import { messageOf } from '../../../tools/io/session-file.ts';
+import { caveatLines } from '../../../tools/report/caveat-content.ts';
+import type { CheckedRun, CheckOptions } from '../../../tools/run/check-test.ts';
+import type { ScriptOutcome } from '../../../tools/run/session-run.ts';
+import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
+import { type Caveat, caveatsMember } from '../../../tools/sweep/caveats.ts';
+import type { Review } from '../../../tools/sweep/review.ts';
+import { failureReport } from './brief.ts';
+import type { RunFlags } from './flags.ts';
+import {
+  judgeRuns,
+  outageNotes,
+  type ProgramOutcome,
+  type ProgramRun,
+  type RunRequest,
+  remarksOn,
+  resultJson,
+  runProgram,
+} from './program.ts';
+import { isScenario, type Runnable } from './programs.ts';
+
+/** A run that has ended, with all that is printed about it. */
+interface FinishedRun {
+  readonly request: RunRequest;
+  readonly outcome: ProgramOutcome;
+  readonly review: Review;
+  /** That of `outcome`, unless the review has failed a run that passed. */
+  readonly result: ScriptOutcome;
+  /** The diagnosis of its failure. */
+  readonly report: string | undefined;
+  readonly wallMilliseconds: number;
+}
+
+/** @returns the exit code */
+export async function runOnce(request: RunRequest, flags: RunFlags, options: CheckOptions): Promise<number> {
+  const { file, program, name } = request;
+  const isForReader = !flags.json && !flags.quiet;
+  const hasStory = isScenario(program) && isForReader;
+  if (hasStory) print(painter(process.stdout)('bold', program.title));
+
+  const writer = new StreamWriter();
+  const start = performance.now();
+  const { outcome, checked } = await runWithProgress(request, flags, {
+    ...options,
+    ...outputOf(program, flags, writer),
+  });
+  const wallMilliseconds = performance.now() - start;
+
+  const review = await judgeRuns({ file, guesses: program.guesses }, [name], [outcome], flags);
+  const result = reviewedResult(outcome.result, review);
+  const report = checked && isForReader ? await failureReport(request, checked, flags) : undefined;
+  writer.endLine();
+  if (hasStory) print('');
+  printOutcome({ request, outcome, review, result, report, wallMilliseconds }, flags);
+
+  // The swarm could not be formed, so there is nothing to explain or record.
+  if (checked === undefined) return result.exitCode;
+  const isExplained = printExplanation(checked.run.session, program, flags);
+  if (flags.plan !== undefined) await savePlan(flags.plan, checked, program);
+  return result.exitCode || (isExplained ? exitCodes.passed : exitCodes.failed);
+}
+
+function runWithProgress(request: RunRequest, flags: RunFlags, options: CheckOptions): Promise<ProgramRun> {
+  const progress = startProgress();
+  return runProgram(request, flags, {
+    ...options,
+    onStart: (world) => {
+      limitHeapGrowth(world);
+      progress?.watch(world);
+    },
+  }).finally(() => progress?.end());
+}
+
+/** A run that has passed still fails if it has not tested what it should, as when no fault exposed its property. */
+function reviewedResult(result: ScriptOutcome, { problems: [problem] }: Review): ScriptOutcome {
+  if (!result.passed || problem === undefined) return result;
+  return { ...result, exitCode: exitCodes.failed, passed: false, failure: problem.message };
+}
+
+/** The errors of a script continue its own output, so they come before its verdict. */
+function printOutcome(run: FinishedRun, flags: RunFlags): void {
+  if (isScenario(run.request.program)) {
+    printVerdict(run, flags);
+    printRemarks(run, flags);
+  } else {
+    printRemarks(run, flags);
+    printVerdict(run, flags);
+  }
+}
+
+function printVerdict({ request, review, result, wallMilliseconds }: FinishedRun, { json }: RunFlags): void {
+  const { file, program } = request;
+  const headline = (stream: NodeJS.WriteStream): string =>
+    withCaveatCount(outcomeText(program.name, result, wallMilliseconds, painter(stream)), review.caveats);
+  if (json) {
+    const more = { ...caveatsMember(review.caveats), wallMilliseconds: Math.round(wallMilliseconds) };
+    print(JSON.stringify({ ...resultJson(file, program, result), ...more }));
+  } else if (isScenario(program)) print(headline(process.stdout));
+  else printError(headline(process.stderr));
+}
+
+function printRemarks({ request: { program }, outcome, review, report }: FinishedRun, flags: RunFlags): void {
+  const paint = painter(process.stderr);
+  for (const line of outcome.problems) printError(paint(isScenario(program) ? 'red' : undefined, line));
+  if (report !== undefined) printError(`\n${report}\n`);
+
+  // Below a failure, the reader needs only the caveats that may be its cause.
+  const showsAllCaveats = report === undefined || flags.verbose;
+  const caveats = caveatLines(showsAllCaveats ? review.caveats : review.caveats.filter(mayCauseFailure));
+  const lines = outcome.result.passed ? [...outageNotes(outcome), ...caveats, ...remarksOn(review)] : caveats;
+  for (const line of lines) printError(line);
+
+  if (flags.seed !== undefined && flags.seed !== outcome.result.seed)
+    printError(`warning: ${program.name} sets its own seed, so --seed is ignored`);
+}
+
+/** A guessed startup time is among them, because it counts towards the limit of a property. */
+function mayCauseFailure({ kind, id }: Caveat): boolean {
+  return kind === 'not simulated' || id === 'startup-time';
+}
+
+async function savePlan(path: string, { run }: CheckedRun, program: Runnable): Promise<void> {
+  // Exporting a script needs the bash parser, which is slow to load.
+  const { writePlan } = await import('../../../tools/io/write-plan.ts');
+  // A run that began with a saved world has no plan from the start, only the lines of its session.
+  const plan = run.plan() ?? run.session.plan;
+  writePlan(path, program.recorded?.(plan) ?? plan);
+}
+
+/** What is printed during the run. */
+function outputOf(program: Runnable, { json, quiet }: RunFlags, { out, err }: StreamWriter): CheckOptions {
+  if (!isScenario(program)) {
+    if (quiet || json) return { err };
+    const onSession = (session: Session): void => {
+      session.faults.onLine = (line) => out(`${formatTime(session.swarm.world.now)}  fault: ${line}\n`);
+    };
+    return { out, err, onSession };
+  }
+  if (quiet) return { hasStory: false };
+  const lineText = storyFormatter(painter(process.stdout));
+  // A pipe has no width, and some terminals do not report theirs.
+  const columns = process.stdout.columns || Number.POSITIVE_INFINITY;
+  return {
+    onLine: (line: StoryLine) => print(json ? JSON.stringify(line) : wrapped(lineText(line), columns)),
+  };
+}
+
+/** @returns false if the subject does not exist, or if the run crashed and so cannot be replayed */
+function printExplanation(
+  { swarm, story }: Session,
+  program: Runnable,
+  { explain: subject, json }: RunFlags,
+): boolean {
+  if (subject === undefined) return true;
+  try {
+    const commands = isScenario(program) ? undefined : typedCommands(story);
+    const explanation = explain(swarm.world, subject, commands);
+    print(json ? JSON.stringify({ explanation }) : `\n${explanationText(explanation)}`);
+    return true;
+  } catch (error) {
+    printError(`--explain ${subject}: ${messageOf(error)}`);
+    return false;
+  }
+}

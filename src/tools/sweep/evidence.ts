@@ -1,0 +1,87 @@
+// What all runs of a sweep together have observed of one property.
+
+import { groupsOf } from '../../lab/base/groups.ts';
+import type { FailedVerdict } from '../../lab/properties/failure.ts';
+import type { Obligation } from '../../lab/properties/result.ts';
+import { isMachineLoss, leftOpen, mergedObligations } from './obligations.ts';
+import type { Observation, PropertyOutcome } from './outcome.ts';
+
+/** Only `held` passes. */
+export type Verdict = 'held' | FailedVerdict;
+
+/** The verdict over all runs, and the number of runs with each result. */
+export interface Tally {
+  readonly verdict: Verdict;
+  readonly held: number;
+  /** Violated, or not tested. */
+  readonly failed: number;
+  readonly notJudged: number;
+}
+
+/** Part of the JSON summary of a campaign. Times are in microseconds. */
+export interface PropertyEvidence extends Tally, Omit<Observation, 'outages' | 'exposure' | 'obligations'> {
+  /** Those of all runs, each once. Absent if they were not recorded. */
+  readonly obligations?: readonly Obligation[];
+  /** How many runs exposed it. Absent if that was not recorded. */
+  readonly exposed?: number;
+  /** How many outages ended. */
+  readonly outages: number;
+  /** Their percentiles, and the run of the longest. Absent if there was none. */
+  readonly recovery?: {
+    readonly median: number;
+    readonly p90: number;
+    readonly longest: number;
+    readonly seed: string;
+  };
+}
+
+/** @param seen what each run that stated the property has observed */
+export function evidenceOf(
+  property: string,
+  seen: readonly (PropertyOutcome & { readonly run: string })[],
+): Omit<PropertyEvidence, keyof Tally> {
+  const { operator = 'always', within = 0, errorBudget, condition } = seen[0] ?? {};
+  // The outage that violates a property has not ended, so the others of that run would pass for its longest.
+  const outages = seen
+    .filter(({ verdict }) => verdict !== 'violated')
+    .flatMap(({ run, outages }) => outages.map((time) => ({ run, time })))
+    .sort((one, other) => one.time - other.time);
+  const percentile = (share: number): number => outages[Math.ceil(share * outages.length) - 1]?.time ?? 0;
+  const last = outages.at(-1);
+  const assumes = seen.find((each) => each.assumes !== undefined)?.assumes;
+  const obligations = mergedObligations(seen.flatMap((each) => each.obligations ?? []));
+  const caveats = groupsOf(
+    seen.flatMap((each) => each.caveats ?? []),
+    ({ text }) => text,
+  ).map(([first]) => first);
+  const isRecorded = seen.every(({ sawFault, exposure }) => !sawFault || exposure !== undefined);
+  return {
+    property,
+    operator,
+    ...(condition && { condition }),
+    within,
+    ...(errorBudget !== undefined && { errorBudget }),
+    wasTrue: seen.some(({ wasTrue }) => wasTrue),
+    sawFault: seen.some(({ sawFault }) => sawFault),
+    ...(isRecorded && { exposed: seen.filter(({ exposure }) => exposure === 'exposed').length }),
+    ...(obligations.length > 0 && { obligations }),
+    outages: outages.length,
+    ...(last && {
+      recovery: { median: percentile(0.5), p90: percentile(0.9), longest: last.time, seed: last.run },
+    }),
+    ...(assumes !== undefined && { assumes }),
+    ...(restsOnBootTime(seen, obligations) && { assumesBoot: true }),
+    ...(caveats.length > 0 && { caveats }),
+  };
+}
+
+/** Whether the verdict depends on the assumed length of a reboot. */
+function restsOnBootTime(seen: readonly PropertyOutcome[], obligations: readonly Obligation[]): boolean {
+  const runsWithReboot = seen.filter(({ assumesBoot }) => assumesBoot).length;
+  if (runsWithReboot === 0) return false;
+  if (runsWithReboot === seen.length) return true;
+  // A reboot that only some runs have is a random fault. However long it takes, it is no worse than a long loss.
+  const losses = obligations.filter((each) => isMachineLoss(each) && !each.costsQuorum);
+  const hasTriedAllLosses = losses.length > 0 && leftOpen({ obligations: losses }).length === 0;
+  return !hasTriedAllLosses;
+}

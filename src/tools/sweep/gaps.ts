@@ -1,0 +1,78 @@
+// What a sweep has not shown, and the gaps that can be read from its outcomes alone.
+
+import { groupsOf } from '../../lab/base/groups.ts';
+import type { PropertyEvidence } from './evidence.ts';
+import { rounded } from './evidence-text.ts';
+import { hasFailed, type RunOutcome } from './outcome.ts';
+import { readRunName } from './run-name.ts';
+
+/** Something that a sweep has not shown. */
+export interface Gap {
+  /** The ID of its caveat, if it is a note. Default: `not-exposed`. */
+  readonly id?: string;
+  /** The properties that it affects. Default: the one that `subject` names, if any. */
+  readonly properties?: readonly string[];
+  /** What it concerns, such as a property or `shard 2/4`: the name of its JUnit test case. */
+  readonly subject: string;
+  readonly message: string;
+  readonly remedy?: string;
+}
+
+/** The caveats of the properties that held and of the runs that passed, each once. */
+export function ownCaveats(
+  properties: readonly PropertyEvidence[],
+  outcomes: readonly RunOutcome[],
+): readonly Gap[] {
+  const ofProperties = properties
+    .filter(({ verdict }) => verdict === 'held')
+    .flatMap(({ property, caveats = [] }) =>
+      caveats.map((caveat) => ({ subject: property, ...caveat, affects: [property] })),
+    );
+  const ofWorkload = outcomes
+    .flatMap((each) => (hasFailed(each) ? [] : (each.workloadCaveats ?? [])))
+    .map((caveat) => ({ subject: 'the workload', ...caveat, affects: [] }));
+  return groupsOf([...ofProperties, ...ofWorkload], ({ id, subject }) => [id, subject]).map((alike) => {
+    const [{ id, subject, text, remedy }] = alike;
+    const affected = alike.flatMap(({ affects }) => affects);
+    return { id, subject, message: text, remedy, ...(affected.length > 0 && { properties: affected }) };
+  });
+}
+
+/** The services of assertions that no run has exposed. */
+export function unexposedAssertions(outcomes: readonly RunOutcome[]): readonly Gap[] {
+  if (outcomes.some(hasFailed)) return [];
+  const services = new Set(outcomes.flatMap(({ asserted = {} }) => Object.keys(asserted)));
+  return [...services]
+    .filter((service) => !outcomes.some(({ asserted }) => asserted?.[service] === true))
+    .map((service) => ({
+      id: 'not-exposed',
+      subject: service,
+      message: `no fault hit a machine of ${service} before an assertion about it`,
+      remedy: 'let a fault hit one, or state a property',
+    }));
+}
+
+export function staleCounterexamples(outcomes: readonly RunOutcome[]): readonly Gap[] {
+  return outcomes.filter(({ isStale }) => isStale).map(staleGap);
+}
+
+function staleGap({ run }: RunOutcome): Gap {
+  const { seed, faults } = readRunName(run);
+  return {
+    id: 'stale-counterexample',
+    subject: run,
+    message: `the saved counterexample "${faults}" (seed ${seed}) is stale, because it no longer touches its property: remove it from the file`,
+  };
+}
+
+/** The first run whose workload passed only because a lost machine came back. */
+export function waitsForRepair(outcomes: readonly RunOutcome[]): readonly Gap[] {
+  const waits = outcomes.flatMap(({ run, workload, waitedForRepair }) =>
+    waitedForRepair !== undefined && workload.verdict === 'held' ? { run, ...waitedForRepair } : [],
+  );
+  return waits.slice(0, 1).map(({ run, took, usual }) => ({
+    id: 'waits-for-repair',
+    subject: 'the workload',
+    message: `the workload may wait for ever for a lost machine: in run ${run} it ended only after the repair, and took ${rounded(took)} instead of ${rounded(usual)} (\`swarmlab tolerance\` repairs nothing)`,
+  }));
+}

@@ -1,0 +1,56 @@
+// Why the runs in which a property held may not show that it holds.
+
+import { count } from '../../lab/base/wording.ts';
+import type { PropertyEvidence } from './evidence.ts';
+import type { Gap } from './gaps.ts';
+import { isMachineLoss, obligationText } from './obligations.ts';
+import type { PropertyOutcome, RunOutcome } from './outcome.ts';
+
+export interface Lack extends Pick<Gap, 'id'> {
+  readonly reason: string;
+  /** It does not keep the sweep from passing. */
+  readonly isExcused: boolean;
+}
+
+/** Default faults have to take away at least one machine that the property depends on, for longer than its limit. */
+export function lackOfLoss(
+  { obligations = [] }: Pick<PropertyEvidence, 'obligations'>,
+  isUnderFaults: boolean,
+  outcomes: readonly RunOutcome[],
+): Lack | undefined {
+  const losses = obligations.filter(isMachineLoss);
+  if (losses.length === 0 || losses.some(({ isMet }) => isMet)) return undefined;
+  if (!isUnderFaults || !outcomes.some(({ hasDefaultFaults }) => hasDefaultFaults)) return undefined;
+  const reason = `no fault outlasted its limit by taking away ${obligationText(losses)}: try more runs, or name such a machine as a target`;
+  return { reason, isExcused: false };
+}
+
+/** A workload that leaves early when something goes wrong skips the property that would have noticed. */
+export function lackOfStatement(text: string, outcomes: readonly RunOutcome[]): Lack | undefined {
+  const skipping = outcomes.filter(({ properties }) => properties.every(({ property }) => property !== text));
+  if (skipping[0] === undefined) return undefined;
+  const reason = `not judged in ${count(skipping.length, 'run')}, such as ${skipping[0].run}, in which the workload never stated it`;
+  return { id: 'not-stated', reason, isExcused: true };
+}
+
+/** A `sometimes` property must be true in some run. Any other must be put at risk by some fault. */
+export function lackOfExposure(seen: readonly PropertyOutcome[], isUnderFaults: boolean): Lack | undefined {
+  if (seen.length === 0) return undefined;
+  if (seen.some(({ operator }) => operator === 'sometimes')) {
+    if (seen.some(({ wasTrue }) => wasTrue)) return undefined;
+    return { reason: 'no run reached this state: try more runs, or other faults', isExcused: false };
+  }
+  const faulted = seen.filter(({ sawFault }) => sawFault);
+  if (!isUnderFaults || faulted.some(({ exposure = 'exposed' }) => exposure === 'exposed')) return undefined;
+  if (faulted.length === 0) {
+    const reason =
+      'no fault came while it applied. Faults begin when the workload ends: put `lab faults begin` before it ends the property or removes its service';
+    return { reason, isExcused: false };
+  }
+  if (faulted.every(({ exposure }) => exposure === 'out of reach'))
+    return { reason: 'it depends on none of the chosen targets, so no fault exposed it', isExcused: true };
+  return {
+    reason: 'no fault hit a machine that it depends on: try more runs, or name those machines as targets',
+    isExcused: false,
+  };
+}
