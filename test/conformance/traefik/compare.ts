@@ -168,7 +168,7 @@ function flagsOf(settings: object, prefix: string): string[] {
   );
 }
 
-let [passed, failed, unknown] = [0, 0, 0];
+let [passed, failed, unknown, mixed] = [0, 0, 0, 0];
 for (const [format, options] of Object.entries({
   flags: {},
   yml: { exposedByDefault: false, network: 'b' },
@@ -189,9 +189,11 @@ for (const [format, options] of Object.entries({
   );
   for (const name of new Set([...listed.keys(), ...routers.map((each) => each.name)])) {
     const ours = draws.map((routes) => routes.find((route) => route.name === name));
+    const resolved = routers.filter((each) => each.name === name).map((each) => defined?.resolve(each));
     if (agrees(listed.get(name), ours)) passed += 1;
-    else if (ours[0] && routers.some((each) => each.name === name && defined?.resolve(each).unread))
-      unknown += 1;
+    else if (ours[0] && resolved.some((each) => each?.unread)) unknown += 1;
+    // Traefik sends some of its requests to another site. The model reports that, and fails them all.
+    else if (!ours[0] && resolved.some((each) => each?.mistake?.kind === 'shared service')) mixed += 1;
     else {
       failed += 1;
       process.stdout.write(
@@ -203,6 +205,6 @@ for (const [format, options] of Object.entries({
 await swarm.close();
 rmSync(folder, { recursive: true });
 process.stdout.write(
-  `Routers of Traefik ${version}, for ${services.length} services, without ${unknown} that are reported as unknown:\n${passed} passed, ${failed} failed\n`,
+  `Routers of Traefik ${version}, for ${services.length} services, without ${unknown} that are reported as unknown and ${mixed} that mix two sites:\n${passed} passed, ${failed} failed\n`,
 );
 process.exitCode = Number(failed > 0);

@@ -67,7 +67,7 @@ test.each([
     '2',
     "in_tasks edge_proxy 'echo timeout=60 > /etc/proxy.conf'",
     /if the containers were killed/,
-    /任务重启之后/,
+    /如果容器被杀掉/,
   ],
   [
     'e7',

@@ -150,7 +150,8 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
         if (questionOf(step) === undefined) continue;
         const isRight = (await page.locator('.choices .right').getAttribute('aria-pressed')) === 'true';
         await page.getByText(isRight ? w.correct : w.incorrect).waitFor();
-        await page.locator('.evidence').waitFor();
+        // Without a goal, the output of the step's own command is the answer.
+        if (step.until.length > 0) await page.locator('.evidence').waitFor();
         await audit(page, `${number} ${how}`);
       }
       await page.getByText(w.takeaway, { exact: true }).waitFor();
