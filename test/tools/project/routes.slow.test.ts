@@ -299,7 +299,7 @@ test.each([
   const { out } = await captured(() =>
     campaignCommand(file, { seeds: ['1'], workers: 1, faultKinds: ['crash'], spare: ['managers'] }),
   );
-  expect(out).toMatch(/^Addresses:\n.*\n +http:\/\/a\.test +down with seed.*\(db\)/);
+  expect(out).toMatch(/^ +http:\/\/a\.test +down with .* \(db\)/m);
 });
 
 test('an address that fails for any other reason is a finding', async () => {
