@@ -72,10 +72,11 @@ export function judgeTrial(
   const addresses = addressAnswers(all, [deployment, result], cells, swarm).flatMap((answer) => {
     const cell = addressCell(answer, trial, services);
     if (cell === undefined) return [];
-    const properties =
-      cell.state === 'data is lost'
-        ? (services.get(cell.service)?.replay?.properties ?? [])
-        : [addressProperty(answer, cell.state === 'down for a time' && cell.severity !== undefined)];
+    // The address responds in these states, so only the properties of its service show the finding.
+    const isFindingOfService = cell.state === 'data is lost' || cell.state === 'violated';
+    const properties = isFindingOfService
+      ? (services.get(cell.service)?.replay?.properties ?? [])
+      : [addressProperty(answer, cell.state === 'down for a time' && cell.severity !== undefined)];
     const timed: GridCell = isPlainPort(answer) ? cell : { ...cell, isSpan: true };
     return [
       [

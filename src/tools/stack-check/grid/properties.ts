@@ -49,7 +49,7 @@ function availabilityProperty(
   { all }: Scene,
 ): string | undefined {
   const { fullName, role, replicas } = service;
-  if (isLasting(harm)) {
+  if (isLasting(harm) || findings.includes('never-comes-up')) {
     // With two members, the majority is both, and every loss would violate it.
     const needsMajority = role === 'quorum member' && replicas > 2;
     return runningProperty(fullName, needsMajority ? majority(replicas) : 1);
