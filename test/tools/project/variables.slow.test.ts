@@ -121,7 +121,10 @@ test('a marked secret appears in nothing that leaves the process', async () => {
     const { folder, file, envFile } = made;
     const property = 'web.running >= 1 within 5s';
     const page = '--playground https://page.example';
-    const texts: Record<string, string> = { job: JSON.stringify(await queuedJob(made)) };
+    // A health check with a `$` or a `<` is not run, but its redacted form would be. So the queue refuses the project.
+    const isRefused = [drawn[2], drawn[6]].some((each) => /[$<]/.test(each?.[1] ?? ''));
+    const job = isRefused ? queuedJob(made).then(() => '', inspect) : queuedJob(made).then(JSON.stringify);
+    const texts: Record<string, string> = { job: await job };
     for (const line of [
       'check --json --junit 1.xml --sarif 2.sarif --annotations',
       `check --verbose --diff --html 3.html ${page}`,
@@ -160,7 +163,8 @@ test('a marked secret appears in nothing that leaves the process', async () => {
     const leaks = Object.entries(texts).filter(([, text]) => text.toLowerCase().includes(mark.toLowerCase()));
     expect(leaks.map(([name, text]) => [name, leak.exec(text)?.[0]])).toEqual([]);
     // A run that ends early, or never gets the values, has no leak either.
-    for (const name of ['job', 'links', 'plan', '4.json', '5.jsonl'])
+    expect(texts.job).toContain(isRefused ? 'behaves differently' : 'redacted');
+    for (const name of ['links', 'plan', '4.json', '5.jsonl'])
       expect(texts[name], name).toContain('redacted');
     expect(texts['1.xml'], 'the check has a finding').toContain('<failure');
   };
