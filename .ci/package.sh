@@ -131,12 +131,13 @@ run_flawed_examples() {
 run_server_example() {
   local tsc=("$checkout/node_modules/.bin/tsc" --noEmit --strict --target es2023 --module nodenext)
   cp "$checkout/test/apps/server/example.slow.test.ts" server.test.mts
-  "${tsc[@]}" --types node --skipLibCheck server.test.mts
+  cp "$checkout/test/apps/server/example-faults.slow.test.ts" server-faults.test.mts
+  "${tsc[@]}" --types node --skipLibCheck server*.test.mts
   # The declarations need no other types.
   echo "import { startSwarm } from 'swarmlab/server'; await using swarm = await startSwarm(); swarm.host();" >bare.mts
   "${tsc[@]}" --types '' bare.mts
-  node_modules/.bin/vitest run --silent --reporter=tap-flat server.test.mts
-  rm server.test.mts
+  node_modules/.bin/vitest run --silent --reporter=tap-flat server*.test.mts
+  rm server*.test.mts
 }
 
 # Needs bullmq and ioredis in the project.
