@@ -57,6 +57,46 @@ services:
   });
 });
 
+describe('the container_name of another service', () => {
+  const checkNames = (web: string, orders: string) =>
+    check(stack(`web: { image: app, ${web} }`, `orders: { image: app, ${orders} }`));
+  const byName = "environment: ['API_URL=http://api:5000/products']";
+
+  test.each([
+    [byName, 'API_URL'],
+    ['command: [serve, --api-host=api]', 'command'],
+  ])('does not resolve in %s', async (web, place) => {
+    const result = await checkNames(web, 'container_name: api');
+    expect(graded(result)).toEqual(['warning container-name web']);
+    expect(
+      result.findings.flatMap((each) => [each.why, inEnglish(adviceFor(each, result.services) ?? '')]),
+    ).toEqual([
+      expect.stringContaining(`${place} names api, the container_name of orders`),
+      expect.stringContaining('connect to orders instead of api'),
+    ]);
+  });
+
+  test.each([
+    [byName, 'container_name: api, hostname: api'],
+    [byName, 'container_name: api, networks: { default: { aliases: [api] } }'],
+    [`${byName}, extra_hosts: ['api:192.0.2.1']`, 'container_name: api'],
+    ['environment: [API_HOST=orders]', 'container_name: orders'],
+    ["environment: ['API_URL=https://api.example']", 'container_name: api.example'],
+  ])('is no finding with %s and %s', async (web, orders) => {
+    expect(graded(await checkNames(web, orders))).toEqual([]);
+  });
+});
+
+test('a second restart of the same engine is named as such', async () => {
+  const result = await check(
+    stack('web: { image: app, deploy: { restart_policy: { condition: on-failure } } }'),
+    ['engine restart'],
+    // With this seed, the service survives the first restart.
+    { seed: '3' },
+  );
+  expect(result.findings.map(({ when }) => when)).toEqual(['the engine of manager1 restarts twice']);
+});
+
 describe('SQLite', () => {
   const safe = 'image: vaultwarden/server, volumes: [rows:/data]';
   const own = 'image: app, volumes: [rows:/data, media:/media]';

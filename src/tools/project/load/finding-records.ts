@@ -45,6 +45,10 @@ const records = {
     summary: 'A service shares no network with a service that it needs',
     remedy: 'Attach both services to one network',
   },
+  'container-name': {
+    summary: 'A service connects to a container_name, which Swarm ignores',
+    remedy: 'Connect to the name of the service, or give that an alias on the network',
+  },
   'ambiguous-name': {
     summary: 'Services of several stacks answer to the name that a service connects to',
     remedy: 'Connect to the full name, STACK_SERVICE',

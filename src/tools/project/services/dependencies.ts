@@ -41,25 +41,11 @@ export function dependencyFinder(
 ): (service: Candidate, dependsOn: readonly string[]) => readonly Dependency[] {
   const byHost = new Map<string, Candidate[]>();
   for (const service of services) {
-    const { key, spec } = service;
-    for (const host of new Set([key, spec.name, ...spec.task.networks.flatMap(({ aliases }) => aliases)]))
-      byHost.set(host, [...(byHost.get(host) ?? []), service]);
+    for (const host of hostNamesOf(service)) byHost.set(host, [...(byHost.get(host) ?? []), service]);
   }
   return ({ spec }, dependsOn) => {
-    const { env, command, args, settings } = spec.task.container;
-    const extraHosts = stringsOf(settings?.Hosts);
-    const references = [
-      ...env.flatMap((variable) => {
-        const [key = '', value = ''] = variable.split(/=(.*)/s);
-        return hostsIn(value, key).map((host) => ({ host, cause: ['environment', key] }));
-      }),
-      ...[...command, ...args].flatMap((word) => hostsIn(word).map((host) => ({ host, cause: ['command'] }))),
-      ...dependsOn.map((host) => ({ host, cause: ['depends_on', host] })),
-    ];
     const found = new Map<string, Dependency>();
-    for (const { host, cause } of references) {
-      // `extra_hosts` takes precedence over the name of a service.
-      if (addressInHosts(extraHosts, host) !== undefined) continue;
+    for (const { host, cause } of referencesOf(spec, dependsOn)) {
       const named = byHost.get(host.replace(/^tasks\./, '')) ?? [];
       const own = named.filter((other) => stackOf(other.spec) === stackOf(spec));
       const reachable = [...own, ...named].find((other) => shareNetwork(spec, other.spec));
@@ -78,6 +64,30 @@ export function dependencyFinder(
     }
     return [...found.values()];
   };
+}
+
+/** The names that resolve to a service. */
+export function hostNamesOf({ key, spec }: Candidate): ReadonlySet<string> {
+  return new Set([key, spec.name, ...spec.task.networks.flatMap(({ aliases }) => aliases)]);
+}
+
+/** The host names in a service's variables, command and `depends_on` that it looks up in Docker's DNS. */
+export function referencesOf(
+  spec: ServiceSpec,
+  dependsOn: readonly string[] = [],
+): readonly Pick<Dependency, 'host' | 'cause'>[] {
+  const { env, command, args, settings } = spec.task.container;
+  const references = [
+    ...env.flatMap((variable) => {
+      const [key = '', value = ''] = variable.split(/=(.*)/s);
+      return hostsIn(value, key).map((host) => ({ host, cause: ['environment', key] }));
+    }),
+    ...[...command, ...args].flatMap((word) => hostsIn(word).map((host) => ({ host, cause: ['command'] }))),
+    ...dependsOn.map((host) => ({ host, cause: ['depends_on', host] })),
+  ];
+  // `extra_hosts` takes precedence over the name of a service.
+  const extraHosts = stringsOf(settings?.Hosts);
+  return references.filter(({ host }) => addressInHosts(extraHosts, host) === undefined);
 }
 
 /**

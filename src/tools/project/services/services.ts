@@ -5,7 +5,7 @@ import { desiredTaskCount } from '../../../lab/observe/converged.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
-import { stringsAt } from '../../../simulation/docker/compose/read.ts';
+import { stringAt, stringsAt } from '../../../simulation/docker/compose/read.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import type { PortConfig, ServiceSpec } from '../../../simulation/model/spec.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
@@ -47,6 +47,8 @@ export interface StackService extends InferredRole, ServiceNames {
   readonly usesHostNetwork: boolean;
   /** Whether the name of one of its networks has the stand-in for an unset variable. */
   readonly hasGuessedNetwork: boolean;
+  /** Its `container_name`, which Swarm ignores. Empty if it has none. */
+  readonly containerName: string;
   /** Whether it has variables in a file, which is not read. */
   readonly hasEnvFile: boolean;
   /** Absent unless it is a proxy whose mounted settings the loader has looked for. */
@@ -123,6 +125,7 @@ export function servicesOf(
       port: ports.find(({ protocol }) => protocol === 'tcp') ?? ports[0],
       usesHostNetwork: networks.includes('host'),
       hasGuessedNetwork: standIns.some((text) => networks.some((network) => network.includes(text))),
+      containerName: stringAt(definition, 'container_name'),
       hasEnvFile,
       proxyFiles: new Map(stack?.proxyFiles).get(key),
       refusal: definitions && refusalOf({ image, profile, container, storage, hasEnvFile, definitions }),

@@ -5,7 +5,7 @@ import { untagged } from '../../project/services/images.ts';
 import { canOverlap, type StackService } from '../../project/services/services.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
-import { nameAdvice } from '../judge/names.ts';
+import { containerNameAdvice, nameAdvice } from '../judge/names.ts';
 import { dataAdvice, labelAdvice, pathAdvice, startAdvice, updateAdvice, volumeAdvice } from './advice.ts';
 import {
   configs,
@@ -41,6 +41,7 @@ const remedies: Readonly<Record<FindingName, Remedy>> = {
     advice: (_, cause) => msg(cause[0] === 'ports' ? 'largerIngress' : 'largerNetwork'),
   },
   'no-shared-network': { advice: () => msg('shareNetwork') },
+  'container-name': { advice: (service, _, all) => containerNameAdvice(service, all) },
   'ambiguous-name': { advice: (service, _, all) => nameAdvice(service, all) },
   'needs-manager': {
     fixes: ({ service }) => [service.routing?.socketProxy === undefined && onManagers(service)],

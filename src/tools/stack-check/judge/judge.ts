@@ -90,8 +90,7 @@ export function evaluate(
           (each) =>
             isViolation(each) &&
             each.concern !== 'data' &&
-            each.name !== 'machine-tied' &&
-            each.name !== 'ambiguous-name',
+            !['machine-tied', 'container-name', 'ambiguous-name'].includes(each.name),
         )
         ? service.name
         : [],

@@ -1,14 +1,20 @@
 // Violations of the host names that a service connects to: a name does not resolve, or several stacks answer to it.
 
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
-import type { Ambiguity, Dependency } from '../../project/services/dependencies.ts';
+import {
+  type Ambiguity,
+  type Dependency,
+  hostNamesOf,
+  referencesOf,
+  stackOf,
+} from '../../project/services/dependencies.ts';
 import { isStore } from '../../project/services/images.ts';
 import { clusterOf, isLongRunning, type StackService } from '../../project/services/services.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import { acceptedGuess } from './guesses.ts';
 import type { Subject, Violation } from './violation.ts';
 
-export const nameJudges = [unreachableDependency, ambiguousName];
+export const nameJudges = [unreachableDependency, ignoredContainerName, ambiguousName];
 
 function unreachableDependency({ service, trial, all }: Subject): Violation | undefined {
   if (trial.group !== 'deploy') return undefined;
@@ -23,12 +29,11 @@ function unreachableDependency({ service, trial, all }: Subject): Violation | un
   );
   if (unreachable === undefined) return undefined;
   const { service: other, cause } = unreachable;
-  const place = cause[0] === 'environment' ? cause[1] : cause[0];
   return {
     name: 'no-shared-network',
     concern: 'answers',
     breaks: msg('cannotReach', service.name, other),
-    why: msg('doesNotResolve', place ?? '', other),
+    why: msg('doesNotResolve', placeOf(cause), other),
     guesses: acceptedGuess(
       service,
       'no-shared-network',
@@ -39,9 +44,60 @@ function unreachableDependency({ service, trial, all }: Subject): Violation | un
   };
 }
 
-interface AmbiguousName extends Pick<Dependency, 'host' | 'cause'>, Ambiguity {
+/** The variable, or else the key of the stack file. */
+function placeOf([key = '', variable = '']: Dependency['cause']): string {
+  return key === 'environment' ? variable : key;
+}
+
+interface UsedName extends Pick<Dependency, 'host' | 'cause'> {
   readonly meant: StackService;
 }
+
+/** The first name in its settings that would resolve only under Docker Compose. */
+function usedContainerName(service: StackService, all: readonly StackService[]): UsedName | undefined {
+  // The hostname of a container resolves too (R-N11).
+  const answersTo = (other: StackService, host: string): boolean =>
+    hostNamesOf(other).has(host) || other.spec.task.container.hostname === host;
+  for (const { host, cause } of referencesOf(service.spec)) {
+    const meant = all.find((other) => other.name !== service.name && other.containerName === host);
+    // A name with a dot may be in the public DNS.
+    if (meant === undefined || host.includes('.')) continue;
+    if (!all.some((other) => answersTo(other, host))) return { meant, host, cause };
+  }
+  return undefined;
+}
+
+function ignoredContainerName({ service, trial, all }: Subject): Violation | undefined {
+  const found = trial.group === 'deploy' ? usedContainerName(service, all) : undefined;
+  if (found === undefined) return undefined;
+  const { meant, host, cause } = found;
+  return {
+    name: 'container-name',
+    concern: 'answers',
+    breaks: msg('cannotReach', service.name, meant.name),
+    why: msg('onlyContainerName', placeOf(cause), host, meant.name),
+    guesses: acceptedGuess(
+      service,
+      'container-name',
+      msg('connectsByName', service.name, meant.name),
+      `it does not connect to ${host}`,
+    ),
+    cause,
+  };
+}
+
+export function containerNameAdvice(
+  service: StackService,
+  all: readonly StackService[],
+): Message | undefined {
+  const found = usedContainerName(service, all);
+  if (found === undefined) return undefined;
+  const { meant, host } = found;
+  const isSameStack = stackOf(meant.spec) === stackOf(service.spec);
+  return msg('useServiceName', host, isSameStack ? meant.key : meant.fullName);
+}
+
+type AmbiguousName = UsedName & Ambiguity;
 
 /** Those of databases first. */
 function ambiguousNames(

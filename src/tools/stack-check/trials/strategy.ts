@@ -99,9 +99,14 @@ export class EveryTrial implements Strategy<TrialResult> {
         hosts: running.list(service.fullName).map(({ machine }) => machine),
       }));
     for (const restart of engineRestarts({ ...topology, services })) {
+      const machine = restart.touched.join();
+      const message =
+        machine === trial.touched.join()
+          ? msg('engineRestartsAgain', trial.message)
+          : msg('nextEngineRestarts', trial.message, machine);
       const next = {
         ...restart,
-        ...named(msg('nextEngineRestarts', trial.message, restart.touched.join())),
+        ...named(message),
         judges: services.map(({ name }) => name),
       };
       this.#bases.set(next, { session, services, addresses: [] });

@@ -17,6 +17,8 @@ export const advice = {
     `if the mount has data, give the image the tag of the version that wrote it. Otherwise mount it at ${path}`,
   useFullName: (host: string, fullName: string) =>
     `connect to ${fullName} instead of ${host}, or give the service a name that no other stack uses`,
+  useServiceName: (host: string, name: string) =>
+    `connect to ${name} instead of ${host}, or add ${host} to its aliases on a network that both are on`,
   makeRoom: () =>
     'make room for one more task, or set order: stop-first, with which each replica is down while it is replaced',
   replicate: () =>

@@ -30,6 +30,8 @@ export const outages = {
   cannotReach: (name: string, other: string) => `${name} cannot reach ${other}`,
   doesNotResolve: (place: string, other: string) =>
     `${place} names ${other}, but the two share no network, so the name does not resolve`,
+  onlyContainerName: (place: string, host: string, other: string) =>
+    `${place} names ${host}, the container_name of ${other}. Swarm ignores that key, so the name does not resolve`,
   blindOnWorker: (name: string) => `${name} cannot see the services of the swarm when it runs on a worker`,
   asksSocketProxy: (name: string, other: string) =>
     `${name} gets its routes through ${other}, and only the socket of a manager lists services`,

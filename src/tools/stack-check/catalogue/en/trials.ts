@@ -14,6 +14,7 @@ export const trials = {
   rebooted: () => 'every machine is rebooted in turn',
   lostAfterReboots: (machine: string) => `every machine has been rebooted in turn, and ${machine} is lost`,
   engineRestarts: (machine: string) => `the engine of ${machine} restarts`,
+  engineRestartsAgain: (before: string) => `${before} twice`,
   nextEngineRestarts: (before: string, machine: string) => `${before}, then that of ${machine}`,
   worstLoss: (machine: string) => `${machine} is lost while it leads and has a task of each service`,
   leaderLost: () => 'the leader is lost 5 s into an update',
@@ -42,7 +43,7 @@ export const trials = {
     `the trials that ${findings} prevents were judged as if it were repaired`,
   waitsForRoom: () => 'fewer replicas while a machine is down, because the others have no room',
   limitedAttempts: () =>
-    'a replica stays down once it has used up max_attempts. A lost machine counts as an attempt, and without a window they add up until the next update',
+    'a replica stays down once it has used up max_attempts. A lost machine counts as an attempt. Attempts add up within the window, or without one until the next update',
   neverCutOff: (service: string, property: string) =>
     `no machine of ${service} is cut off: swarm then starts another container, which can break "${property}". Test that with swarmlab campaign`,
   togetherOnOne: () =>

@@ -15,6 +15,8 @@ export const advice: typeof english = {
     zh`如果挂载中已有数据，就把镜像标签改为写入这些数据的版本；否则改为挂载到 ${path}`,
   useFullName: (host, fullName) =>
     zh`连接 ${fullName} 而不是 ${host}，或者给这个服务起一个其他堆栈都不用的名称`,
+  useServiceName: (host, name) =>
+    zh`连接 ${name} 而不是 ${host}，或者在两者共同的网络上把 ${host} 加入它的 aliases`,
   makeRoom: () => '留出多放一个任务的余量，或者设置 order: stop-first，这样每个副本在被替换时都会中断',
   replicate: () => '只运行一个副本，或者配置数据复制，并让客户端找到所需的成员',
   pinEachReplica: () =>

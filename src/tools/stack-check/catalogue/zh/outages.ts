@@ -26,6 +26,8 @@ export const outages: typeof english = {
   networkFull: (error) => zh`网络中已没有空闲的 IP 地址（${error}）`,
   cannotReach: (name, other) => zh`${name} 无法访问 ${other}`,
   doesNotResolve: (place, other) => zh`${place} 中写了 ${other}，但两者没有共同的网络，所以这个名称无法解析`,
+  onlyContainerName: (place, host, other) =>
+    zh`${place} 中写了 ${host}，这是 ${other} 的 container_name。Swarm 会忽略这个键，所以这个名称无法解析`,
   blindOnWorker: (name) => zh`${name} 在工作节点上运行时看不到集群的服务`,
   asksSocketProxy: (name, other) => zh`${name} 通过 ${other} 获取路由，而只有管理节点的套接字能列出服务`,
   asksSocket: () => '它查询本机的 Docker 套接字，只有管理节点能回答，但没有约束把它限制在管理节点上',

@@ -14,6 +14,7 @@ export const trials: typeof english = {
   rebooted: () => '所有机器依次重启',
   lostAfterReboots: (machine) => zh`所有机器依次重启之后，${machine} 断电`,
   engineRestarts: (machine) => zh`${machine} 的 Docker 引擎重启`,
+  engineRestartsAgain: (before) => zh`${before}两次`,
   nextEngineRestarts: (before, machine) => zh`${before}，接着 ${machine} 的也重启`,
   worstLoss: (machine) => zh`${machine} 在担任领导者并运行着每个服务的任务时宕机`,
   leaderLost: () => '更新开始 5 秒后，领导者断电',
@@ -41,7 +42,7 @@ export const trials: typeof english = {
   asIfRepaired: (findings) => zh`${findings} 使部分试验无法进行，这些试验按它已修复来评判`,
   waitsForRoom: () => '有机器下线时副本会减少，因为其他机器放不下',
   limitedAttempts: () =>
-    '副本用完 max_attempts 后不再重启。机器丢失也算一次尝试；没有 window 时，次数会一直累计到下一次更新',
+    '副本用完 max_attempts 后不再重启。机器丢失也算一次尝试。次数在 window 内累计；没有 window 时，一直累计到下一次更新',
   neverCutOff: (service, property) =>
     zh`${service} 所在的机器没有被隔断：否则 swarm 会再启动一个容器，可能违反 ${property}。请用 swarmlab campaign 测试`,
   togetherOnOne: () =>
