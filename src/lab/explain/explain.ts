@@ -153,7 +153,7 @@ function find(record: RunRecord, subject: string): Diagnosis | undefined {
   if (subject === 'leader') return explainLeader(record);
   if (subject === 'last') return explainLast(record);
   if (subject === 'request') return explainRequest(record);
-  if (subject === 'request route') return explainLastRoute(record);
+  if (subject === 'request route') return explainLastRoute(record) ?? explainRequest(record);
   const [, slot] = /^history (.+)$/.exec(subject) ?? [];
   if (slot !== undefined) return explainHistory(record, slot);
   const [, requestKey] = /^request (\S+\/\d+)$/.exec(subject) ?? [];

@@ -172,6 +172,15 @@ test('the route of a request from a container', async () => {
   expect(explain('request route')).toMatch(/manager1 forwards it to api\.1 on worker1/);
 });
 
+test('a request without an answer does not get the route of an earlier one', async () => {
+  const explain = await after(`
+    docker service create -q --name web -p 80:80 --constraint node.role==manager nginx
+    curl -s worker1:80
+    lab crash worker1
+    curl -s -m 3 worker1:80`);
+  expect(explain('request route')).toMatch(/^.*timed out/);
+});
+
 test('a container that its daemon has stopped returns with the daemon', async () => {
   const explain = await after(`
     docker run -qd --name keeper --restart always nginx; docker run -qd alpine sleep 1d

@@ -1,6 +1,5 @@
 // Explains the route of a request: the machine that received it, and the task that the machine picked.
 
-import { probeSession } from '../../../simulation/agent/commands/state.ts';
 import type {
   OverlayAnswer,
   OverlayRequest,
@@ -13,6 +12,7 @@ import { inputBefore } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import type { Event, RunRecord } from '../record.ts';
+import { requestsOf } from './recorded-requests.ts';
 import { explainSharedName, isShared, lookupLink, resolvedName, sharingClause } from './service-names.ts';
 
 /** The messages of a request that are described. Connection setup is left out. */
@@ -102,18 +102,17 @@ function explainInnerRoute(
   };
 }
 
-/** The route of the last request that got a response or was refused; undefined if there is none. */
+/** The route of the last request; undefined if there is none, or if it got no answer. */
 export function explainLastRoute(record: RunRecord): Diagnosis | undefined {
-  for (const { note, seq, host } of record.notes.toReversed()) {
-    if (note.kind === 'container.connection' && note.session !== probeSession) {
-      const isAnswered = note.outcome?.kind === 'response' || note.outcome?.kind === 'refused';
-      if (isAnswered) return explainRequestRoute(record, `${host}/${note.id}`);
-    }
-    if (note.kind !== 'request.ended') continue;
-    const { body, to } = record.eventOf(seq);
-    if (isTraffic(body)) return explainRequestRoute(record, keyOf(body, to));
+  const last = requestsOf(record).at(-1);
+  if (last === undefined) return undefined;
+  const { note, seq, host } = last.ended;
+  if (note.kind === 'container.connection') {
+    const isAnswered = last.ending.kind === 'response' || last.ending.kind === 'refused';
+    return isAnswered ? explainRequestRoute(record, `${host}/${note.id}`) : undefined;
   }
-  return undefined;
+  const { body, to } = record.eventOf(seq);
+  return isTraffic(body) ? explainRequestRoute(record, keyOf(body, to)) : undefined;
 }
 
 function isTraffic(body: Event['body']): body is TrafficMessage {
