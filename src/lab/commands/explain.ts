@@ -16,7 +16,11 @@ import { oneOf } from './flag-types.ts';
 
 const flags = [
   { name: 'json', kind: bool, usage: 'Print JSON, with virtual times in microseconds' },
-  { name: 'lang', kind: oneOf('en', 'zh'), usage: 'Language: en or zh (default: zh if LANG starts with zh)' },
+  {
+    name: 'lang',
+    kind: oneOf('en', 'zh'),
+    usage: 'Language: en or zh (default: zh if this shell exports LANG=zh)',
+  },
 ] as const satisfies readonly Flag[];
 
 export const explainCommand = {

@@ -107,7 +107,9 @@ const maxListed = 12;
 export function gapLines(gaps: Gaps, { machines }: Inventory): readonly string[] {
   const { neverHit, neverLostForLong, kindsNotTried, mostAtOnce, hitQuorum } = gaps;
   const more = [
-    ...(mostAtOnce < machines.length ? [`more than ${count(mostAtOnce, 'machine')} at once`] : []),
+    ...(mostAtOnce > 0 && mostAtOnce < machines.length
+      ? [`more than ${count(mostAtOnce, 'machine')} at once`]
+      : []),
     ...(hitQuorum ? [] : ['the loss of a majority of the managers']),
   ];
   return [

@@ -44,7 +44,7 @@ describe('a campaign', () => {
     const lines = [small, pinned, "lab property 'db.running >= 1 within 2m'", 'lab faults begin'];
     const repairs = ['sleep 20; lab repair; sleep 60; lab repair; lab property --end all'];
     expect(await campaign([...lines, ...repairs], { seeds: ['1'] })).toMatchObject(
-      saying(1, /not tested: no fault outlasted its limit by taking away db on worker1/),
+      saying(1, /not tested: no crash outlasted its limit by taking away db on worker1/),
     );
   });
 
@@ -53,7 +53,7 @@ describe('a campaign', () => {
     async (flags) => {
       const all = { ...flags, property: ['db.running >= 1 within 2m'], targets: ['worker1'] };
       expect(await campaign([small, pinned], all)).toMatchObject(
-        saying(0, /no fault outlasted the limit of "db.running >= 1 within 2m" by taking away db on worker1/),
+        saying(0, /no crash outlasted the limit of "db.running >= 1 within 2m" by taking away db on worker1/),
       );
     },
   );

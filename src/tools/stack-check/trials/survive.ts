@@ -43,7 +43,7 @@ function trialsIn(line: string, all: readonly Machine[]): readonly Trial[] {
   if (labelled.length > 0 && labelled.length < machines.length)
     return [lost(labelled, msg('labelledLost', `${label}=${value}`), machines)];
   throw new ScenarioFailure(
-    `--survive ${JSON.stringify(line)}: no machine or label has this name; try 'any 2 workers', 'isolate ${machines.at(-1)}', 'registry down', a machine, or a label that some machines have, as in 'rack a'`,
+    `--survive ${JSON.stringify(line)}: the check knows no such failure, machine or label; try 'any 2 workers', 'isolate ${machines.at(-1)}', 'registry down', a machine, or a label that some machines have, as in 'rack a'`,
   );
 }
 

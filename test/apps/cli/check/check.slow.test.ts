@@ -65,7 +65,7 @@ test('a failure to survive that does not exist is a usage error in a flag, and a
   const cwd = mkdtempSync(join(folder, 'survive-'));
   const stack = join(cwd, 'stack.yml');
   writeFileSync(stack, 'services:\n  web:\n    image: nginx\n');
-  const err = expect.stringContaining('no machine or label has this name');
+  const err = expect.stringContaining('the check knows no such failure, machine or label');
   expect(await check(stack, '--survive', 'rack z')).toEqual({ code: 2, out: '', err });
   writeFileSync(join(cwd, 'swarmlab.yml'), 'survive:\n  - rack z\n');
   expect(await check(stack)).toEqual({ code: 1, out: '', err });

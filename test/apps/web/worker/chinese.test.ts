@@ -101,7 +101,7 @@ test('the Chinese help has every command, flag, default and example of the Engli
 test('the changes that would put a task on another node read as one sentence', () => {
   const changes = [catalogue.tasksOfService(0, 'redis'), catalogue.moreTasksOn('1 个任务', 'manager2')];
   expect(catalogue.ifOnlyRanksFirst(catalogue.changes(changes), 'worker1')).toBe(
-    'worker1 只要 redis 的任务减到 0 个，且 manager2 上再多 1 个任务，就排在最前。',
+    '只要 redis 的任务减到 0 个，且 manager2 上再多 1 个任务，worker1 就排在最前。',
   );
 });
 

@@ -52,14 +52,14 @@ test('commands run on a machine that is not affected', () => {
 });
 
 test.each([
-  ['rack b', 'no machine or label has this name'],
+  ['rack b', 'the check knows no such failure, machine or label'],
   ['any 9 workers', "must be like 'any 2 workers'"],
   ['any workers', "must be like 'any 2 workers'"],
   ['any 1 region', "must be like 'any 2 workers' or 'any 1 zone'"],
   ['any 1.5 workers', "must be like 'any 2 workers'"],
   ['any 6 machines', 'leaves no machine'],
   ['cut worker9', 'there is no machine worker9'],
-  ['', 'no machine or label has this name'],
+  ['', 'the check knows no such failure, machine or label'],
 ])('%s is refused', (line, complaint) => {
   expect(() => survivalTrials(line, swarm)).toThrow(complaint);
 });

@@ -50,5 +50,5 @@ export const filters: typeof english = {
   verdictChosen: () => '选中',
   verdictQualifies: () => '符合条件',
   changes: (all) => common.allOf(all),
-  remedyRow: (nodes, isFirst, changes) => zh`${nodes} 只要${changes}，就${isFirst ? '排在最前' : '符合条件'}`,
+  remedyRow: (nodes, isFirst, changes) => zh`只要${changes}，${nodes} 就${isFirst ? '排在最前' : '符合条件'}`,
 };

@@ -36,7 +36,7 @@ export const raft: typeof english = {
   timeoutNow: (from, to) => zh`${from} 让 ${to} 立即发起选举。`,
   ruleTransfer: () => '领导者在不再担任管理节点之前，会先交出领导权。',
   failedElections: (host, repeats, timeouts, term) =>
-    zh`${host} 发起选举 ${repeats}都没有成功（超时 ${timeouts} 秒），任期升到 ${term}。`,
+    zh`${host} 发起选举 ${repeats}，没有成功（超时 ${timeouts} 秒），任期升到 ${term}。`,
   deposedAndElected: (previous, term, higherTerm, winner, wonTerm, votes, members) =>
     zh`${previous} 从任期 ${term} 转到任期 ${higherTerm}；${winner} 以 ${votes}/${members} 票赢得任期 ${wonTerm}。`,
   steppedDownForTerm: (host, term, sender, higherTerm) =>
@@ -65,7 +65,7 @@ export const raft: typeof english = {
   steppedDownWithoutQuorum: (host, members, needed) =>
     zh`${host} 未通过法定人数检查，于是卸任：它需要 ${members} 个管理节点中的 ${needed} 个。`,
   votesWithoutQuorum: (hosts, _candidates, repeats, term) =>
-    zh`${hosts} 请求投票 ${repeats}都没有成功，任期升到 ${term}。`,
+    zh`${hosts} 请求投票 ${repeats}，没有成功，任期升到 ${term}。`,
   notReconnected: (host, peer) => zh`还没有领导者：${host} 尚未重新连上 ${peer}。`,
   ruleReconnect: () => '与失联管理节点的连接要等到下一次 TCP 重传才会恢复；重传间隔最长 53 秒。',
   ruleQuorum: () => '所有更改和查询都要经过领导者，而领导者需要管理节点达到法定人数。',
