@@ -63,13 +63,32 @@ function expectClose(
   expect(actual, text).toMatchObject(outages);
 }
 
+/** A request takes a few milliseconds itself, and a repeated result none. */
+const requestTime = 50 * millisecond;
+
+/** The properties with an outage as long as their limit, whose verdict the time of one request decides. */
+function tiesOf({ results }: Observation): readonly string[] {
+  return results
+    .filter(({ outages, within }) =>
+      outages.some(({ from, to }) => to !== undefined && Math.abs(to - from - within) <= requestTime),
+    )
+    .map(({ text }) => text);
+}
+
 function expectSame(actual: Observation, reference: Observation): void {
   expect(actual.story).toEqual(reference.story);
-  expect(actual.verdicts).toEqual(reference.verdicts);
-  expect(actual.blamed).toEqual(reference.blamed);
-  // A request takes a few milliseconds itself.
-  const interval = second + 50 * millisecond;
+  const ties = [...tiesOf(actual), ...tiesOf(reference)].filter(
+    (text) => actual.verdicts[text] !== reference.verdicts[text],
+  );
+  const judged = ({ verdicts, blamed }: Observation) =>
+    Object.entries(verdicts)
+      .filter(([text]) => !ties.includes(text))
+      .map(([text, verdict]) => ({ text, verdict, blamed: blamed.get(text) }))
+      .toSorted((a, b) => (a.text < b.text ? -1 : 1));
+  expect(judged(actual)).toEqual(judged(reference));
+  const interval = second + requestTime;
   for (const [i, { text, outages, disruptions = [] }] of reference.results.entries()) {
+    if (ties.includes(text)) continue;
     expectClose(actual.results[i]?.outages ?? [], outages, interval, text);
     expectClose(actual.results[i]?.disruptions ?? [], disruptions, interval, `the disruptions of ${text}`);
   }
