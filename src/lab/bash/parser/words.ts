@@ -6,6 +6,7 @@ import { withBraces } from './braces.ts';
 import { toScript } from './commands.ts';
 import { toParameter } from './parameters.ts';
 import { arithmetic, joined, literalPart } from './parts.ts';
+import { parseExpandableText } from './redirections.ts';
 import { Source } from './source.ts';
 import { withTildes, withTildesInValue } from './tildes.ts';
 import type { Part, ScriptNode, WordNode } from './tree.ts';
@@ -64,6 +65,8 @@ function toPart(node: Unbash.WordPart, source: Source, quoting: Quoting): Part |
       return [literalPart(opener), ...inner, literalPart(text.slice(-1))];
     }
     case 'SingleQuoted':
+      // In a here-document, the parser takes the quotes of `${x:-'y'}` for quoting. For bash they are text.
+      if (quoting === 'operand') return parseExpandableText(text).parts;
       return { type: 'SingleQuoted', value: node.value };
     case 'AnsiCQuoted':
       // The parser's value has lost the bytes that are not UTF-8.
