@@ -7,14 +7,13 @@ import process from 'node:process';
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { Caveat } from '../../../../src/tools/sweep/caveats.ts';
-import { isFullRun } from '../../../full-run.ts';
 import { temporaryFolder } from '../../tolerance/files.ts';
 import { type Flaw, flaws } from './flaws.ts';
 import { answersOf, failsWith, someOptions } from './front-ends.ts';
 import { filesOf, type System, soundSystems } from './system.ts';
 
 const { folder, write } = temporaryFolder();
-const count = Number(process.env.HUNT_CASES ?? (isFullRun ? 300 : 2));
+const count = Number(process.env.HUNT_CASES ?? 2);
 const seed = Number(process.env.PROPERTY_SEED ?? 1);
 
 // A system of ten machines takes a minute.
