@@ -26,6 +26,8 @@ export interface Target {
   readonly hosts: readonly string[];
   /** The service may run on these machines, and has no task there now. */
   readonly isVacant?: boolean;
+  /** For a move: the other eligible machines. The scheduler may prefer them for as long as one is up. */
+  readonly others?: readonly string[];
 }
 
 /** A long-running service that a property depends on, or the job that it waits for. */
@@ -201,6 +203,7 @@ function moves({ swarm, bounds, base, hosts, service: { spec } }: Subject): read
   return groups.map((machines) => ({
     obligation: { ...base, kind: 'move', machines, needed: eligible.length },
     hosts,
+    others: eligible.filter((machine) => !machines.includes(machine)),
   }));
 }
 

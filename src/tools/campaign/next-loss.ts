@@ -101,8 +101,11 @@ export class Losses {
   }
 
   #isDue(target: OpenTarget): boolean {
-    const { obligation } = target;
-    return isOpen(target) && (this.#tries.get(obligation) ?? 0) < (obligation.needed ?? 1) + spareTries;
+    return isOpen(target) && this.#triesLeft(target) > 0;
+  }
+
+  #triesLeft({ obligation }: OpenTarget): number {
+    return (obligation.needed ?? 1) + spareTries - (this.#tries.get(obligation) ?? 0);
   }
 
   /** Best first. @param hasRecovered until then, a service has fewer eligible machines than it really has */
@@ -124,7 +127,7 @@ export class Losses {
       if (kind === undefined) return [];
       const alike = open.filter(({ obligation }) => kindOfObligation(obligation) === wanted);
       const losses = alike.flatMap((target) =>
-        choicesFor(target, layout, options).map((machines) => {
+        choicesFor(target, layout, options, this.#triesLeft(target) === 1).map((machines) => {
           const targets = kind === 'kill' ? [target] : alike.filter((each) => isHitBy(each, machines));
           return { kind, machines, targets, service: targets[0]?.obligation.service };
         }),
@@ -145,8 +148,10 @@ function choicesFor(
   target: OpenTarget,
   layout: Layout,
   options: FaultOptions,
+  isLastTry: boolean,
 ): readonly (readonly string[])[] {
-  const { obligation, hosts } = target;
+  const { obligation, hosts, others } = target;
+  if (isLastTry && others !== undefined && mayFailTogether(layout, options, others)) return [others];
   if (obligation.kind === 'together') return mayFailTogether(layout, options, hosts) ? [hosts] : [];
   const { singles, groups } = firstTargets(layout, options);
   if (obligation.zone !== undefined || options.by !== undefined)

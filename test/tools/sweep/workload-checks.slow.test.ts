@@ -121,6 +121,17 @@ describe('a machine that differs in a way that the scheduler does not see', () =
     expect(await answerOf({ cluster: four, setup: elsewhere(harmless) }, runs)).toEqual(['leftover-vxlan']);
   });
 
+  test('gets one although the scheduler prefers any other machine', async () => {
+    const busy = (lab: Lab) => {
+      lab.docker(
+        'docker service create -q --name other --replicas 2 --constraint node.hostname==worker4 redis',
+      );
+      slowStart(lab);
+    };
+    const options = { cluster: { managers: 3, workers: 4 }, setup: elsewhere(busy) };
+    expect(await answerOf({ ...options, faults: { kinds: ['crash'] } }, runs)).toBe('failed');
+  });
+
   test.each<[string, (lab: Lab) => void, string]>([
     ['an image', slowStart, ''],
     ['a firewall', (lab) => lab.closePort('worker4', '4789/udp'), ''],
