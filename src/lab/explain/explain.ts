@@ -73,18 +73,22 @@ export function explainIn(record: RunRecord, subject: string, catalogue: Catalog
  * @param catalogue the language of the error for an unknown subject
  */
 export function diagnose(record: RunRecord, subject: string, catalogue: Catalogue = english): Diagnosis {
-  const { since, world } = record;
-  const found = (since === undefined ? find : findInPartialRecord)(record, subject.trim());
+  const found = (record.since === undefined ? find : findInPartialRecord)(record, subject.trim());
   if (found !== undefined)
     return withRulePage(withUnsimulatedCommands(record, completed(record, subject.trim(), found)));
   const definition = explainTerm(subject.trim());
   if (definition !== undefined) return definition;
+  throw new ScenarioFailure(whyUnknown(record, subject, catalogue));
+}
+
+function whyUnknown(record: RunRecord, subject: string, catalogue: Catalogue): string {
   const name = JSON.stringify(subject);
-  throw new ScenarioFailure(
-    since === undefined
-      ? catalogue.unknownSubject(formatTime(world.now), name, catalogue.list(subjects(record), 40))
-      : catalogue.subjectBeforeLoad(formatTime(since), name),
-  );
+  if (record.since !== undefined) return catalogue.subjectBeforeLoad(formatTime(record.since), name);
+  const now = formatTime(record.world.now);
+  if (subject === 'discarded') return catalogue.noDiscardedEntry(now);
+  if (subject === 'entry') return catalogue.noOpenEntry(now);
+  if (subject === 'request' || subject === 'request route') return catalogue.noRequestYet(now);
+  return catalogue.unknownSubject(now, name, catalogue.list(subjects(record), 40));
 }
 
 /** Adds what needs no knowledge of the cause: the faults in force, and what happens next. */

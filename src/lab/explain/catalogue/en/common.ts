@@ -46,6 +46,10 @@ export const common = {
   youCanLine: (advice: string) => `You can: ${advice}`,
   unknownSubject: (time: string, subject: string, known: string) =>
     `at ${time}: there is nothing named ${subject} to explain; choose from ${known}`,
+  noDiscardedEntry: (time: string) => `at ${time}: no manager has discarded a Raft entry yet`,
+  noOpenEntry: (time: string) =>
+    `at ${time}: no manager has a Raft entry that it does not know to be committed`,
+  noRequestYet: (time: string) => `at ${time}: no request has been sent yet; send one with curl`,
   subjectBeforeLoad: (time: string, subject: string) =>
     `this world was saved by another release and cannot be replayed: only events after ${time} can be explained, and ${subject} is older or does not exist`,
   lastChangeAt: (time: string) => `The last change was committed at ${time}.`,

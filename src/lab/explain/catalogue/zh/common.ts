@@ -115,6 +115,9 @@ export const common: typeof english = {
   youCanLine: (advice) => zh`你可以：${advice}`,
   unknownSubject: (time, subject, known) =>
     zh`在 ${time}，没有名为 ${subject} 的对象可以解释；可以选择 ${known}`,
+  noDiscardedEntry: (time) => zh`在 ${time}，还没有管理节点丢弃过 Raft 条目`,
+  noOpenEntry: (time) => zh`在 ${time}，没有管理节点持有尚未确认提交的 Raft 条目`,
+  noRequestYet: (time) => zh`在 ${time}，还没有发送过请求；可以用 curl 发送一个`,
   subjectBeforeLoad: (time, subject) =>
     zh`这个世界由另一个版本保存，无法重放：只能解释 ${time} 之后的事件，而 ${subject} 更早或不存在`,
   lastChangeAt: (time) => zh`最后一次更改提交于 ${time}。`,
