@@ -7,6 +7,7 @@ import { boolean, options } from '../../lab/base/validate.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { areDefaults } from '../../tools/campaign/fault-options.ts';
+import { listedKindsIn } from '../../tools/campaign/random-run.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
 import { stackOptionsIn } from '../../tools/project/system.ts';
 import type { Deployments } from '../../tools/project/workload.ts';
@@ -220,6 +221,7 @@ class PlanTests {
     const outcome: RunOutcome = {
       ...outcomeOf(this.#nextName, verdict.checked),
       ...(options && areDefaults(options) && !hasClient(plan) && { hasDefaultFaults: true }),
+      ...(plan.faults && listedKindsIn(verdict.checked, plan.faults.options)),
     };
     this.#outcomes.push(outcome);
     if (!meetsObligations) this.runs += 1;

@@ -4,8 +4,10 @@ import { reactionTime } from '../../lab/properties/result.ts';
 import type { FaultSource } from '../../lab/session/faults/injector.ts';
 import { endOf, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import { isMutation } from '../../lab/session/plan/changes.ts';
+import { kindOf, usualName } from '../../simulation/faults/kinds.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
 import type { TestRun } from '../run/test.ts';
+import type { RunOutcome } from '../sweep/outcome.ts';
 import { withAimedRuns } from './aimed-runs.ts';
 import { areDefaults, type FaultOptions } from './fault-options.ts';
 import { type FaultWindow, type Round, randomRounds } from './fault-rounds.ts';
@@ -63,7 +65,18 @@ export async function runSeed(
   isFirst: boolean,
 ): Promise<SeedOutcome> {
   const checked = await runUnderFaults(subject, seed, options, { meetsObligations: isFirst });
-  return { ...seedOutcome(seed, checked), ...(areDefaults(options) && { hasDefaultFaults: true }) };
+  return {
+    ...seedOutcome(seed, checked),
+    ...(areDefaults(options) && { hasDefaultFaults: true }),
+    ...listedKindsIn(checked, options),
+  };
+}
+
+export function listedKindsIn({ run }: CheckedRun, { kinds }: FaultOptions): Pick<RunOutcome, 'listedKinds'> {
+  if (kinds === undefined) return {};
+  const injected = new Set(run.session.faults.schedule.faults.map(({ kind }) => kind));
+  const entries = kinds.map(kindOf).map((kind) => [usualName(kind), injected.has(kind)]);
+  return { listedKinds: Object.fromEntries(entries) };
 }
 
 /** Whether a workload took much longer than usual, and outlived the long loss of a machine other than its own. */

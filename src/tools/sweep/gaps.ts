@@ -52,6 +52,24 @@ export function unexposedAssertions(outcomes: readonly RunOutcome[]): readonly G
     }));
 }
 
+/** The kinds of fault that the user has listed, and that no run has had. */
+export function missedKinds(outcomes: readonly RunOutcome[]): readonly Gap[] {
+  if (outcomes.some(hasFailed)) return [];
+  const kinds = new Set(outcomes.flatMap(({ listedKinds = {} }) => Object.keys(listedKinds)));
+  const missed = [...kinds].filter(
+    (kind) => !outcomes.some(({ listedKinds }) => listedKinds?.[kind] === true),
+  );
+  if (missed.length === 0) return [];
+  return [
+    {
+      id: 'never-injected',
+      subject: missed.join(','),
+      message: `no run had a fault of the kind ${missed.join(' or ')}`,
+      remedy: 'try more runs, or check that the workload gives it something to hit',
+    },
+  ];
+}
+
 export function staleCounterexamples(outcomes: readonly RunOutcome[]): readonly Gap[] {
   return outcomes.filter(({ isStale }) => isStale).map(staleGap);
 }

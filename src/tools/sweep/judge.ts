@@ -7,7 +7,14 @@
 import { count } from '../../lab/base/wording.ts';
 import { addFaultCounts, type FaultCounts, noFaults } from '../run/fault-counts.ts';
 import { evidenceOf, type PropertyEvidence, type Tally, type Verdict } from './evidence.ts';
-import { type Gap, ownCaveats, staleCounterexamples, unexposedAssertions, waitsForRepair } from './gaps.ts';
+import {
+  type Gap,
+  missedKinds,
+  ownCaveats,
+  staleCounterexamples,
+  unexposedAssertions,
+  waitsForRepair,
+} from './gaps.ts';
 import { type Lack, lackOfExposure, lackOfLoss, lackOfStatement } from './lack-of-evidence.ts';
 import { openObligations } from './obligations.ts';
 import { hasFailed, type RunOutcome, type RunVerdict } from './outcome.ts';
@@ -88,7 +95,9 @@ function furtherNotes(
   // A shard does not know which obligations the others have met.
   const knowsAllFaults = isUnderFaults && isPart !== true;
   return [
-    ...(knowsAllFaults ? [...openObligations(properties), ...unexposedAssertions(outcomes)] : []),
+    ...(knowsAllFaults
+      ? [...openObligations(properties), ...unexposedAssertions(outcomes), ...missedKinds(outcomes)]
+      : []),
     ...ownCaveats(properties, outcomes),
     ...staleCounterexamples(outcomes),
     ...waitsForRepair(outcomes),

@@ -69,6 +69,8 @@ export interface RunOutcome extends WithNotSimulated {
   readonly schedule?: string;
   /** Set if the user has given no option for its random faults. */
   readonly hasDefaultFaults?: true;
+  /** The kinds of fault that the user has listed, each with whether the run had one. Absent for the default kinds. */
+  readonly listedKinds?: Readonly<Record<string, boolean>>;
   /** Absent if they were not recorded. */
   readonly faults?: FaultCounts;
   /** The commands that failed without stopping the workload, by their lines. Absent if none did. */

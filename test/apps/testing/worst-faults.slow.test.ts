@@ -170,6 +170,18 @@ describe('under fc.asyncProperty, the predicate', () => {
   });
 });
 
+test('a listed kind of fault that no plan has injected is a caveat', async () => {
+  const predicate = holds('web.running >= 1 within 2m');
+  const swarms = plans({
+    cluster: small,
+    setup: deploy(`--name web ${onWorkers}`),
+    faults: { kinds: ['crash', 'torn-write'] },
+  });
+  await predicate.assert(swarms, { seed: 1, numRuns: 2 });
+  const missed = predicate.caveats.filter(({ id }) => id === 'never-injected');
+  expect(missed.map(({ subject }) => subject)).toEqual(['torn-write']);
+});
+
 describe('an assertion that no fault has reached', () => {
   const script = (lab: Lab): void => {
     deploy('--name web --constraint node.hostname==worker1')(lab);

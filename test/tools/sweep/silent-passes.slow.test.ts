@@ -396,3 +396,10 @@ test('an assertion says that the task history has dropped a failure', async () =
   expect(await after('lab kill web worker1')).toEqual(['stale-records']);
   expect(await after('docker service update -q --force web')).toEqual([]);
 });
+
+test('a campaign says which of the listed kinds of fault it has never injected', async () => {
+  const faultKinds = ['crash', 'isolate', 'torn-write'];
+  const { code, text } = await commands.campaign([small, create(), runs], { faultKinds, verbose: false });
+  expect(code).toBe(0);
+  expect(text).toContain('no run had a fault of the kind torn-write;');
+});
