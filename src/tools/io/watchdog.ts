@@ -22,12 +22,31 @@ const name = 'swarmlabWatchdog';
 /** The worker thread. It makes the main thread call the check, whatever that thread is doing. */
 const observer = `
 const { Session } = require('node:inspector');
+const { workerData: lock } = require('node:worker_threads');
 setInterval(() => {
-  const session = new Session();
-  session.connectToMainThread();
-  session.post('Runtime.evaluate', { expression: 'globalThis.${name}?.()' }, () => session.disconnect());
+  if (Atomics.exchange(lock, 0, 1) === 1) return;
+  try {
+    const session = new Session();
+    session.connectToMainThread();
+    session.post('Runtime.evaluate', { expression: 'globalThis.${name}?.()' });
+    session.disconnect();
+  } finally {
+    Atomics.store(lock, 0, 0);
+  }
 }, ${interval});
 `;
+
+function startObserver(): Worker {
+  // The observer holds the lock while it is connected. If the process exits then, Node.js prints that it is
+  // waiting for the debugger. So the exit waits for the lock, and keeps it.
+  const lock = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+  process.on('exit', () => {
+    while (Atomics.exchange(lock, 0, 1) === 1) Atomics.wait(lock, 0, 1, 1);
+  });
+  const worker = new Worker(observer, { eval: true, execArgv: [], workerData: lock });
+  worker.unref();
+  return worker;
+}
 
 /**
  * Watches a scenario file. Call it before loading the file, whose top level may loop too.
@@ -93,6 +112,5 @@ function watch(progress: () => number, message: (stack: string | undefined) => s
     closeSync(process.stderr.fd);
     process.exit(exitCodes.failed);
   });
-  thread ??= new Worker(observer, { eval: true, execArgv: [] });
-  thread.unref();
+  thread ??= startObserver();
 }
