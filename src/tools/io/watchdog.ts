@@ -36,16 +36,18 @@ setInterval(() => {
 }, ${interval});
 `;
 
-function startObserver(): Worker {
+let hasObserver = false;
+
+function startObserver(): void {
+  if (hasObserver) return;
+  hasObserver = true;
   // The observer holds the lock while it is connected. If the process exits then, Node.js prints that it is
   // waiting for the debugger. So the exit waits for the lock, and keeps it.
   const lock = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   process.on('exit', () => {
     while (Atomics.exchange(lock, 0, 1) === 1) Atomics.wait(lock, 0, 1, 1);
   });
-  const worker = new Worker(observer, { eval: true, execArgv: [], workerData: lock });
-  worker.unref();
-  return worker;
+  new Worker(observer, { eval: true, execArgv: [], workerData: lock }).unref();
 }
 
 /**
@@ -89,8 +91,6 @@ export function stopWatching(): void {
   Reflect.deleteProperty(globalThis, name);
 }
 
-let thread: Worker | undefined;
-
 /**
  * Replaces the previous watch. A stalled run ends the process with exit code 1.
  *
@@ -112,5 +112,5 @@ function watch(progress: () => number, message: (stack: string | undefined) => s
     closeSync(process.stderr.fd);
     process.exit(exitCodes.failed);
   });
-  thread ??= startObserver();
+  startObserver();
 }
