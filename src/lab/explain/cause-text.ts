@@ -1,4 +1,5 @@
-// A cause in words: one line that names it, and sentences with the settings and rules behind it.
+// Turns a `Cause` (see observe/cause/cause.ts) into translatable messages for explanations and reports: one
+// line that names the cause, and further sentences about the settings and Swarm rules behind it.
 
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
@@ -39,7 +40,7 @@ export function causeText(cause: Cause): CauseText {
   }
   const { service, running, wanted } = cause;
   const { name, mode } = service.spec;
-  // A container that an update is stopping still runs.
+  // Omit the task count while an update stops a container: that container still counts as running.
   const isStopping = cause.kind === 'shortfall' && cause.loss?.kind === 'update' && running >= wanted;
   const summary = isJob(mode) || isStopping ? name : msg('serviceSummary', name, running, wanted);
   const [clause, ...details] = serviceParts(cause);
@@ -50,7 +51,10 @@ export function causeText(cause: Cause): CauseText {
   };
 }
 
-/** @param lostHosts the machines of its `lostNodes` */
+/**
+ * Says which service a running command waits for, and why.
+ * @param lostHosts the host names of the command's `lostNodes`
+ */
 export function waitText(
   { sender, service }: WaitingCommand,
   lostHosts: readonly string[],
@@ -135,7 +139,10 @@ function serviceParts(cause: ServiceCause): Parts {
   }
 }
 
-/** The clause is the obstacle if it is more than the usual time for a replacement, and otherwise the loss. */
+/**
+ * Describes slots without a serving task. If the replacement is merely taking its usual time, the main clause
+ * says why the old task ended (the loss). Otherwise it says what holds up the new task (the obstacle).
+ */
 function shortfallParts(cause: Shortfall & ServiceCount): Parts {
   const { names, loss, obstacle } = cause;
   const { spec } = cause.service;
@@ -143,12 +150,12 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
   const who = names.length > 3 ? quantity(names.length, 'task') : list(names);
   const n = names.length;
   const lost = loss && lossClause(loss, first);
-  const afterLoss = (clause: Message, ...details: Message[]): Parts => [
+  const obstacleFirst = (clause: Message, ...details: Message[]): Parts => [
     clause,
     ...(lost && loss.kind !== 'update' ? [msg('earlier', lost)] : []),
     ...details,
   ];
-  const lossOr = (clause: Message, ...details: Message[]): Parts =>
+  const lossFirst = (clause: Message, ...details: Message[]): Parts =>
     loss && lost
       ? [lost, ...lossDetails(loss, cause), ...(loss.times > 1 ? [] : [msg('now', clause)]), ...details]
       : [clause, ...details];
@@ -168,17 +175,17 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
     }
     case 'not restarted': {
       const { condition = 'any', maxAttempts = 0 } = spec.task.restart ?? {};
-      return afterLoss(msg('policyForbids', who, condition, maxAttempts));
+      return obstacleFirst(msg('policyForbids', who, condition, maxAttempts));
     }
     case 'not noticed':
-      return lossOr(msg('notNoticedYet'));
+      return lossFirst(msg('notNoticedYet'));
     case 'undecided':
-      return lossOr(msg('notReplacedYet', who));
+      return lossFirst(msg('notReplacedYet', who));
     case 'restart delay': {
       const clause = msg('about', who, msg('tasksAwaitDelay', n, formatDuration(obstacle.time)));
       return obstacle.time > defaultRestartDelay && (loss?.times ?? 1) < 2
-        ? afterLoss(clause)
-        : lossOr(clause);
+        ? obstacleFirst(clause)
+        : lossFirst(clause);
     }
     case 'paused':
       return [msg('containerIsPaused', first)];
@@ -192,18 +199,22 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
         obstacle.isFailing && loss?.kind !== 'update',
       );
       if (loss?.kind === 'update') return [clause, ...updateDetails(cause)];
-      return obstacle.isFailing ? [clause] : (loss?.times ?? 1) > 1 ? lossOr(clause) : afterLoss(clause);
+      return obstacle.isFailing
+        ? [clause]
+        : (loss?.times ?? 1) > 1
+          ? lossFirst(clause)
+          : obstacleFirst(clause);
     }
     case 'program starts': {
       const clause = msg('programNeedsTime', first, formatDuration(obstacle.time));
-      return afterLoss(clause, ...(cause.hasHealthCheck ? [] : [msg('readyWithoutCheck')]));
+      return obstacleFirst(clause, ...(cause.hasHealthCheck ? [] : [msg('readyWithoutCheck')]));
     }
     case 'starting':
-      return lossOr(msg('about', who, msg('tasksInState', n, msg('state', 'starting'))));
+      return lossFirst(msg('about', who, msg('tasksInState', n, msg('state', 'starting'))));
   }
 }
 
-/** All of several replicas were lost with one machine. */
+/** Adds a sentence if the service has several replicas and all of them were lost with one machine. */
 function crowdingDetails({ tasks, loss, obstacle, wanted }: Shortfall & ServiceCount): readonly Message[] {
   const [machine, other] =
     loss?.kind === 'machine' && obstacle.kind === 'not noticed'
@@ -232,7 +243,7 @@ function noNodeParts(
   return [msg('schedulerFinds', quote(error)), ...details];
 }
 
-/** The settings that limit how many tasks fit on a machine. */
+/** Describes the settings that limit how many tasks fit on a machine. */
 function demandsOf({ task: { placement, reservations }, endpoint }: ServiceSpec): readonly Message[] {
   const { memoryBytes, nanoCpus, generic } = reservations;
   const reserved = [
@@ -260,7 +271,7 @@ function outagesClause(outages: readonly Outage[]): Message {
   );
 }
 
-/** @param who the task, or its image */
+/** @param who the subject of the clause: the task, or its image */
 export function lossClause(loss: Loss, who: string | Message): Message {
   switch (loss.kind) {
     case 'machine':

@@ -12,13 +12,15 @@ export type Fix = Suggestion<Message>;
 
 export interface Diagnosis extends Omit<Explanation<Message>, 'nodes' | 'youCan' | 'suggestions'> {
   readonly nodes?: readonly NodeFindings[];
-  /** What the subject waits for. It becomes `next` only if nothing happens in a copy of the world that runs ahead. */
+  /** What the subject waits for. Used as `next` only if nothing happens when the world is simulated ahead. */
   readonly ifQuiet?: Message | undefined;
-  /** Set if nothing is wrong with its subject. */
+  /** Set if nothing is wrong with the subject. */
   readonly isWell?: true;
-  /** Set if that service is well, but was down, or has a setting that may not do what was meant. */
+  /**
+   * Set if the subject is not failing, but was down, or has a setting that may not do what the user meant.
+   */
   readonly isNoteworthy?: true;
-  /** Fixes that were verified by a trial. */
+  /** Fixes that worked when they were tried on a copy of the world. */
   readonly youCan?: readonly Fix[];
 }
 

@@ -92,12 +92,12 @@ function whyUnknown(record: RunRecord, subject: string, catalogue: Catalogue): s
   return catalogue.unknownSubject(now, name, catalogue.list(subjects(record), 40));
 }
 
-/** Adds what needs no knowledge of the cause: the faults in force, and what happens next. */
+/** Adds the parts that do not depend on the cause: the active faults, and what happens next. */
 function completed(record: RunRecord, subject: string, found: Diagnosis): Diagnosis {
   const [, placed] = /^(?:placement|why-not \S+ for) (.+)$/.exec(subject) ?? [];
   // The name of a container stands for its task.
   const focus = focusOf(record, placed ?? subject) ?? focusOf(record, found.subject);
-  // A placement that has been decided is in the past.
+  // Make no forecast for a placement that has already been decided.
   const isPast = placed !== undefined && found.nodes?.some(({ chosen }) => chosen) === true;
   return focus === undefined || isPast
     ? withFaultsInForce(record, undefined, found)
@@ -112,14 +112,15 @@ function withRulePage(explanation: Diagnosis): Diagnosis {
 }
 
 /**
- * Explains a subject in a world whose first part another release ran. The cause may lie in that part, which
- * cannot be replayed.
+ * Explains a subject in a saved world that was started by another release of swarmlab. The cause may lie in
+ * that first part of the run, which cannot be replayed.
  */
 function findInPartialRecord(record: RunRecord, subject: string): Diagnosis | undefined {
   try {
     return find(record, subject);
   } catch {
-    // The explainers assume a complete record, and may throw if its beginning is missing. A cause needs no history.
+    // The explainers may throw if the start of the record is missing. Fall back on `causeOf`, which needs no
+    // history.
     const isKnown = subject === 'leader' || record.state()?.findByName('service', subject) !== undefined;
     const cause = isKnown ? causeOf(record.swarm, { service: subject }) : undefined;
     return cause && { subject, line: causeText(cause).line, chain: [] };
@@ -231,7 +232,7 @@ function explainAlias(record: RunRecord, alias: string): Diagnosis | undefined {
   return service && another === undefined ? explainService(record, service) : undefined;
 }
 
-/** Explains a container by what `docker ps` shows of it. That of a task is explained as its task. */
+/** Explains a container by its name or ID in `docker ps`. A task's container is explained as the task. */
 function explainContainer(record: RunRecord, subject: string): Diagnosis | undefined {
   const standalone = findStandalone(record, subject);
   if (standalone !== undefined) return explainStandalone(record, standalone);

@@ -101,7 +101,7 @@ export interface Explanation<Text = string> {
   readonly waits?: Text;
   /** At most six links, oldest first. The first is something that the user did or configured. */
   readonly chain: readonly ExplanationLink<Text>[];
-  /** The faults that are in force on the machines of the chain, and are not in it. Absent if there is none. */
+  /** Active faults on the chain's machines that the chain does not mention. Absent if there are none. */
   readonly faults?: readonly ExplanationLink<Text>[];
   /** The event that relative times are measured from, such as `the crash`. */
   readonly since?: { readonly at: number; readonly what: Text };
@@ -112,7 +112,10 @@ export interface Explanation<Text = string> {
   /** For placements: what decided between the nodes that qualify. */
   readonly decidedBy?: Decider;
   readonly rule?: Rule<Text>;
-  /** What happens without further commands. For a service, task, node, container or the leader, it has happened in a copy of the world. */
+  /**
+   * What happens without further commands. For a service, task, node, container or the leader, this was
+   * observed by running a copy of the world ahead.
+   */
   readonly next?: Text;
   /** One counterfactual, verified by a trial. */
   readonly ifOnly?: Text;
@@ -133,8 +136,8 @@ export function isUserCause({ root }: Pick<ExplanationLink, 'root'>): boolean {
 }
 
 /**
- * Removes duplicate links, sorts by time and starts at the user's first cause. A long chain keeps that cause,
- * the user's last two, and the latest links.
+ * Removes duplicate links, sorts by time, and starts at the first link that the user caused. A chain longer
+ * than `maxLinks` keeps that link, the last two links that the user caused, and the latest links.
  */
 export function chainOf<Text>(links: readonly ExplanationLink<Text>[]): readonly ExplanationLink<Text>[] {
   const seen = new Set<string>();

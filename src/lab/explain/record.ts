@@ -86,11 +86,11 @@ export class RunRecord implements Watcher<SwarmTypes> {
   readonly draws: Draw[] = [];
   readonly changes: Change[] = [];
   readonly updates: RecordedUpdate[] = [];
-  /** Each with the event that settled it. */
+  /** The split votes, each with the event that settled it. */
   readonly splitVotes: (SplitVote & { readonly seq: number; readonly at: number })[] = [];
   /** The origin of each transaction that was proposed, by `TERM/INDEX` of its entry. */
   readonly proposals = new Map<string, ChangeOrigin>();
-  /** By the sequence number of a container's timer. */
+  /** The state of a container when one of its timers fired, by the sequence number of the timer event. */
   readonly containers = new Map<number, ContainerState>();
   readonly standalone: ContainerHistory;
   readonly outages: OutageHistory;
@@ -252,7 +252,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
     return event;
   }
 
-  /** The command that has given an input; undefined for any other event, and if it was not recorded. */
+  /** The command line behind an input event. Undefined for other events, and if it was not recorded. */
   senderOf({ body }: Event): Sender | undefined {
     this.#senders ??= new Map(
       this.world.journal.map(({ input, sender }) => [

@@ -1,4 +1,5 @@
-// Picks the subjects with which something is or was wrong, in a stack or in the whole swarm. The most urgent is first.
+// Lists the subjects (services, nodes, `leader`, `request`) that have or had a problem, most urgent first.
+// `lab explain` uses the list when it is asked about a stack or the whole swarm.
 
 import { isJob } from '../../simulation/model/job.ts';
 import type { Service } from '../../simulation/model/objects.ts';

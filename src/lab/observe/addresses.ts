@@ -1,4 +1,5 @@
-// The addresses that the proxies of a swarm are asked to serve. Whether they do shows only in a request.
+// Lists the web addresses ("sites") that the reverse proxies in a swarm are configured to serve, and the
+// services behind them. Only a request shows whether a proxy really serves an address.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { behaviourOf } from '../../simulation/model/images/image-behaviour.ts';
@@ -22,9 +23,9 @@ export interface Site {
   readonly address: WebAddress;
   readonly entry: string;
   readonly service: string;
-  /** The further services without which the proxy passes no request. */
+  /** Other services that the proxy needs in order to pass a request on. */
   readonly helpers?: readonly string[];
-  /** Those of them that it calls. The others only have to run, for their labels. */
+  /** The helpers that the proxy calls. The other helpers only have to run, because it reads their labels. */
   readonly authServices?: readonly string[];
   /** Why the route cannot be followed, as a clause. A request that succeeds here may then fail in reality. */
   readonly unknown?: string;
@@ -32,7 +33,7 @@ export interface Site {
 
 export type RouteFacts = Pick<Site, 'helpers' | 'authServices' | 'unknown'>;
 
-/** @param service the one that has the router */
+/** @param service the service that has the router */
 export function routeFacts(
   { definers, authServices, unread }: Resolution,
   { doubt }: ProxySettings,
@@ -61,7 +62,7 @@ export function shareNetwork(one: Spec, other: Spec): boolean {
   return one.task.networks.some(({ target }) => other.task.networks.some((each) => each.target === target));
 }
 
-/** On the entry point that a visitor would use. Empty if the proxy publishes none of them. */
+/** A router's addresses on the entry point that a client would use. Empty if the proxy publishes none. */
 export function addressesOfRouter({ matches, entryPoints }: Router, proxy: Spec): readonly WebAddress[] {
   const rank = ({ isTls, port }: EntryPoint): number =>
     isTls ? 2 + Number(port === 443) : Number(port === 80);
@@ -76,7 +77,7 @@ export function addressesOfRouter({ matches, entryPoints }: Router, proxy: Spec)
   return entry === undefined ? [] : matches.map(({ host, path }) => ({ ...entry, host, path }));
 }
 
-/** The sites to print: one for each proxy, host and path of a service. HTTP beside HTTPS usually only redirects. */
+/** Keeps one site per proxy, host, path and service. Prefers HTTPS, because HTTP then usually redirects. */
 export function distinctSites<S extends Site>(sites: readonly S[]): readonly S[] {
   return groupsOf(sites, ({ address: { host, path }, entry, service }) => [entry, host, path, service]).map(
     (alike) => alike.find(({ address }) => address.isTls) ?? alike[0],
@@ -88,7 +89,7 @@ interface WantedRoute extends RouteRule {
   readonly sites: readonly Site[];
   readonly facts: RouteFacts;
   readonly service: string;
-  /** The proxy finds fault with the labels. */
+  /** Set if the proxy rejects the service's labels. */
   readonly isRejected?: boolean;
 }
 
@@ -114,7 +115,7 @@ function wantedRoutes(swarm: Swarm): readonly WantedRoute[] {
       return { ...fixedRoute(each, entry), proxy, facts, sites };
     });
     if (name === undefined) return given;
-    // Of several proxies, a service means one that it shares a network with.
+    // A service's labels apply to the proxies that share a network with it, or to all proxies if none does.
     const meant = specs.filter(
       (spec) => shareNetwork(spec, proxy) || !proxies.some((each) => shareNetwork(spec, each)),
     );
@@ -124,7 +125,7 @@ function wantedRoutes(swarm: Swarm): readonly WantedRoute[] {
       ...labelledRoutes(product, product.settings(proxyInputOf(proxy, settings)), proxy, meant, specs),
     ];
   });
-  // What one proxy rejects may be meant for another.
+  // Drop a rejected route if the service has an accepted one: its labels may be meant for another proxy.
   const accepted = new Set(all.flatMap(({ service, isRejected }) => (isRejected ? [] : service)));
   const routes = all
     .filter(({ service, isRejected }) => !(isRejected && accepted.has(service)))
@@ -165,7 +166,7 @@ function labelledRoutes(
   });
 }
 
-/** A site responds without managers. */
+/** Recovers the specs from the running containers, because a site still responds when no manager runs. */
 function specsOfContainers({ machines, world }: Swarm): readonly Spec[] {
   const tasks = machines.flatMap(({ name }) => runningContainersOn(world, name).map(({ task }) => task));
   return groupsOf(tasks, ({ serviceId }) => serviceId).map(([{ serviceAnnotations, spec, endpoint }]) => ({
@@ -182,7 +183,10 @@ export function sitesOf(swarm: Swarm, service?: string): readonly Site[] {
   );
 }
 
-/** Undefined if no proxy has a route for its host. For another path or port, the site's service is the proxy. */
+/**
+ * Finds the site for an address. Undefined if no proxy has a route for the host. If only the path or port has
+ * no route, the site's service is the proxy itself.
+ */
 export function siteAt(swarm: Swarm, address: WebAddress): Site | undefined {
   const { host, path, port } = address;
   const all = wantedRoutes(swarm);
@@ -202,7 +206,7 @@ export function siteAt(swarm: Swarm, address: WebAddress): Site | undefined {
   return entry === undefined ? undefined : { address, entry, service: entry };
 }
 
-/** Whether a route names the host. One for any host does not make the whole internet resolve. */
+/** Whether a route names the host. Catch-all routes do not count, or every name would resolve. */
 export function isSiteHost(swarm: Swarm, host: string): boolean {
   const names = (pattern: string): boolean =>
     pattern === host || (pattern.startsWith(`${anyHost}.`) && host.endsWith(pattern.slice(1)));
@@ -218,7 +222,7 @@ export function unknownAddressText(swarm: Swarm, text: string): string {
   return `no proxy has a route for ${text}; ${remedy}`;
 }
 
-/** These services, and all that their programs need, directly or not. */
+/** Returns these services and all their direct and indirect dependencies. */
 export function withNeeds(swarm: Swarm, services: readonly string[]): readonly string[] {
   const found = new Set(services);
   for (const service of found) {
@@ -229,7 +233,7 @@ export function withNeeds(swarm: Swarm, services: readonly string[]): readonly s
   return [...found];
 }
 
-/** Those of its program in a project, or else of its image. */
+/** The dependencies of a service: from its program in a project, or else from its image. */
 function needsOf(swarm: Swarm, service: string): readonly Need[] {
   const own = servicePrograms(swarm.world).get(service)?.needs;
   if (own !== undefined) return own.services;

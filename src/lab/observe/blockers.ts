@@ -45,8 +45,8 @@ export function reachedMembers(swarm: SwarmState, host: string): readonly Member
 }
 
 /**
- * A scheduled fault or restart may lift any blocker. Looking for one reads every machine, and waits ask after every
- * event, so it comes last.
+ * Returns the blocker unless a fault or restart is scheduled, which may lift it. That test comes last,
+ * because it reads every machine and waits call this function after every event.
  */
 export function unlessScheduled(swarm: Swarm, blocker: string | undefined): string | undefined {
   return blocker === undefined || swarm.hasScheduledInputs ? undefined : blocker;
@@ -100,7 +100,7 @@ export function nodeBlocker(swarm: Swarm, name: string, wanted: NodeState): stri
 /** Why a paused update cannot reach a state: only a command resumes it. */
 export function pausedUpdateBlocker({ updateStatus, spec }: Service, wanted: string): string | undefined {
   const now = updateStatus?.state;
-  // A rollback that was to be rolled back is paused only until its updater ends (R-O91).
+  // If the rollback's failure action is `rollback`, it is paused only until its updater ends (R-O91).
   const paused =
     now === 'paused' || (now === 'rollback_paused' && spec.rollback?.failureAction !== 'rollback');
   return paused && now !== wanted ? `it is ${now}` : undefined;

@@ -118,14 +118,15 @@ export class Inspector {
     this.#countQuery();
     noteRead(swarm.world, [service]);
     const containers = ContainerTracker.of(swarm).list(service);
-    // Refuses a misspelled name.
+    // Throws if there is no such service, to catch a misspelled name.
     if (containers.length === 0 && swarm.state() !== undefined) this.#service(service);
     return aliveTasks(containers.filter(({ isHealthy }) => isHealthy));
   }
 
   /**
-   * The tasks of a service that the managers list as running, in state and desired state. That includes those of a
-   * lost machine until it is marked down, and for ever without a quorum. `alive` has what really runs.
+   * The tasks of a service whose state and desired state the managers list as running. That includes the
+   * tasks of a lost machine until it is marked down, which never happens without a quorum. `alive` returns
+   * the tasks that really run.
    */
   running(service: string): readonly TaskView[] {
     return this.tasks(service).filter(isListedAsRunning);
@@ -229,7 +230,7 @@ export function isListedAsRunning({ state, desired }: TaskView): boolean {
   return state === 'running' && desired === 'running';
 }
 
-/** By slot. */
+/** The tasks of these containers, sorted by slot. */
 export function aliveTasks(containers: readonly RunningContainer[]): readonly AliveTask[] {
   return containers
     .map(({ task, machine }) => {

@@ -1,4 +1,4 @@
-// The programs of services (`lab program`), and whether they have started.
+// Looks up the simulated programs of services (set with `lab program`), and whether they have started.
 
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -9,13 +9,13 @@ import { ContainerTracker, type RunningContainer } from './running.ts';
 
 const none: ReadonlyMap<string, ServiceProgram> = new Map();
 
-/** By the name of the service. */
+/** The programs, by service name. */
 export function servicePrograms(world: SwarmWorld): ReadonlyMap<string, ServiceProgram> {
   const config = world.configOf(registryHost);
   return (config.role === 'registry' && config.images.programs) || none;
 }
 
-/** Whether its program has finished starting. One that is about to crash at startup never has. */
+/** Whether a container's program has finished starting. False if it is about to crash at startup. */
 export function hasStarted(
   { machine, container: { lacks, startedAt, behaviour } }: Pick<RunningContainer, 'machine' | 'container'>,
   world: SwarmWorld,

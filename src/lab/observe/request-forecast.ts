@@ -1,5 +1,6 @@
-// Reads from the nodes' tables how a probe would end, without sending it. It knows only the plain cases. Wherever
-// chance or a change in progress has a say, there is no forecast, and the probe has to be sent.
+// Predicts from the nodes' routing tables how a probe (a request that measures a service) would end, without
+// sending it. Only simple cases are predicted. If the outcome depends on chance or on a change in progress,
+// the forecast is undefined, and the probe has to be sent.
 
 import { type Container, ownerOf } from '../../simulation/agent/container.ts';
 import {
@@ -33,13 +34,13 @@ import { isSteady } from '../../simulation/sim/network.ts';
 /** Probes with equal forecasts end in the same way. */
 export type Forecast =
   | { readonly kind: 'served' | 'refused' | 'unknown name' }
-  /** It is sent to a machine that is off or cut off, and times out. */
+  /** The probe is sent to a machine that is off or cut off, and times out. */
   | { readonly kind: 'lost' }
   | { readonly kind: 'no backend'; readonly hasPolled: boolean }
   /** A service gets no good answer from another. */
   | { readonly kind: 'call fails'; readonly from: string; readonly to: string; readonly cause: Forecast };
 
-/** During a slower request, too much can change. */
+/** A request that may take longer gets no forecast, because too much can change in the meantime. */
 const maxDuration = 50 * millisecond;
 
 export function forecastOf(
@@ -62,7 +63,7 @@ interface Node {
 
 interface Request {
   readonly probe: ProbeMark;
-  /** How many services it has passed. */
+  /** How many services the request has passed through. */
   readonly depth: number;
   readonly http: HttpRequest | undefined;
 }
@@ -111,7 +112,7 @@ class RouteWalk {
     return node && container && this.#call(node, container, target.to, request);
   }
 
-  /** A failure makes it retry or avoid a backend, so only success is forecast. */
+  /** Forecasts only success, because a failure makes the load balancer retry or avoid a backend. */
   #throughLoadBalancer(host: string, request: Request): Forecast | undefined {
     const [config, memory] = [this.#world.configOf(host), this.#world.stateOf(host)];
     if (config.role !== 'load-balancer' || memory?.role !== 'load-balancer') return undefined;
@@ -218,7 +219,7 @@ class RouteWalk {
     return host === undefined ? undefined : this.#forward(node, host, networkId, address, request);
   }
 
-  /** Undefined unless it is a node of a swarm, and its engine runs undisturbed. */
+  /** Undefined unless the machine is a swarm node that is up, and is neither frozen nor shutting down. */
   #nodeOf(host: string): Node | undefined {
     const memory = this.#world.stateOf(host);
     if (memory?.role !== 'node' || memory.shutdown !== undefined || !this.#isAwake(host)) return undefined;
@@ -251,7 +252,7 @@ class RouteWalk {
   }
 }
 
-/** Before that, a request makes the node join, and waits. */
+/** Whether the node has joined the gossip cluster. If not, a request makes it join, and has to wait. */
 function hasJoinedGossip({ host, agent: { network } }: Node): boolean {
   return network.members.has(host) && network.introduction === undefined;
 }

@@ -1,4 +1,5 @@
-// Describes an input that came from a command, with the words in which the user wrote it.
+// Describes a command from outside the swarm as one sentence of an explanation. If the command line was
+// recorded, the sentence quotes it as the user typed it.
 
 import { backingAt } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { Target } from '../../../simulation/cluster/traffic/requests.ts';
@@ -51,7 +52,7 @@ function requestOf(record: RunRecord, body: Event['body']): string {
   return 'spec' in call ? `${call.method} ${call.spec.name}` : call.method;
 }
 
-/** A volume on a file server is named with its export. */
+/** The name of a volume, followed by the URL of its export if it is on a file server. */
 function volumeText({ world }: RunRecord, host: string, name: string): string {
   const memory = world.stateOf(host);
   const backing = memory?.role === 'node' ? backingAt(memory, name) : undefined;
@@ -61,7 +62,7 @@ function volumeText({ world }: RunRecord, host: string, name: string): string {
 /** Formats a request target like `db` or `worker1:8080`. */
 export function addressOf(target: Target): string {
   const site = target.http?.site;
-  // A machine's name or IP address is no site.
+  // Prefer the HTTP host if it is a domain name, and not a machine name or an IP address.
   if (site !== undefined && /\.[a-z]/.test(site.host)) return `${site.host}:${site.port}`;
   if (target.kind === 'port') return `${target.host}:${target.port}`;
   return target.port === 80 ? target.to : `${target.to}:${target.port}`;

@@ -1,5 +1,5 @@
-// Turns events and committed changes into the links of a chain. Each is one sentence in the present tense
-// that starts with the actor and uses the run's actual numbers.
+// Turns events and committed changes into the links of an explanation's chain of causes. Each link is one
+// sentence in the present tense that starts with the actor and uses the run's actual numbers.
 
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { isFault, recordOf } from '../../../simulation/faults/records.ts';

@@ -141,7 +141,7 @@ export function heartbeatSilence(
   return { links: [fault.link, reconnects], isHealthy: true };
 }
 
-/** The command that has asked for a proposal, as the user wrote it. */
+/** The command that led to a Raft proposal, as the user typed it. */
 export function writtenCommand(record: RunRecord, origin: ChangeOrigin | undefined): string | undefined {
   const sender = origin && record.senderOf(inputBefore(record, origin.requested));
   return sender && senderLine(sender);

@@ -1,5 +1,7 @@
-// Explains a subject by a command that has not done what it says: it was refused, or has left a setting out. No record
-// changes then, so the subject's own history does not show it.
+// Explains a subject (such as a service or a network) by a docker command that did not do what the user
+// asked. A "remark" is recorded with such a command: an error, a warning, or an existing network that a
+// deploy skipped. What the command failed to do leaves no trace in the store, so the subject's history does
+// not show it.
 
 import type { Remark, Sender } from '../../../simulation/sim/event.ts';
 import { senderLine } from '../../observe/cause/sender.ts';
@@ -24,17 +26,18 @@ const readingCommands = new Set([
 ]);
 
 /**
- * Considers the last command that names the subject, or else the last one in the subject's own explanation.
- * Undefined if it has no remark.
+ * Finds the last command that names the subject or appears in `base`, and explains that command's remark.
+ * Undefined if it has none, or if the remark is not an error and `base` is already noteworthy.
+ * @param base the explanation of the subject without remarks, if there is one
  */
-export function explainRemark(record: RunRecord, subject: string, own?: Diagnosis): Diagnosis | undefined {
-  const inChain = new Set(own?.chain.map(({ event }) => event));
+export function explainRemark(record: RunRecord, subject: string, base?: Diagnosis): Diagnosis | undefined {
+  const inChain = new Set(base?.chain.map(({ event }) => event));
   const event = record.events.findLast(
     (each) => each.kind === 'command' && (inChain.has(each.seq) || isAbout(record, subject, each)),
   );
   const sender = event && record.senderOf(event);
   const remarks = sender?.remarks?.filter(({ at }) => at <= record.world.now) ?? [];
-  // An error comes last.
+  // Prefer a remark about the subject's network. Otherwise take the last, which is the error if there is one.
   const remark = remarks.find((each) => 'network' in each && each.network === subject) ?? remarks.at(-1);
   if (event === undefined || sender === undefined || remark === undefined) return undefined;
   const [line, sentence] = sentencesOf(sender, remark);
@@ -46,12 +49,16 @@ export function explainRemark(record: RunRecord, subject: string, own?: Diagnosi
     event: event.seq,
   };
   const links = [rootLink(record, event), link];
-  if (remark.kind === 'error' || own === undefined)
+  if (remark.kind === 'error' || base === undefined)
     return { subject, line, chain: chainOf([...namedChanges(record, remark), ...links]) };
-  return own.isNoteworthy ? undefined : { ...own, line, chain: chainOf([...own.chain, ...links]) };
+  return base.isNoteworthy ? undefined : { ...base, line, chain: chainOf([...base.chain, ...links]) };
 }
 
-/** The empty subject is the whole swarm. `docker stack deploy` is about more than its words name. */
+/**
+ * Whether a docker command that changes something concerns the subject. The empty subject is the whole swarm.
+ * The request and the remarks are searched too, because `docker stack deploy` affects objects that its
+ * arguments do not name.
+ */
 function isAbout(record: RunRecord, subject: string, event: Event): boolean {
   const call = event.body.kind === 'node.call' ? event.body.call : undefined;
   const { words = [], remarks = [] } = record.senderOf(event) ?? {};
@@ -80,7 +87,10 @@ function sentencesOf(sender: Sender, remark: Remark): readonly [line: Message, l
   ];
 }
 
-/** The last creation or removal of something that Docker's error names, such as the service that has a port. */
+/**
+ * The causes of the last creation or removal of an object that Docker's error message names, such as the
+ * service that already uses a port.
+ */
 function namedChanges(record: RunRecord, remark: Remark & { readonly at: number }): readonly ChainLink[] {
   const words = new Set(remark.kind === 'error' ? remark.text.split(/[^\w.-]+/) : []);
   const change = record.changes.findLast(({ event, at }) => {

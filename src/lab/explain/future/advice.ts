@@ -26,7 +26,7 @@ export interface Advice {
   readonly later?: readonly Input<SwarmTypes>[];
 }
 
-/** Between two commands of a fix. */
+/** The time between the two commands of a fix. */
 const pause = 30 * second;
 
 /**
@@ -66,7 +66,7 @@ export function comesTrue(
   for (const input of advice?.inputs ?? []) world.inject(input);
   world.schedule(advice?.later?.map((input) => ({ at: world.now + pause, input })) ?? []);
   let isTrue = false;
-  // Not before the first step, because the inputs have had no effect yet.
+  // Test the condition only after the first step, because the inputs have had no effect before it.
   runAhead(world, () => {
     isTrue = condition(world);
     return isTrue;
@@ -191,7 +191,7 @@ export function forceUpdate(record: RunRecord, fix: Fix, service: Service): Advi
   return changeService(record, fix, service, forced);
 }
 
-/** What `--force` does to a spec. */
+/** Changes a spec as `docker service update --force` does. */
 export function forced(spec: ServiceSpec): ServiceSpec {
   return { ...spec, task: { ...spec.task, forceUpdate: spec.task.forceUpdate + 1 } };
 }
@@ -207,7 +207,7 @@ export function forceUpdateAdvice(record: RunRecord, service: Service): Advice |
 
 /**
  * Suggests `--force` for a slot that its restart policy leaves empty, if the new task then keeps running.
- * @param repair what may have to be done first
+ * @param repair a fix to apply together with `--force`, if `--force` alone does not help
  */
 export function refillAdvice(record: RunRecord, task: Task, repair?: Advice): readonly Fix[] | undefined {
   const service = record.state()?.get('service', task.serviceId);

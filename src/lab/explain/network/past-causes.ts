@@ -1,4 +1,5 @@
-// Finds the faults or commands that made a request fail, also if they are over.
+// Finds the faults or commands that made a request fail, even if their effect is over, by replaying the run
+// without them.
 
 import { millisecond, second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
@@ -13,19 +14,22 @@ import type { Event, RunRecord } from '../record.ts';
 import { firstTestStream, isSuccess } from './network-faults.ts';
 import type { Request } from './recorded-requests.ts';
 
-/** The last failure is at the edge of its outage, which any change moves a little. So earlier requests count too. */
+/**
+ * In a replay, requests that fail up to this long before the request was sent count too. The last failure
+ * lies at the end of its outage, and any change to the run moves that end a little.
+ */
 const margin = 5 * second;
-/** Sent with the request, so that luck with the load balancer is not taken for a cure. */
+/** How many test requests a replay adds, so that a lucky choice of backend is not mistaken for a fix. */
 const companions = 12;
 /** For a request whose client has set no timeout. */
 const defaultTimeout = 5 * second;
 
-/** What replays say about a request. */
+/** The causes of a failed request, as found by replays. */
 export interface PastCauses extends Pick<Diagnosis, 'rule' | 'ifOnly'> {
-  /** Oldest first. Empty if the request fails without the faults and commands that were tried, too. */
+  /** Oldest first. Empty if the request still fails without the faults and commands that were tried. */
   readonly chain: readonly ChainLink[];
   /**
-   * Undefined without a cause.
+   * Builds the summary line. Undefined if no cause was found.
    * @param outcome the start of the line
    * @param isOver whether the request would succeed now
    */

@@ -1,4 +1,4 @@
-// Explains a port: which service publishes it and how, or why none does.
+// Answers `lab explain PORT`: which service publishes the port and how, or why no service does.
 
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
@@ -9,7 +9,10 @@ import { chainOf } from '../explanation.ts';
 import { list } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 
-/** @param subject such as `8080`, `:8080`, `53/udp` or `port 8080`. If its service has a problem, that is the answer */
+/**
+ * Explains a port. If the service that publishes it has a problem, explains that service instead.
+ * @param subject such as `8080`, `:8080`, `53/udp` or `port 8080`; for anything else the result is undefined
+ */
 export function explainPort(
   record: RunRecord,
   subject: string,
@@ -18,8 +21,8 @@ export function explainPort(
   const [, number, protocol = 'tcp'] = /^(?:port |:)?(\d{1,5})(?:\/(tcp|udp|sctp))?$/.exec(subject) ?? [];
   if (number === undefined) return undefined;
   const publisher = publisherOf(record, Number(number), protocol);
-  const own = publisher && explainService(publisher);
-  if (own !== undefined && !own.isWell) return own;
+  const ofService = publisher && explainService(publisher);
+  if (ofService !== undefined && !ofService.isWell) return ofService;
   const { clause, chain } = publication(record, Number(number), protocol);
   return { subject, line: msg('because', `${number}/${protocol}`, clause), chain, isWell: true };
 }
@@ -35,7 +38,11 @@ function entryOf({ endpoint }: Service, port: number, protocol: string) {
   return endpoint?.ports.find((each) => each.publishedPort === port && each.protocol === protocol);
 }
 
-/** If no service publishes the port, the one that comes nearest: by another protocol, as its target, or in the past. */
+/**
+ * Says which service publishes a port, with the causes of the last change to its ports. If there is none,
+ * names a service that publishes the number with another protocol or has it as a target port. Failing that,
+ * says whether the port was published earlier.
+ */
 export function publication(
   record: RunRecord,
   port: number,
@@ -70,9 +77,9 @@ export function publication(
     .find(({ endpoint }) =>
       endpoint?.ports.some((each) => each.publishedPort === port || each.targetPort === port),
     );
-  const has = (service: Service | undefined) =>
+  const publishes = (service: Service | undefined) =>
     service !== undefined && entryOf(service, port, protocol) !== undefined;
-  const dropped = lastPortChange((before, after) => has(before) && !has(after));
+  const dropped = lastPortChange((before, after) => publishes(before) && !publishes(after));
   if (near === undefined)
     return { clause: msg('notPublished', name, dropped !== undefined), chain: dropped ?? [] };
   const ports = (near.endpoint?.ports ?? []).map((each) => `${each.publishedPort}/${each.protocol}`);

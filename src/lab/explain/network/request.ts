@@ -41,7 +41,7 @@ export function explainRequest(record: RunRecord): Diagnosis | undefined {
   return explainIdle(record, request) ?? explainOutcome(record, request);
 }
 
-/** A 404 is an answer, unless it comes from a proxy without a route. */
+/** Whether a request failed. A 404 counts as a failure only if it comes from a proxy without a route. */
 export function hasFailed(record: RunRecord, request: Request): boolean {
   const { ending } = request;
   const isNotFound = ending.kind === 'response' && ending.status === 404;
@@ -168,7 +168,7 @@ function explainClosedPort(
   return { line: fitLine(msg('because', outcome, clause), msg('sentence', clause)), chain };
 }
 
-/** Undefined unless the machine that was asked was down, and still is for the same reason. */
+/** Explains a request to a machine that was down. Undefined unless it is still down for the same reason. */
 function explainOutage(
   { record, request: { target, ended } }: Incident,
   outcome: Message,
@@ -182,7 +182,7 @@ function explainOutage(
   };
 }
 
-/** By the state of its service while that lasts, and otherwise by replays. */
+/** Explains a failure by the service's problem if that persists, and otherwise by replaying the run. */
 function explainByService(incident: Incident, service: Service | undefined, outcome: Message): Diagnosis {
   const { past, request } = incident;
   const retry = incident.retry();
@@ -193,7 +193,8 @@ function explainByService(incident: Incident, service: Service | undefined, outc
     return { ...lasting, subject: 'request', line };
   }
   const { line, chain, ...notes } = pastCausesOf(past, request, trouble?.chain);
-  // A task that is missing elsewhere does not make a request time out.
+  // For a timeout, cite the service's problem only if it shares a cause that the replays found: a task that
+  // is missing elsewhere does not make a request time out.
   const isRelated =
     chain.length === 0 ||
     request.ending.kind !== 'silent' ||
@@ -237,7 +238,7 @@ function chainAround(
   return chainOf([...causes, ...details, ...own].filter((link) => kept.has(link)));
 }
 
-/** Names the hop, and adds what was wrong with the service or the network there. */
+/** Names the hop at which the request failed, and adds what was wrong with the service or network there. */
 function explainHop(
   incident: Incident,
   { hop, reason, links, rule }: BrokenHop,
@@ -264,7 +265,7 @@ function explainHop(
   };
 }
 
-/** A name that does not resolve because nothing has it, or because a standalone container is involved. */
+/** Explains a failed DNS lookup if nothing has the name, or if a standalone container is involved. */
 function explainUnknownName(
   record: RunRecord,
   { ending, target }: Request,
@@ -297,7 +298,7 @@ function explainUnknownName(
   return own.some((id) => theirs.includes(id)) ? undefined : because(msg('shareNoNamedNetwork'));
 }
 
-/** Whether a name is or was that of a task's container, a hostname, an alias, or that of a removed service. */
+/** Whether a name ever belonged to a service or a container, as its name, short ID, hostname or alias. */
 function isAnyName(record: RunRecord, dnsName: string): boolean {
   const [name = ''] = dnsName
     .toLowerCase()

@@ -66,7 +66,7 @@ export function explainNode(record: RunRecord, host: string): Diagnosis | undefi
   }
   switch (node.status.state) {
     case 'down':
-      // The missed heartbeats are only the effect of the restarts.
+      // Blame the failing manager: the missed heartbeats are only the effect of its restarts.
       if (outage?.state === 'failing')
         return { ...explainDown(record, host, node, stateChange), line: msg('downAsManagerFails', host) };
       return (
@@ -91,7 +91,7 @@ function explainUnnoticed(
   const grace = currentGrace(record, node);
   const advice = restoreAdvice(record, [host]);
   if (record.leader() === undefined) {
-    // What brings back a leader need not bring back this machine.
+    // Drop the advice for the leader: restoring a leader does not necessarily restore this machine.
     const { youCan: _, ...vacancy } = explainLeader(record);
     return {
       ...vacancy,
@@ -290,7 +290,7 @@ function explainReady(record: RunRecord, host: string, node: Node, stateChange: 
   };
 }
 
-/** The causes of a node's change. If the node is back from being down, they begin with why it was. */
+/** The causes of a node's change. If the node has come back up, they begin with why it went down. */
 export function returnLinks(record: RunRecord, change: Change<'node'>): readonly ChainLink[] {
   const { event } = change;
   const links = causesOf(record, change);

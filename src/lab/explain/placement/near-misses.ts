@@ -1,4 +1,4 @@
-// Explains and corrects a constraint or preference that matches no node, but nearly does.
+// Explains and corrects a likely typo in a placement constraint or preference that matches no node.
 
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
@@ -11,15 +11,15 @@ import { branchOf } from './decision.ts';
 import { changeTask } from './remedies.ts';
 
 export interface NearMiss {
-  /** As the user wrote it. */
+  /** The constraint or preference as the user wrote it. */
   readonly written: string;
-  /** What the scheduler makes of it. */
+  /** Says how the scheduler treats it. */
   readonly sentence: Message;
-  /** Undefined if no node shows what was meant. */
+  /** Undefined if no node has a similar label or attribute. */
   readonly correction?: Advice | undefined;
 }
 
-/** The first constraint that no node meets because of a slip. The correction covers all such constraints. */
+/** The first constraint that no node meets because of a typo. The correction covers all such constraints. */
 export function missedConstraint(record: RunRecord, service: Service): NearMiss | undefined {
   const nodes = record.state()?.list('node') ?? [];
   const { constraints } = service.spec.task.placement;

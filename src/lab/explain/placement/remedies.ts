@@ -69,7 +69,7 @@ function closestNode(
   return found;
 }
 
-/** A service that has run with a volume or a folder must stay with its files. */
+/** If the service has run with a writable volume or bind mount, keeps only the nodes that have its files. */
 function withData(record: RunRecord, { id, spec }: Service, nodes: readonly Node[]): readonly Node[] {
   const tasks = record.state()?.tasksOfService(id) ?? [];
   const used = tasks.flatMap(({ nodeId, status }) => (status.container === undefined ? [] : nodeId));

@@ -1,4 +1,4 @@
-// Explains an entry that a leader appended and another leader overwrote, back to the command that it came from.
+// Explains a Raft log entry that one leader appended and another overwrote, and traces it to its command.
 
 import { commandOfEntry } from '../../observe/raft/entry-command.ts';
 import { msg } from '../catalogue/message.ts';
@@ -11,7 +11,7 @@ import type { RunRecord } from '../record.ts';
 import { raftNotes } from './raft-facts.ts';
 
 /**
- * Explains the last discarded entry, one from a command if there is any.
+ * Explains the last discarded entry. Among entries discarded together, prefers one that came from a command.
  * @param name considers only commands about the object of this name
  */
 export function explainDiscarded(record: RunRecord, name?: string): Diagnosis | undefined {

@@ -72,7 +72,7 @@ export function explainLeader(record: RunRecord): Diagnosis {
   };
 }
 
-/** A split vote is the cause only while the managers could elect a leader. */
+/** Explains why there is no leader. Blames a split vote only if the managers could elect a leader. */
 function explainVacancy(record: RunRecord): Diagnosis {
   const general = explainNoLeader(record);
   return (general.rule?.reference === 'R-R3' && explainOpenSplit(record, 'leader')) || general;
@@ -150,7 +150,7 @@ function describeElection(
   return [withLongOutage(record, won, managers, withFailedVotes(record, election, explanation)), because];
 }
 
-/** The longest election timeout. It alone cannot account for a longer time without a leader. */
+/** The longest election timeout. A longer time without a leader must have another cause. */
 const maxTimeout = 2 * SWARM_CONFIG.electionTimeout * second;
 
 /** If the election has ended a longer outage, starts the chain at its cause and gives its whole length. */
@@ -285,7 +285,7 @@ function explainHigherTerm(
   const hosts = [disruptor ?? won.host, previous.host];
   const fault = cut ?? faultAround(record, hosts, record.eventOf(deposed.seq));
   const from = cut?.event.seq ?? previous.seq;
-  // It continues to campaign after the repair, until the connections have recovered (R-R232).
+  // The disruptor keeps campaigning after the repair, until the connections have recovered (R-R232).
   const failedCampaigns = disruptor === undefined ? [] : campaignsOf(record, disruptor, from, deposed.seq);
   const [first] = failedCampaigns;
   const timers = failedCampaigns.slice(-5).map(({ timeout }) => timeout);

@@ -1,4 +1,4 @@
-// Explains an entry that a manager has in its log, and does not know to be committed.
+// Explains an "open" Raft entry: one that a manager has in its log, but does not know to be committed.
 
 import { committedThrough } from '../../observe/raft/commitment.ts';
 import { commandOfEntry } from '../../observe/raft/entry-command.ts';
@@ -11,7 +11,7 @@ import { quote } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 
 /**
- * Explains the newest such entry, one from a command if there is any.
+ * Explains the newest open entry that came from a command, or else the newest open entry.
  * @param name considers only commands about the object of this name
  */
 export function explainOpenEntry(record: RunRecord, name?: string): Diagnosis | undefined {

@@ -166,7 +166,7 @@ function silenceLinks(silent: readonly SilentManager[]): ChainLink[] {
   ];
 }
 
-/** A manager that was added after another was lost, and so has raised the quorum. */
+/** Reports a manager that was added after another was lost, and so has raised the quorum. */
 function replacementLinks(record: RunRecord, { silent: [lost], members }: ManagerReach): ChainLink[] {
   const added = record
     .changesOf('node')

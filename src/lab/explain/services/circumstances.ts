@@ -1,5 +1,5 @@
-// What is worth knowing about a service that has converged: how its tasks are spread, which paused nodes were
-// skipped, whether it was down on the way, and whether its newest task has left data behind.
+// Adds background to the explanation of a converged service: how its tasks are spread, which paused nodes
+// were skipped, whether it was down on the way, and whether its newest task started without the old data.
 
 import { backingAt } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -120,7 +120,7 @@ function outageLinks(record: RunRecord, task: Task): readonly ChainLink[] {
   return [];
 }
 
-/** The volume of the newest task that lacks its predecessor's data: it is on another node, or it is anonymous. */
+/** Reports if the newest task lacks its predecessor's data: the volume is on another node, or anonymous. */
 export function volumeLinks(record: RunRecord, running: readonly Task[]): readonly ChainLink[] {
   const started = lastReaching(record, running, TaskState.Running);
   const task = running.find(({ id }) => id === started?.event.id);
@@ -158,7 +158,7 @@ export function volumeLinks(record: RunRecord, running: readonly Task[]): readon
         msg('otherLocalVolume', host, name, mounted?.source ?? volume.source, previousHost),
       ),
     ];
-  // The image may declare it.
+  // Read the container's mounts, because the image may declare an anonymous volume that the spec lacks.
   const anonymous = containerOf(record.world, host, task.id)?.mounts.find(
     ({ type, target }) =>
       type === 'volume' &&

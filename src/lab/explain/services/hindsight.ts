@@ -1,4 +1,6 @@
-// Why a user may ask about a service that is well: it was down, a preference has no effect, or a name is ambiguous.
+// Extends the explanation of a service that is healthy now with the likely reason for the user's question:
+// the service was down earlier, its newest task lacks the old data, a placement preference has no effect, its
+// name is ambiguous, or a task was replaced. An "outage" is a period in which no container was healthy.
 
 import type { Service } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
@@ -20,8 +22,8 @@ import { findTask } from '../tasks/task.ts';
 import type { Outage } from './outage-history.ts';
 
 /**
- * @param well the diagnosis of the present, which has found nothing wrong
- * @param dataLinks the links to data that the newest task lacks
+ * @param well the diagnosis of the current state, which found nothing wrong
+ * @param dataLinks the links that report data which the newest task lacks
  */
 export function withHindsight(
   record: RunRecord,
@@ -80,7 +82,10 @@ export function withHindsight(
   };
 }
 
-/** Names the last fault or command of a chain. Without one, the state of the old task tells why it has ended. */
+/**
+ * Builds a summary line that blames the last fault in the chain, or else the command that starts the chain.
+ * If there is neither, the line says why the replaced task ended.
+ */
 function lineWithRoot(
   record: RunRecord,
   summary: Message,
@@ -101,7 +106,7 @@ function lineWithRoot(
   );
 }
 
-/** The gap of a stop-first update does not count: the service's definition asks for it. */
+/** The service's last finished outage. Skips the gap of a stop-first update, which the spec asks for. */
 export function lastOutageOf(record: RunRecord, { id }: Service): Outage | undefined {
   const isUpdateGap = ({ start, end }: Outage) =>
     record.updates.some(
@@ -125,7 +130,10 @@ function outageCauses(record: RunRecord, { start: { event, task }, end }: Outage
   return ended === undefined ? originLinks(record, event) : causesOf(record, ended);
 }
 
-/** If the outage began on a machine that had all of several replicas. It is dated at the end, where a chain keeps it. */
+/**
+ * Reports that all of several replicas were on the machine where the outage began. The link is dated at the
+ * end of the outage, because `chainOf` keeps the latest links when it shortens a chain.
+ */
 function crowdingLinks(record: RunRecord, { start: { event, task }, end }: Outage): readonly ChainLink[] {
   const before = stateOf(record.worldAfter(event.seq))?.tasksOfService(task.serviceId) ?? [];
   const mode = record.state()?.get('service', task.serviceId)?.spec.mode;
@@ -134,7 +142,7 @@ function crowdingLinks(record: RunRecord, { start: { event, task }, end }: Outag
   return [linkAt(end.event, 'scheduler', msg('allWereOn', record.nodeName(task.nodeId), mode.replicas))];
 }
 
-/** If a chain has the return of a node, why that node was away. */
+/** For each node that comes back up in the chain, the faults or commands that took it down and back up. */
 function absenceLinks(record: RunRecord, { chain }: Diagnosis): readonly ChainLink[] {
   return record
     .changesOf('node')

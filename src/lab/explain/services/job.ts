@@ -70,7 +70,7 @@ export function explainJob(record: RunRecord, service: Service): Diagnosis {
   };
 }
 
-/** The last creation of a task whose predecessor another leader had left as it ended. */
+/** Finds the last task that a leader created in a slot whose previous change came from another leader. */
 function rerunOf(record: RunRecord, tasks: readonly Task[]): Change<'task'> | undefined {
   const changes = record.changesOf('task').filter(({ event }) => tasks.some(({ id }) => id === event.id));
   return changes.findLast(({ event, host }, i) => {

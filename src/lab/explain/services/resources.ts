@@ -1,4 +1,5 @@
-// Explains what tasks use: on which nodes an overlay network or a volume exists, and where a config or secret is mounted.
+// Answers `lab explain NAME` for the resources that tasks use: on which nodes an overlay network or a volume
+// exists, and where a config or secret (a "file") is mounted.
 
 import { swarmNetworksOnNode } from '../../../simulation/agent/network/network.ts';
 import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
@@ -28,7 +29,7 @@ export function explainResource(record: RunRecord, name: string): Diagnosis | un
     : (explainRemovedFile(record, name) ?? explainVolume(record, name));
 }
 
-/** A config or secret that was removed, and the services whose current or previous definition still has it. */
+/** Explains a removed config or secret, and names the services whose current or previous spec uses it. */
 function explainRemovedFile(record: RunRecord, name: string): Diagnosis | undefined {
   const removed = [...record.changesOf('secret'), ...record.changesOf('config')].findLast(
     ({ event }) => event.action === 'remove' && event.before.spec.name === name,
@@ -51,7 +52,7 @@ function explainRemovedFile(record: RunRecord, name: string): Diagnosis | undefi
   };
 }
 
-/** On which machines a volume exists, and which of the copies have data or are in use. */
+/** Explains on which machines a volume exists, and which of these copies have data or are in use. */
 function explainVolume(record: RunRecord, name: string): Diagnosis | undefined {
   const { world, swarm } = record;
   const copies = world.hostNames().flatMap((host) => {

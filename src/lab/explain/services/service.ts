@@ -1,4 +1,6 @@
-// Explains why a service is not running all its tasks or, if it is, the outcome of its last update.
+// Answers `lab explain SERVICE`: why the service is not running all its tasks or, if it is, how its last
+// update ended. `serviceCause` finds the cause in the current state. This file adds the history from the
+// run's record, as a chain of events that led to the cause, and suggests fixes.
 
 import { isJob } from '../../../simulation/model/job.ts';
 import { setLabel } from '../../../simulation/model/labels.ts';
@@ -36,12 +38,13 @@ import { sharedMount, surpriseOf } from './surprises.ts';
 import { explainUpdate, isCausedByUpdate } from './update.ts';
 
 export function explainService(record: RunRecord, service: Service): Diagnosis {
-  const found = explainTasks(record, service);
-  const surprise = found.isWell ? surpriseOf(record, service) : sharedMount(record, service);
-  if (surprise === undefined) return found;
-  const chain = chainOf([...found.chain, ...surprise.links]);
-  if (!found.isWell || found.isNoteworthy) return { ...found, chain };
-  return { ...found, chain, line: msg('because', service.spec.name, surprise.clause), isNoteworthy: true };
+  const diagnosis = explainTasks(record, service);
+  const surprise = diagnosis.isWell ? surpriseOf(record, service) : sharedMount(record, service);
+  if (surprise === undefined) return diagnosis;
+  const chain = chainOf([...diagnosis.chain, ...surprise.links]);
+  if (!diagnosis.isWell || diagnosis.isNoteworthy) return { ...diagnosis, chain };
+  const line = msg('because', service.spec.name, surprise.clause);
+  return { ...diagnosis, chain, line, isNoteworthy: true };
 }
 
 function explainTasks(record: RunRecord, service: Service): Diagnosis {
@@ -62,9 +65,9 @@ function explainTasks(record: RunRecord, service: Service): Diagnosis {
   const summary = msg('serviceSummary', name, cause.running, cause.wanted);
   const running = reported.filter((task) => isContainerRunning(record, task));
   const isLost = cause.kind === 'shortfall' && cause.obstacle.kind === 'not noticed';
-  const found =
-    (isLost ? undefined : explainEngineBug(record, service)) ?? historyOf(record, cause, summary, running);
-  if (found !== undefined) return found;
+  const problem =
+    (isLost ? undefined : explainEngineBug(record, service)) ?? explainCause(record, cause, summary, running);
+  if (problem !== undefined) return problem;
   if (tasks.length !== cause.wanted && cause.kind !== 'surplus')
     return explainNotReconciled(record, service, summary, cause.wanted - tasks.length);
   const present =
@@ -81,8 +84,8 @@ function explainTasks(record: RunRecord, service: Service): Diagnosis {
     : present;
 }
 
-/** The cause with the history that led to it. Undefined for a cause that may be no trouble. */
-function historyOf(
+/** Explains a cause with the history that led to it. Undefined if the cause may be harmless. */
+function explainCause(
   record: RunRecord,
   cause: ServiceCause,
   summary: Message,
@@ -99,13 +102,14 @@ function historyOf(
       obstacle.kind !== 'not noticed' &&
       (isUpdating(record, service) || isCausedByUpdate(record, service, tasks));
     const ofUpdate = isOfUpdate ? update() : undefined;
-    // While an update goes on or has completed, its own line says why it has not stopped for these tasks.
+    // Keep the update's line, which says why these tasks did not stop it, unless failing tasks have stopped
+    // it.
     if (ofUpdate !== undefined)
       return isFailing(cause) && isStopped(service)
         ? { ...ofUpdate, line: stoppedLine(record, cause) }
         : ofUpdate;
     const why = { chain: [], ...explainTask(record, findTask(record, tasks[0].id)), subject: name };
-    // Only the history shows a node that has lost a label.
+    // Search the history for a node that has lost a label, which the current state cannot show.
     const lost =
       obstacle.kind === 'no node' && obstacle.outages.length === 0 ? lostNodeOf(record, tasks[0]) : undefined;
     if (lost === undefined) return { ...why, line };
@@ -142,7 +146,7 @@ function withLinks(diagnosis: Diagnosis | undefined, links: readonly ChainLink[]
   return diagnosis && { ...diagnosis, chain: chainOf([...diagnosis.chain, ...links]) };
 }
 
-/** A container still runs although the managers have given up its task. */
+/** Explains a container that still runs although the managers have given up its task. */
 function explainLeftover(
   record: RunRecord,
   name: string,
@@ -176,7 +180,7 @@ function isUpToDate({ updateStatus }: Service): boolean {
   return updateStatus === undefined || updateStatus.state === 'completed';
 }
 
-/** The service wants no tasks: it is scaled to 0, or it is global and no node qualifies. */
+/** Explains a service that wants no tasks: it is scaled to 0, or it is global and no node qualifies. */
 function explainNoTasks(record: RunRecord, service: Service): Omit<Diagnosis, 'line'> {
   const { name, mode } = service.spec;
   if (mode.kind === 'global') return explainGlobalService(record, service);
@@ -202,7 +206,7 @@ function explainNoTasks(record: RunRecord, service: Service): Omit<Diagnosis, 'l
   };
 }
 
-/** All tasks are running, but one of them is in a crash loop. */
+/** Explains a service whose tasks are all running, if one of them is in a crash loop. */
 function explainCrashLoops(record: RunRecord, name: string, summary: Message, running: readonly Task[]) {
   for (const task of running) {
     const loop = explainCrashLoop(record, task);
@@ -218,7 +222,7 @@ function explainCrashLoops(record: RunRecord, name: string, summary: Message, ru
   return undefined;
 }
 
-/** The service was just created or changed, and the orchestrator has not created or removed its tasks yet. */
+/** Explains a new or changed service whose tasks the orchestrator has not yet created or removed. */
 function explainNotReconciled(
   record: RunRecord,
   service: Service,
@@ -237,14 +241,14 @@ function explainNotReconciled(
   };
 }
 
-/** The service has converged. */
+/** Explains a converged service by the last change to its tasks. */
 function explainConverged(
   record: RunRecord,
   service: Service,
   summary: Message,
   running: readonly Task[],
 ): Diagnosis {
-  // What happens to a task of the history says nothing about those that run.
+  // Skip changes to tasks that had already ended: they say nothing about the running tasks.
   const isRelevant = ({ event }: Change<'task'>) => {
     const { serviceId, status } = event.action === 'create' ? event.after : event.before;
     return serviceId === service.id && !isTerminal(status.state);
@@ -292,8 +296,8 @@ function specLinksOf(record: RunRecord, { event }: Change<'task'>): readonly Cha
 }
 
 /**
- * A start-first update paused or ended silently, and left several tasks in a slot. Nothing reconciles that until the next
- * update.
+ * Explains several running tasks in one slot, left by a start-first update that paused or ended silently.
+ * Swarm does not remove the extra task until the next update.
  */
 function explainDuplicateSlot(
   record: RunRecord,

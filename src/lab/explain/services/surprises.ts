@@ -1,4 +1,5 @@
-// What a service that is well has done, or has not done, against its owner's likely expectation.
+// Finds "surprises" for the explanation of a service: things that Swarm did by design, but that the user
+// probably did not expect, such as leaving a new node empty or ignoring changed volume options.
 
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
@@ -21,7 +22,7 @@ export interface Surprise {
   readonly links: readonly ChainLink[];
 }
 
-/** The most serious one. */
+/** Returns the most serious surprise, if there is any. */
 export function surpriseOf(record: RunRecord, service: Service): Surprise | undefined {
   const running = record.state()?.tasksOfService(service.id).filter(shouldRun) ?? [];
   return (
@@ -33,7 +34,7 @@ export function surpriseOf(record: RunRecord, service: Service): Surprise | unde
   );
 }
 
-/** A task was started beside its predecessor on one machine, and both may write to the same files. */
+/** Detects a start-first update that ran the old and the new task on one machine, with a writable volume. */
 export function sharedMount(record: RunRecord, { id, spec }: Service): Surprise | undefined {
   const mount = spec.task.container.mounts.find(
     ({ type, source, readOnly }) => type === 'volume' && source !== '' && !readOnly,
@@ -58,7 +59,7 @@ export function sharedMount(record: RunRecord, { id, spec }: Service): Surprise 
   return { clause: msg('sharedMount', mount.source), links: [linkAt(started, 'agent', sentence)] };
 }
 
-/** An engine creates a volume once. */
+/** Detects a mount whose volume options were ignored, because the engine had already created the volume. */
 export function oldVolume(record: RunRecord, running: readonly Task[]): Surprise | undefined {
   for (const task of running) {
     const host = record.nodeName(task.nodeId);
@@ -75,7 +76,7 @@ export function oldVolume(record: RunRecord, running: readonly Task[]): Surprise
   return undefined;
 }
 
-/** The last change of the definition has left all tasks as they were. */
+/** Detects that the last change of the service's spec replaced no task. */
 function changeInPlace(record: RunRecord, { id, spec, previousSpec }: Service): Surprise | undefined {
   const change = record.changes.findLast(({ event }) =>
     event.kind === 'task'
@@ -88,12 +89,12 @@ function changeInPlace(record: RunRecord, { id, spec, previousSpec }: Service): 
   const settings = previousSpec === undefined ? [] : changedSettings(previousSpec, spec);
   if (change?.event.kind !== 'service' || settings.length === 0 || settings.includes('replicas'))
     return undefined;
-  // An update that only stops a surplus task creates none.
+  // Rule out that an updater ran: an update that only stops a surplus task creates no task either.
   if (record.updates.some(({ at, update }) => update.service.id === id && at >= change.at)) return undefined;
   return { clause: msg('changedInPlace', list(settings, 2)), links: causesOf(record, change) };
 }
 
-/** A node has none of the tasks although another has several, because it became available after they were placed. */
+/** Detects a node with no task while another has several, because it became available after the placement. */
 function emptyNode(record: RunRecord, running: readonly Task[], service: Service): Surprise | undefined {
   const used = new Set(running.map(({ nodeId }) => nodeId));
   const placed = lastReaching(record, running, TaskState.Assigned);
@@ -114,7 +115,7 @@ function emptyNode(record: RunRecord, running: readonly Task[], service: Service
   return { clause: msg('staysEmpty', host), links: [...returnLinks(record, change), link] };
 }
 
-/** A preference excludes no node: those without its label are one more group. */
+/** Detects tasks on nodes without the spread label. Such nodes are not excluded, but form one more group. */
 function unlabelledGroup(
   record: RunRecord,
   running: readonly Task[],

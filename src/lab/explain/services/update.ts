@@ -24,7 +24,10 @@ interface UpdateProgress {
   readonly seen: RecordedUpdate;
   readonly slots: number;
   readonly counted: number;
-  /** The changes in which its tasks failed or were rejected, oldest first. Of those that a later fault or command caused, only the counted ones. */
+  /**
+   * The changes in which the update's tasks failed or were rejected, oldest first. A failure that a later
+   * fault or command caused is included only if the updater counted it.
+   */
   readonly crashes: readonly Change<'task'>[];
   readonly ratio: number;
   readonly limit: number;
@@ -390,7 +393,7 @@ function explainStopped(
   };
 }
 
-/** How far the update had come before the first failure, if that is beyond its first batch. */
+/** Reports how many tasks the update had created before the first failure, if more than its first batch. */
 function headStartLinks(
   record: RunRecord,
   { seen: { update }, crashes, slots }: UpdateProgress,

@@ -1,5 +1,6 @@
-// Names the cause of what is wrong with a service, from the world at one moment. For an earlier time, pass the world of
-// that time.
+// Determines why a service is unhealthy, or why the managers have no quorum, for explanations and reports. It
+// reads only the current state, not the history: to ask about an earlier time, pass the world of that time.
+// cause.ts defines the results, and slots.ts examines the individual slots.
 
 import { hangs } from '../../../simulation/agent/network/serve.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
@@ -35,29 +36,32 @@ import {
 export interface Question {
   /** Absent for a question about the managers. */
   readonly service?: string | undefined;
-  /** What was found wanting. Default: the number of its tasks. */
+  /** Which aspect of the service failed a check. Default: the number of its tasks. */
   readonly about?: 'data' | 'update' | 'requests' | 'surplus' | undefined;
   /** How many tasks were expected at least. */
   readonly atLeast?: number | undefined;
 }
 
-/** Undefined if the managers have a quorum, and there is no such service. */
+/** Picks the service's cause or the lost quorum. Undefined if there is a quorum and no such service. */
 export function causeOf(swarm: SwarmState, question: Question): Cause | undefined {
   const state = swarm.state();
   const service = state?.findByName('service', question.service ?? '');
-  const own = state && service && serviceCause({ swarm, state, service }, question);
-  // Without a quorum no task is replaced. What is wrong for another reason stays so with a quorum too.
+  const ofService = state && service && serviceCause({ swarm, state, service }, question);
+  // Without a quorum no task is replaced, so blame the quorum, unless the problem would remain with a quorum.
   const needsManagers =
-    own === undefined || own.kind === 'updating' || (own.kind === 'shortfall' && !isBlocked(own));
+    ofService === undefined ||
+    ofService.kind === 'updating' ||
+    (ofService.kind === 'shortfall' && !isBlocked(ofService));
   const quorum = needsManagers ? quorumCause(swarm) : undefined;
-  // An election only delays the replacement of a task that is gone.
+  // During an election, report the lost task instead: the election only delays its replacement.
   const isElection = quorum?.votes === undefined && quorum?.locked.length === 0;
-  return isElection && own?.kind === 'shortfall' ? own : (quorum ?? own);
+  return isElection && ofService?.kind === 'shortfall' ? ofService : (quorum ?? ofService);
 }
 
 /**
- * The first cause among the services that some words name, or that run on the machines that they name. It is for a
- * check or a command that does not say what it is about. Undefined if all of those are well.
+ * Finds a cause for a check or command that does not state its subject. Examines the services named in
+ * `words` or, if there are none, the services with tasks on the machines named there. Returns the first
+ * problem, or else a lost quorum, or else undefined.
  */
 export function causeAmong(swarm: SwarmState, words: readonly string[]): Cause | undefined {
   const state = swarm.state();
@@ -76,6 +80,7 @@ export function causeAmong(swarm: SwarmState, words: readonly string[]): Cause |
   return causes.find(isTrouble) ?? quorumCause(swarm);
 }
 
+/** Returns the first cause that applies to a service, or `unknown`. It does not consider the quorum. */
 export function serviceCause(scope: ServiceScope, { about, atLeast = 1 }: Question = {}): ServiceCause {
   const { swarm, state, service } = scope;
   const slots = slotsOf(scope);
@@ -114,7 +119,7 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1 }: Questi
   return { ...count, ...(stopped ?? lastReplacement(scope, slots) ?? { kind: 'unknown' }) };
 }
 
-/** Most serious first. Time alone does not remove the first three. */
+/** Most serious first. The first three do not go away by waiting. */
 const obstacles: readonly Obstacle['kind'][] = [
   'no node',
   'no address',
@@ -129,7 +134,7 @@ const obstacles: readonly Obstacle['kind'][] = [
   'starting',
 ];
 
-/** Whether the tasks will not come to serve by themselves. */
+/** Whether waiting will not help: the obstacle is permanent, or the slot's tasks keep ending the same way. */
 export function isBlocked({ obstacle, loss }: Pick<Shortfall, 'obstacle' | 'loss'>): boolean {
   return obstacles.indexOf(obstacle.kind) < 3 || (loss?.times ?? 0) > 1;
 }
@@ -138,7 +143,11 @@ function hasError(obstacle: Obstacle): boolean {
   return 'error' in obstacle && obstacle.error !== '';
 }
 
-/** The most serious cause, with all slots that have it. */
+/**
+ * Groups the slots that have no serving task by cause, and returns the most serious group. For example, if
+ * web.1 waits for its restart delay while no node fits web.2 and web.3, the result is `no node` for web.2 and
+ * web.3. Undefined if a task serves in every slot.
+ */
 function shortfallOf(scope: ServiceScope, slots: readonly Slot[], wanted: number): Shortfall | undefined {
   const { state, service } = scope;
   const filled = slots.filter((slot) => slot.some(shouldRun));
@@ -164,9 +173,9 @@ function shortfallOf(scope: ServiceScope, slots: readonly Slot[], wanted: number
   if (worst === undefined) return undefined;
   const [{ task, loss, obstacle }, ...others] = worst;
   const all = worst.flatMap((gap) => (gap.loss?.kind === 'machine' ? gap.loss.outages : []));
-  const outages = groupsOf(all, (each) => each.state).map((alike) => ({
-    state: alike[0].state,
-    machines: [...new Set(alike.flatMap(({ machines }) => machines))].sort(compareStrings),
+  const outages = groupsOf(all, (each) => each.state).map((group) => ({
+    state: group[0].state,
+    machines: [...new Set(group.flatMap(({ machines }) => machines))].sort(compareStrings),
   }));
   const shared = loss?.kind === 'machine' ? { ...loss, outages } : loss;
   const tasks = [task, ...others.map((gap) => gap.task)] as const;
@@ -179,7 +188,7 @@ function shortfallOf(scope: ServiceScope, slots: readonly Slot[], wanted: number
   };
 }
 
-/** An update may wait for a task that cannot start, although its slot has no gap because the old task runs on. */
+/** Finds a new task of an update that cannot start. `shortfallOf` misses it while the old task serves. */
 function stuckSuccessor(scope: ServiceScope, slots: readonly Slot[]): Shortfall | undefined {
   for (const slot of slots) {
     const unplaced = slot.filter(({ status }) => status.state <= TaskState.Pending);
@@ -195,7 +204,7 @@ function stuckSuccessor(scope: ServiceScope, slots: readonly Slot[]): Shortfall 
   return undefined;
 }
 
-/** The updater waits for the task that it has created, even after that has been replaced. */
+/** Finds a new task whose node went down before it ran. The updater awaits it even after it is replaced. */
 function lostSuccessor(scope: ServiceScope) {
   const { swarm, state, service } = scope;
   const reactors = swarm.leadership()?.reactors;
@@ -211,7 +220,7 @@ function lostSuccessor(scope: ServiceScope) {
   return {};
 }
 
-/** The first slot of a job's current run whose task is blocked, or has failed. */
+/** Finds the first slot of a job's current run whose task is blocked or has failed. */
 function unfinishedJob(scope: ServiceScope, slots: readonly Slot[]): Shortfall | undefined {
   const isCurrent = ({ jobIteration }: Task) => jobIteration === scope.service.jobStatus?.iteration;
   const hasCompleted = (task: Task) => isCurrent(task) && task.status.state === TaskState.Complete;
@@ -224,7 +233,7 @@ function unfinishedJob(scope: ServiceScope, slots: readonly Slot[]): Shortfall |
   return { kind: 'shortfall', tasks: [task], names: namesOf(scope, [task]), ...why };
 }
 
-/** The healthy containers on machines whose node was removed. */
+/** Counts the service's healthy containers on machines whose node was removed from the swarm. */
 function countStrays({ swarm: { world }, state, service }: ServiceScope): number {
   const members = new Set(state.list('node').map(({ description }) => description?.hostname));
   return world
@@ -274,7 +283,7 @@ function lastReplacement(scope: ServiceScope, slots: readonly Slot[]) {
   return task && loss && ({ kind: 'replaced', task: taskName(task, machineOf(scope, task)), loss } as const);
 }
 
-/** The machines on which a global service would have further tasks. */
+/** Why a global service wants too few tasks: unavailable machines, or a constraint that no node meets. */
 function lackedNodes({ swarm, state, service: { spec } }: ServiceScope) {
   if (spec.mode.kind !== 'global') return { outages: [] };
   const { constraints } = spec.task.placement;

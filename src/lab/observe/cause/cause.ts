@@ -1,4 +1,6 @@
-// The cause of what is wrong with a subject, as data. Explanations, reports, lesson tasks and the page all print it.
+// Types that describe why a service is unhealthy, or why the managers have no quorum. cause-of.ts computes a
+// cause. Explanations, test reports, lesson tasks and the web page all print it. A task "serves" when its
+// container runs, is healthy, and its program has finished starting.
 
 import type { AwaitedService } from '../../../simulation/docker/process.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
@@ -8,7 +10,10 @@ export type Cause = QuorumCause | ServiceCause;
 
 export interface QuorumCause {
   readonly kind: 'no quorum';
-  /** How many managers run, or else how many the leader reaches. Absent during an election, and if no manager runs. */
+  /**
+   * `has` counts the running managers. If enough of them run, it counts the managers that `leader` reaches.
+   * Absent during an election, and if no manager runs.
+   */
   readonly votes?: { readonly has: number; readonly of: number; readonly leader?: string };
   /** The managers that autolock keeps locked. */
   readonly locked: readonly string[];
@@ -17,38 +22,41 @@ export interface QuorumCause {
 export type ServiceCause = ServiceCount &
   (
     | Shortfall
-    /** Its slots are all filled, and this one was filled last. */
+    /** All slots are filled. `task` is the newest replacement, and `loss` is why its predecessor ended. */
     | { readonly kind: 'replaced'; readonly task: string; readonly loss: Loss }
     | Surplus
-    /** It wants fewer tasks than the question needs. For a global service, `outages` are the machines that it lacks. */
+    /**
+     * The service wants fewer tasks than `Question.atLeast`. For a global service, `outages` lists the
+     * unavailable machines that would otherwise get a task.
+     */
     | { readonly kind: 'too few wanted'; readonly outages: readonly Outage[]; readonly slip?: Slip }
     /** `lost` is a new task for which the updater waits, although its machine is unavailable. */
     | {
         readonly kind: 'updating';
         readonly lost?: { readonly task: string; readonly outages: readonly Outage[] };
       }
-    /** Its last update is paused or was rolled back. */
+    /** The last update is paused or was rolled back. */
     | { readonly kind: 'update stopped'; readonly loss?: Loss }
     | {
         readonly kind: 'not serving';
         readonly how: 'loopback' | 'hangs' | 'errors' | 'firewall' | 'host port';
       }
     | { readonly kind: 'unreachable'; readonly outages: readonly Outage[] }
-    /** `unmounted` is a path to which its image writes, and which no mount covers. */
+    /** `unmounted` is a path that the service's image writes to, and that no mount covers. */
     | { readonly kind: 'data lost'; readonly unmounted?: string }
     | { readonly kind: 'unknown' }
   );
 
 export interface ServiceCount {
   readonly service: Service;
-  /** How many of its containers run and are healthy, whatever the managers believe. */
+  /** How many of the service's containers run and are healthy, whatever the managers believe. */
   readonly running: number;
   readonly wanted: number;
-  /** Its own, or that of its image. */
+  /** Whether the service or its image defines a health check. */
   readonly hasHealthCheck: boolean;
 }
 
-/** Slots without a task that serves. It has two parts: why the last task is gone, and why the next one does not serve. */
+/** Slots in which no task serves. `loss` is why the last task ended, `obstacle` what holds up the next. */
 export interface Shortfall {
   readonly kind: 'shortfall';
   /** The newest task of each slot that has this cause. */
@@ -61,7 +69,7 @@ export interface Shortfall {
 
 export interface Surplus {
   readonly kind: 'surplus';
-  /** The container that is one too many. */
+  /** The task of the extra container. */
   readonly task: Task;
   readonly name: string;
   readonly machine: string;
@@ -70,58 +78,65 @@ export interface Surplus {
   readonly isCutOff: boolean;
 }
 
-/** Why a task has ended. `times` counts the tasks of its slot that have ended alike, one after the other. */
+/** Why a task has ended. `times` counts the consecutive tasks of its slot that ended in the same way. */
 export type Loss = { readonly task: Task; readonly times: number } & (
   | { readonly kind: 'machine'; readonly outages: readonly Outage[] }
   | { readonly kind: 'node left' | 'update' | 'out of memory' }
   | { readonly kind: 'exit'; readonly code: number }
-  /** The managers have stopped it, and what made them do so is over. */
+  /** The managers have stopped the task, for a reason that no longer applies. */
   | { readonly kind: 'given up'; readonly machine: string }
   | { readonly kind: 'unhealthy'; readonly command: string }
   | { readonly kind: 'removed file'; readonly file: 'secret' | 'config'; readonly name: string }
   | { readonly kind: 'error'; readonly error: string }
 );
 
+/** Why a slot has no serving task yet. */
 export type Obstacle =
   | NoNode
   | NoAddress
-  /** `not noticed`: the managers still count on the lost task. `undecided`: they have yet to replace it. */
+  /** `not noticed`: the managers do not know that the task is lost. `undecided`: its replacement is due. */
   | { readonly kind: 'not noticed' | 'undecided' | 'not restarted' | 'paused' | 'starting' }
-  /** In microseconds. */
+  /** `time` is in microseconds. */
   | { readonly kind: 'restart delay' | 'program starts'; readonly time: number }
   | { readonly kind: 'dependency'; readonly address: string }
   | { readonly kind: 'health check'; readonly command: string; readonly isFailing: boolean };
 
 export interface NoAddress {
   readonly kind: 'no address';
-  /** From the leader's log: the task itself has none (R-A3). Empty if it is the task's node that lacks an address. */
+  /**
+   * The allocator's error from the leader's log, because the task itself shows none (R-A3). Empty if it is
+   * the task's node that lacks an address.
+   */
   readonly error: string;
-  /** Those on which the address is missing, and their subnets if they are known to be full. */
+  /** The networks on which the address is missing, with their subnets if those are known to be full. */
   readonly networks: readonly { readonly name: string; readonly subnets?: string }[];
 }
 
 export interface NoNode {
   readonly kind: 'no node';
-  /** The scheduler's. */
+  /** The scheduler's error message. */
   readonly error: string;
-  /** What the machines that remain have too little of. `places` are limited by a host port, or by replicas per node. */
+  /** What the available machines lack. `places`: a host port or the replicas per node limit the tasks. */
   readonly lacks?: 'resources' | 'places';
-  /** The machines that the constraints allow, and those of them that cannot take a task. */
+  /** The machines that meet the constraints. `outages` lists the ones that cannot take a task. */
   readonly allowed: readonly string[];
   readonly outages: readonly Outage[];
   readonly slip?: Slip;
-  /** A start-first update needs room for it beside the old task. */
+  /** Set if a start-first update needs room for the new task while the old task still runs. */
   readonly isBesideOldTask: boolean;
 }
 
-/** A constraint that no node meets. `meant` is one that it nearly is, and that `host` meets. */
+/** A constraint that no node meets. For a likely typo, `meant` is the correction, which `host` meets. */
 export interface Slip {
   readonly written: string;
   readonly meant?: string;
   readonly host?: string;
 }
 
-/** Machines that are unavailable in the same way. The first five states are the truth, and the others are the managers' word. */
+/**
+ * Machines that are unavailable in the same way. `down`, `drained` and `paused` come from the managers' node
+ * records. The other states describe the machine itself, whether or not the managers have noticed.
+ */
 export interface Outage {
   /** `failing`: its manager cannot start, so Docker restarts its swarm node again and again. */
   readonly state:
@@ -137,6 +152,7 @@ export interface Outage {
   readonly machines: readonly string[];
 }
 
+/** A running docker command that waits for a service to converge. */
 export interface WaitingCommand extends AwaitedService {
   readonly sender: Sender;
 }

@@ -1,4 +1,5 @@
-// What a wait for convergence says about its cause: the task that blocks it, in the words of `docker service ps`.
+// Explains why a service does not converge, for waits and properties that report a failure. The messages name
+// the blocking task, with its state and error as `docker service ps` shows them.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
@@ -9,7 +10,7 @@ import { shouldRun } from '../converged.ts';
 import type { ServiceCause } from './cause.ts';
 import { serviceCause } from './cause-of.ts';
 
-/** Why a service, or any service if no name is given, cannot converge. */
+/** Why a service (any service, without `name`) cannot converge by itself. Undefined if it still may. */
 export function convergenceBlocker(swarm: Swarm, name?: string): string | undefined {
   const abandoned = (): string | undefined =>
     servicesNamed(swarm, name)
@@ -38,7 +39,7 @@ function servicesNamed(swarm: Swarm, name: string | undefined): readonly Service
   );
 }
 
-/** Finds a slot whose task has ended and will not be replaced: the leader has no pending work for it. */
+/** Describes a slot whose task has ended and will not be replaced, because the leader has no pending work. */
 function abandonedSlot(swarm: Swarm, service: Service): string | undefined {
   const [leadership, state] = [swarm.leadership(), swarm.state()];
   if (leadership === undefined || state === undefined || service.spec.mode.kind !== 'replicated')
@@ -51,14 +52,14 @@ function abandonedSlot(swarm: Swarm, service: Service): string | undefined {
   if (timer !== undefined || writing !== undefined) return undefined;
   const tasks = state.tasksOfService(service.id);
   const filled = new Set(tasks.filter(shouldRun).map(({ slot }) => slot));
-  // This runs after every change, so it does not ask for the cause of each slot.
+  // Count slots instead of calling `serviceCause`, because this function runs after every change.
   if (filled.size >= service.spec.mode.replicas) return undefined;
   const ended = tasks.filter(({ slot, status }) => !filled.has(slot) && isTerminal(status.state));
   const [last] = ended.sort((a, b) => b.status.timestamp - a.status.timestamp);
   return last && `${taskText(swarm, last)}, and its restart policy allows no other`;
 }
 
-/** Undefined if the managers' records do not show the cause. */
+/** Describes a cause by the state and error of a task. Undefined if the managers' records do not show it. */
 export function taskErrorOf(swarm: Swarm, cause: ServiceCause): string | undefined {
   if (cause.kind === 'surplus' && cause.why === 'one slot')
     return `${cause.service.spec.name} runs ${cause.running} tasks instead of ${cause.wanted}, two of them in one slot`;
@@ -76,7 +77,7 @@ export function taskErrorOf(swarm: Swarm, cause: ServiceCause): string | undefin
   return failed && taskText(swarm, failed);
 }
 
-/** `web.1 is pending: no suitable node`. */
+/** Formats a task's status, such as `web.1 is pending: no suitable node`. */
 function taskText(swarm: Swarm, task: Task): string {
   const { nodeId, status } = task;
   const node = swarm.state()?.get('node', nodeId)?.description?.hostname ?? '';

@@ -1,4 +1,5 @@
-// Which machines are unavailable to the swarm at this moment. The managers notice an outage only later.
+// Determines which machines are unavailable to the swarm right now, and whether the managers have a quorum.
+// It reads the state of the simulated machines and links, because the managers notice an outage only later.
 
 import { isKilled } from '../../../simulation/cluster/daemon/shutdown.ts';
 import { managersPort } from '../../../simulation/cluster/ports.ts';
@@ -11,7 +12,7 @@ import { compareStrings } from '../../base/wording.ts';
 import { countReachedMembers, isAbleToVote } from '../blockers.ts';
 import type { Outage, QuorumCause } from './cause.ts';
 
-/** Undefined if the machine runs and can reach the leader. */
+/** Why a machine is unavailable. Undefined if it runs and can reach the leader. */
 export function machineOutage(
   swarm: SwarmState,
   host: string,
@@ -32,16 +33,16 @@ export function hostOf({ world }: SwarmState, node: Node | undefined): string {
   return world.hasHost(host) ? host : '';
 }
 
-/** Those of these nodes that cannot take a task. */
+/** Returns the nodes that cannot take a task, grouped by the reason. */
 export function outagesOf(swarm: SwarmState, nodes: readonly Node[]): readonly Outage[] {
   const unavailable = [...new Set(nodes)].flatMap((node) => {
     const host = hostOf(swarm, node);
     const state = (host === '' ? undefined : machineOutage(swarm, host)) ?? recordedOutage(node);
     return state === undefined ? [] : { state, machine: node.description?.hostname ?? node.id };
   });
-  return groupsOf(unavailable, ({ state }) => state).map((alike) => ({
-    state: alike[0].state,
-    machines: alike.map(({ machine }) => machine).sort(compareStrings),
+  return groupsOf(unavailable, ({ state }) => state).map((group) => ({
+    state: group[0].state,
+    machines: group.map(({ machine }) => machine).sort(compareStrings),
   }));
 }
 
@@ -75,7 +76,10 @@ function reachesLeader(swarm: SwarmState, host: string): boolean {
     );
 }
 
-/** Undefined while a leader can commit. One that is cut off or frozen cannot, long before it steps down. */
+/**
+ * Why nothing can be committed. Undefined if a leader reaches a majority, or if there is no swarm yet. A
+ * leader that is cut off or frozen loses the ability to commit long before it steps down.
+ */
 export function quorumCause(swarm: SwarmState): QuorumCause | undefined {
   const leader = swarm.leader();
   const isUnformed = (host: string): boolean =>

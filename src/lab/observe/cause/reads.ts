@@ -1,5 +1,5 @@
-// The names that a scenario has asked about at this moment. A condition in TypeScript does not name its subject, so a
-// report looks for the cause among the services and machines that the condition has read.
+// Records which services and machines a scenario has queried at the current virtual time. A condition written
+// in TypeScript does not name its subject, so a failure report looks for the cause among the recorded names.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 
@@ -14,7 +14,10 @@ export function noteRead(world: SwarmWorld, names: readonly string[]): void {
   for (const name of names) current.names.add(name);
 }
 
-/** Newest first. @param read limits them to the names that this function reads */
+/**
+ * Returns the recorded names, newest first.
+ * @param read if given, it is called, and only the names that it queries are returned
+ */
 export function namesRead(world: SwarmWorld, read?: () => unknown): readonly string[] {
   if (read !== undefined) reads.delete(world);
   read?.();

@@ -1,4 +1,4 @@
-// A recorded command as text.
+// Formats a recorded command (a `Sender`) as a shell command line, for explanations and reports.
 
 import type { Sender } from '../../../simulation/sim/event.ts';
 import { quoted } from '../../base/shell-words.ts';

@@ -1,4 +1,6 @@
-// Constraints and preferences that match no node, but nearly do. Docker accepts them without a warning.
+// Finds likely typos ("slips") in placement constraints and preferences, which Docker accepts without a
+// warning. For example, if no node meets `node.labels.zoen==a` and worker1 has the label `zone=a`, the user
+// probably meant `node.labels.zone==a`.
 
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import {
@@ -18,7 +20,7 @@ const architectures: ReadonlyMap<string, string> = new Map([
   ['arm64', 'aarch64'],
 ]);
 
-/** The constraints that no node meets, beginning with those that one nearly does. */
+/** Returns the constraints that no node meets. Constraints with a likely correction come first. */
 export function constraintSlips(constraints: readonly string[], nodes: readonly Node[]): readonly Slip[] {
   const slips = constraints
     .filter((written) => !nodes.some((node) => meetsConstraints([written], node)))
@@ -32,7 +34,7 @@ export function constraintSlips(constraints: readonly string[], nodes: readonly 
   return slips.toSorted((a, b) => Number(a.meant === undefined) - Number(b.meant === undefined));
 }
 
-/** The label of a node that a preference nearly names. */
+/** Returns the key of an existing label that resembles the descriptor of a spread preference. */
 export function intendedLabel(descriptor: string, nodes: readonly Node[]): string | undefined {
   return nodes.flatMap(labelsOf).find(([key]) => resembles(bareKey(descriptor), bareKey(key)))?.[0];
 }
@@ -43,8 +45,8 @@ function intendedConstraint(
 ): string | undefined {
   const similar = attributes.filter(([known]) => resembles(bareKey(key), bareKey(known)));
   if (operator === '!=') return similar[0] && `${similar[0][0]}!=${value}`;
-  const found = similar.find(([, known]) => resembles(value, known) || architectures.get(value) === known);
-  return found?.join('==');
+  const match = similar.find(([, known]) => resembles(value, known) || architectures.get(value) === known);
+  return match?.join('==');
 }
 
 function labelsOf({ spec, description }: Node): readonly Attribute[] {
@@ -66,14 +68,14 @@ function attributesOf(node: Node): readonly Attribute[] {
   ];
 }
 
-/** A key without its prefix, whether that is right, partial or misspelled: `zone` for `node.label.zone`. */
+/** Strips a key's prefix, even a partial or misspelled one: `node.label.zone` becomes `zone`. */
 function bareKey(key: string): string {
   return key.replace(/^((nodes?|engine|labels?|lables?|platform)\.)+/i, '');
 }
 
 /**
- * Whether two words differ only in case, by two swapped letters, or by a missing letter. Another letter or digit
- * is no slip: `zone-a` is not `zone-b`, and `worker1` is not `worker10`.
+ * Whether two words differ only in case, by two swapped letters, or by a missing or extra letter. A different
+ * letter or digit is not taken for a typo: `zone-a` is not `zone-b`, and `worker1` is not `worker10`.
  */
 function resembles(written: string, known: string): boolean {
   const [one, other] = [written.toLowerCase(), known.toLowerCase()];

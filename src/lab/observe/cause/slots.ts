@@ -1,7 +1,10 @@
-// The slots of a service, and for each why its last task has ended and why the next one does not serve.
+// Examines the slots of a service for cause-of.ts. A task "serves" when its container runs, is healthy, and
+// its program has finished starting. A slot without such a task has a "gap", which consists of the "loss"
+// (why the last task ended) and the "obstacle" (why the next task does not serve yet).
 //
-// For example, worker1 crashes with web.2. At first the loss is the machine, and the obstacle is that the managers have
-// not noticed. Then the loss stays, and the obstacle becomes the restart delay, the start, and the health check.
+// For example, worker1 crashes with web.2. At first the loss is the machine, and the obstacle is that the
+// managers have not noticed. Then the loss stays, and the obstacle becomes the restart delay, the start, and
+// the health check.
 
 import type { Container } from '../../../simulation/agent/container.ts';
 import { missingAttachments } from '../../../simulation/agent/task.ts';
@@ -25,27 +28,27 @@ import { constraintSlips } from './slips.ts';
 /** The tasks of one slot, or of one node of a global service, newest first. */
 export type Slot = readonly [Task, ...Task[]];
 
-/** What the questions about one service read. */
+/** A service, with the simulated swarm and the managers' store in which to examine it. */
 export interface ServiceScope {
   readonly swarm: SwarmState;
   readonly state: Reader;
   readonly service: Service;
 }
 
-/** By creation, because a machine that returns reports an old task late. */
+/** Groups tasks by slot. Sorts by creation time, because a machine that returns reports an old task late. */
 export function slotsOf(scope: ServiceScope): readonly Slot[] {
-  const tasks = scope.state.tasksOfService(scope.service.id).map((task) => withOwnStatus(scope, task));
+  const tasks = scope.state.tasksOfService(scope.service.id).map((task) => withAgentStatus(scope, task));
   return groupsOf(
     tasks.sort((a, b) => b.meta.createdAt - a.meta.createdAt),
     ({ slot, nodeId }) => String(slot || nodeId),
   );
 }
 
-/** The agent knows that a task has ended before the managers do. */
-function withOwnStatus(scope: ServiceScope, task: Task): Task {
+/** Uses the agent's status if the task has ended by itself, because the managers learn of that later. */
+function withAgentStatus(scope: ServiceScope, task: Task): Task {
   const machine = isTerminal(task.status.state) ? '' : machineOf(scope, task);
-  const own = machine === '' ? undefined : scope.swarm.memoryOf(machine)?.agent?.tasks.get(task.id)?.task;
-  return own !== undefined && hasEndedByItself(own) ? { ...task, status: own.status } : task;
+  const local = machine === '' ? undefined : scope.swarm.memoryOf(machine)?.agent?.tasks.get(task.id)?.task;
+  return local !== undefined && hasEndedByItself(local) ? { ...task, status: local.status } : task;
 }
 
 export function machineOf({ swarm, state }: ServiceScope, { nodeId }: Task): string {
@@ -58,7 +61,7 @@ export function containerOf(scope: ServiceScope, task: Task): Container | undefi
   return machine === '' ? undefined : scope.swarm.memoryOf(machine)?.daemon.containers.get(task.id);
 }
 
-/** On a frozen machine nothing runs. */
+/** Whether the task's container runs. A container on a frozen machine does not count. */
 export function runs(scope: ServiceScope, task: Task): boolean {
   return containerOf(scope, task)?.phase === 'running' && !scope.swarm.world.isPaused(machineOf(scope, task));
 }
@@ -67,12 +70,15 @@ export function isHealthy({ paused, health: { status } }: Container): boolean {
   return paused === undefined && (status === 'none' || status === 'healthy');
 }
 
-/** Empty for the check of an image, whose command the user has not written. */
+/** The health check command in the task's spec. Empty if the check comes from the image. */
 function checkCommand({ spec }: Task): string {
   return spec.container.healthCheck?.test.slice(1).join(' ') ?? '';
 }
 
-/** Undefined if one of the candidates serves. They are by default the tasks of the slot that should run. */
+/**
+ * Returns the gap of a slot, or undefined if one of the candidates serves.
+ * @param candidates default: the tasks of the slot that should run
+ */
 export function gapOf(
   scope: ServiceScope,
   slot: Slot,
@@ -80,13 +86,13 @@ export function gapOf(
 ): { readonly task: Task; readonly loss?: Loss; readonly obstacle: Obstacle } | undefined {
   const obstacles = candidates.map((task) => ({ task, obstacle: obstacleOf(scope, task, slot) }));
   if (obstacles.some(({ obstacle }) => obstacle === undefined)) return undefined;
-  const { task = slot[0], obstacle = outlookOf(task) } = obstacles[0] ?? {};
+  const { task = slot[0], obstacle = restartObstacle(task) } = obstacles[0] ?? {};
   const isLost = ['not noticed', 'undecided', 'not restarted'].includes(obstacle.kind);
   const loss = lossOf(scope, slot.slice(slot.indexOf(task) + (isLost ? 0 : 1)));
   return { task, obstacle, ...(loss && { loss }) };
 }
 
-/** Undefined if the task serves. */
+/** Why a task does not serve. Undefined if it does. */
 function obstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obstacle | undefined {
   const { state, err } = task.status;
   const container = containerOf(scope, task);
@@ -95,9 +101,9 @@ function obstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obstacle | und
   if (state === TaskState.Pending && err !== '') return noNode(scope, task, slot);
   const noAddress = addressObstacle(scope, task);
   if (noAddress !== undefined) return noAddress;
-  if (isTerminal(state) || container?.phase === 'exited') return outlookOf(task);
+  if (isTerminal(state) || container?.phase === 'exited') return restartObstacle(task);
   if (task.nodeId !== '' && machineLoss(scope, task) !== undefined) return { kind: 'not noticed' };
-  if (state === TaskState.Running) return outlookOf(task);
+  if (state === TaskState.Running) return restartObstacle(task);
   const isDelayed = task.desiredState === TaskState.Ready && slot[1]?.specVersion === task.specVersion;
   return isDelayed
     ? { kind: 'restart delay', time: task.spec.restart?.delay ?? defaultRestartDelay }
@@ -117,8 +123,11 @@ function containerObstacle(scope: ServiceScope, task: Task, container: Container
   return { kind: 'program starts', time: container.behaviour.serves?.after ?? 0 };
 }
 
-/** For a task without a replacement. The orchestrator shuts a task down and replaces it in one transaction. */
-function outlookOf(task: Task): Obstacle {
+/**
+ * Whether a task without a replacement may still get one. The orchestrator shuts a task down and replaces it
+ * in one transaction, so a task that was shut down under `maxAttempts` has used up its attempts.
+ */
+function restartObstacle(task: Task): Obstacle {
   const { condition = 'any', maxAttempts = 0 } = task.spec.restart ?? {};
   const isForbidden =
     condition === 'none' || (condition === 'on-failure' && task.status.state === TaskState.Complete);
@@ -144,13 +153,13 @@ function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot)
   };
 }
 
-/** Swarm keeps the scheduler's reasons only in this error. */
+/** Parses the task's error message, the only place where Swarm keeps the scheduler's reasons. */
 function lackOf({ status: { err } }: Task): NoNode['lacks'] {
   if (err.includes('insufficient resources')) return 'resources';
   return /max replicas|host-mode port/.test(err) ? 'places' : undefined;
 }
 
-/** The allocator has no address for the task, for its service, or for its node. */
+/** Returns an obstacle if the allocator has no address for the task, for its service, or for its node. */
 function addressObstacle(scope: ServiceScope, task: Task): NoAddress | undefined {
   const { swarm, state, service } = scope;
   const allocator = swarm.leadership()?.reactors?.allocator;
@@ -186,15 +195,15 @@ export function hasEndedByItself({ status: { state } }: Task): boolean {
   return state === TaskState.Complete || state === TaskState.Failed || state === TaskState.Rejected;
 }
 
-/** Why the first of these tasks of a slot has ended. The others are older. */
+/** Why the first task in the list has ended. The rest are the older tasks of its slot, newest first. */
 export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): Loss | undefined {
   if (task === undefined) return undefined;
   const { state, err } = task.status;
-  const isAlike = ({ status, specVersion }: Task) =>
+  const hasSameEnding = ({ status, specVersion }: Task) =>
     status.state === state && status.err === err && specVersion === task.specVersion;
   const hasEnded = hasEndedByItself(task);
-  const unlike = older.findIndex((each) => !isAlike(each));
-  const base = { task, times: hasEnded ? 1 + (unlike < 0 ? older.length : unlike) : 1 };
+  const firstDifferent = older.findIndex((each) => !hasSameEnding(each));
+  const base = { task, times: hasEnded ? 1 + (firstDifferent < 0 ? older.length : firstDifferent) : 1 };
   const isOutdated = !equalData(task.spec, scope.service.spec.task);
   const container = containerOf(scope, task);
   if (!hasEnded) {
@@ -204,7 +213,7 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
     if (!shouldRun(task) || container === undefined)
       return { ...base, kind: 'given up', machine: machineOf(scope, task) };
   }
-  // A container that is stopped as unhealthy may exit with 0, and then its task does not name the cause.
+  // Ask the container: if it was stopped as unhealthy, it may exit with 0, and its task then has no error.
   if (container?.health.status === 'unhealthy')
     return { ...base, kind: 'unhealthy', command: checkCommand(task) };
   if (container?.outOfMemory) return { ...base, kind: 'out of memory' };
@@ -215,7 +224,7 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
     : { ...base, kind: 'exit', code: container?.exitCode ?? 0 };
 }
 
-/** An engine that shuts down in good order drops its tasks, and then stops their containers. */
+/** Whether a graceful engine shutdown has dropped the task, and is about to stop its running container. */
 export function isStoppedWithEngine(scope: ServiceScope, task: Task): boolean {
   const memory = runs(scope, task) ? scope.swarm.memoryOf(machineOf(scope, task)) : undefined;
   return (
@@ -223,7 +232,7 @@ export function isStoppedWithEngine(scope: ServiceScope, task: Task): boolean {
   );
 }
 
-/** A node that is paused keeps its tasks. */
+/** Returns a loss if the task's node has left or is unavailable. A paused node keeps its tasks. */
 function machineLoss(scope: ServiceScope, task: Task): Loss | undefined {
   const { swarm, state } = scope;
   if (task.nodeId === '') return undefined;
@@ -249,6 +258,6 @@ function removedFile({ state }: ServiceScope, { spec: { container } }: Task) {
     ...container.secrets.map(({ id, name }) => ({ file: 'secret', id, name }) as const),
     ...container.configs.map(({ id, name }) => ({ file: 'config', id, name }) as const),
   ];
-  const found = files.find(({ file, id }) => state.get(file, id) === undefined);
-  return found && { file: found.file, name: found.name };
+  const missing = files.find(({ file, id }) => state.get(file, id) === undefined);
+  return missing && { file: missing.file, name: missing.name };
 }

@@ -1,4 +1,5 @@
-// The simplifications that random faults can reach in a swarm. A test lists them whether or not one of its seeds does.
+// Lists the simplifications (known differences from real Docker) that random faults of the given kinds could
+// trigger in a swarm. A test reports them even if none of its seeds triggers them.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { type FaultKind, faultKindRecords } from '../../../simulation/faults/kinds.ts';

@@ -1,4 +1,5 @@
-// Describes task changes for the story. Tasks that one transaction changed in the same way share a line.
+// Describes task changes for the story, the readable event log of a run. Tasks that one transaction changed
+// in the same way share a line.
 
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import type { Task } from '../../../simulation/model/objects.ts';

@@ -268,7 +268,11 @@ function isDetailed({ machines }: Swarm): boolean {
   return machines.length <= maxDetailedMachines;
 }
 
-/** The sides that have machines of one swarm. @param able its managers that reach a quorum */
+/**
+ * The sides of a network partition that contain machines of one swarm.
+ * @param own the machines of that swarm
+ * @param able the swarm's managers that reach a quorum
+ */
 function sideViews(
   sides: readonly (readonly string[])[],
   own: readonly MachineViewModel[],

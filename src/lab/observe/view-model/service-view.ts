@@ -15,12 +15,12 @@ import type { Remedy, ServiceViewModel, Share, Shortage, TaskViewModel } from '.
 /** The number of a service's unscheduled tasks that the view model lists. */
 const maxUnscheduled = 50;
 
-/** What follows from the managers' records alone. */
+/** The part of a service's view model that depends only on the managers' store. */
 export interface StoredService {
   readonly source: Service;
   readonly view: Omit<ServiceViewModel, 'running' | 'believed' | 'updated' | 'shortage'>;
   readonly believed: Share;
-  /** Its first tasks that have no node. */
+  /** The first `maxUnscheduled` tasks that have no node. */
   readonly unscheduled: readonly TaskViewModel[];
   /** The tasks with the new spec, while an update or rollback is in progress or paused. */
   readonly updatedTasks: ReadonlySet<string> | undefined;
@@ -37,7 +37,7 @@ export function isUnschedulable(task: Task): boolean {
   return task.status.state === TaskState.Pending && task.status.err !== '' && shouldRun(task);
 }
 
-/** @param running the IDs of its tasks that should run and do */
+/** @param running the IDs of the service's tasks that should run and really do */
 export function serviceView(
   { view, believed, updatedTasks }: StoredService,
   running: readonly string[],
@@ -133,7 +133,10 @@ function remedyFor(state: Reader, { spec }: Service, task: Task, placed: number)
   return task.status.err.includes('insufficient resources') ? { kind: 'reservations' } : undefined;
 }
 
-/** Labels for a node that meets all other constraints, a worker if possible, or else the constraints that no node meets. */
+/**
+ * Suggests adding labels to a node that meets all other constraints, a worker if possible. If there is no
+ * such node, suggests removing the constraints that no node meets.
+ */
 function constraintRemedy(constraints: readonly string[], nodes: readonly Node[]): Remedy | undefined {
   for (const role of ['worker', 'manager']) {
     const byName = (a: Node, b: Node) =>

@@ -1,11 +1,12 @@
-// The cause of a service's missing tasks, in the short form that the page and the lessons draw.
+// Reduces the cause of a service's missing tasks (see cause/cause.ts) to a `Shortage`, the short form that
+// the web page and the lessons display.
 
 import { TaskState } from '../../../simulation/model/state.ts';
 import type { ServiceCause } from '../cause/cause.ts';
 import { hasEndedByItself } from '../cause/slots.ts';
 import { type MachineViewModel, outagesOf, type Shortage } from './view-model.ts';
 
-/** @param machines those of the service's swarm */
+/** @param machines the machines of the service's swarm */
 export function shortageOf(cause: ServiceCause, machines: readonly MachineViewModel[]): Shortage {
   if (cause.kind !== 'shortfall') return { why: 'starting' };
   const { tasks, loss, obstacle } = cause;

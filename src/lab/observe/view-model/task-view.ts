@@ -22,7 +22,7 @@ export function wholeSeconds(time: number): number {
   return time - (time % second);
 }
 
-/** Whether its status has changed so lately that it is shown even if it has ended. */
+/** Whether a task's status changed so recently that the task is shown even if it has ended. */
 export function isRecent({ status }: Task, now: number): boolean {
   return wholeSeconds(now) - status.timestamp < shownAfterEnd;
 }
@@ -40,12 +40,11 @@ export function shortDigest(digest: string): ShortDigest {
   return digest.replace('sha256:', '').slice(0, 6);
 }
 
-/** The command of a container's health check; empty if it has none. */
 /** The running container of a task. */
 export interface LiveContainer extends Pick<RunningContainer, 'container' | 'isHealthy'> {
-  /** Of its image; undefined if the image has been removed. */
+  /** The digest of the container's image; undefined if the image has been removed. */
   readonly digest: string | undefined;
-  /** The managers cannot tell its machine to stop it. */
+  /** Set if the managers cannot reach the machine to stop the container. */
   readonly isCutOff: boolean;
 }
 

@@ -1,5 +1,5 @@
-// The view model of the playground: facts to draw, in no language. Built by build-view-model.ts.
-// All times are virtual, in microseconds.
+// The view model of the playground: the facts that the web page draws, independent of the display language.
+// Built by build-view-model.ts. All times are virtual, in microseconds.
 
 import type { Rejection } from '../../../simulation/manager/scheduler/filter.ts';
 import type { UpdateConfig } from '../../../simulation/model/spec.ts';
@@ -14,7 +14,7 @@ export interface ViewModel extends SwarmView {
   readonly machines: readonly MachineViewModel[];
   /** External load balancers; absent if there are none. */
   readonly balancers?: readonly BalancerViewModel[];
-  /** Absent while it is up and no image was built, pushed or given other content. */
+  /** Absent while the registry is up and no image was built, pushed or given other content. */
   readonly registry?: RegistryViewModel;
 }
 
@@ -26,7 +26,7 @@ export interface BalancerViewModel {
   readonly port: number;
   /** Whether its machine has power and is not frozen. */
   readonly isUp: boolean;
-  /** `isUp`: what its health checks have found. */
+  /** `isUp` is the result of the load balancer's health checks. */
   readonly backends: readonly { readonly machine: string; readonly port: number; readonly isUp: boolean }[];
 }
 
@@ -44,7 +44,7 @@ export interface SwarmView {
   /** The leader's machine; undefined while there is no leader. */
   readonly leader: string | undefined;
   readonly managers: readonly ManagerViewModel[];
-  /** The most managers that run and can reach one of them, and how many make a quorum. */
+  /** `reachable`: the most running managers that can reach any one manager. `needed`: the quorum. */
   readonly quorum: { readonly reachable: number; readonly needed: number };
   /** The newest indexes of the Raft logs, and those at which a log starts to differ, in ascending order. */
   readonly log: readonly LogEntryViewModel[];
@@ -139,7 +139,7 @@ export interface ManagerViewModel {
   readonly indexes?: { readonly last: number; readonly commit: number };
   /** The last index that the leader knows it to have, and the next that the leader sends it. */
   readonly progress?: { readonly match: number; readonly next: number };
-  /** What its own log, or else its disk, has at each index of `log`. */
+  /** The manager's entry at each index of `SwarmView.log`, read from its log or else from its disk. */
   readonly copies: readonly LogCopy[];
 }
 
@@ -148,7 +148,7 @@ export type LogCopy =
   | { readonly state: 'absent' | 'compacted' | 'unknown' }
   /** `unconfirmed`: it is committed, but this manager does not know that yet. `uncommitted`: it can still be lost. */
   | { readonly state: 'committed' | 'unconfirmed' | 'uncommitted'; readonly term: number }
-  /** It differs from the log that prevails, and is discarded unless that changes. */
+  /** The entry differs from the prevailing log, and will be discarded unless another log prevails. */
   | ({ readonly state: 'conflict'; readonly term: number } & EntryMeaning);
 
 export interface EntrySummary {
@@ -156,7 +156,7 @@ export interface EntrySummary {
   readonly subject?: string;
   /** Such as `running` or `new leader`. */
   readonly change: string;
-  /** Both, as in `task web.1: running`. */
+  /** The subject and the change together, as in `task web.1: running`. */
   readonly text: string;
 }
 
@@ -190,7 +190,7 @@ export type RaftMessageFields = { readonly term: number } & (
 );
 
 export type RaftMessageViewModel = RaftMessageFields & {
-  /** The number of its own event, and of the event that sent it. */
+  /** `seq` is the sequence number of the message's own event, and `event` that of the event that sent it. */
   readonly seq: number;
   readonly event: number;
   readonly from: string;
@@ -248,7 +248,7 @@ export interface MachineDetails {
   readonly images?: readonly { readonly name: string; readonly digest: ShortDigest }[];
   /** The containers that belong to no service. */
   readonly containers?: readonly ContainerViewModel[];
-  /** The machines on its side that its messages do not reach. */
+  /** The machines on this machine's side of a partition that its messages do not reach. */
   readonly cutFrom?: readonly string[];
 }
 
@@ -304,8 +304,9 @@ export interface TaskViewModel {
   /** Its desired state. */
   readonly wanted: 'run' | 'stop';
   /**
-   * Its real state, in Docker's terms. It is `running` or `stopping` exactly if properties count its container as running
-   * and healthy, and `silent` if it was last reported as running and does not run, or has not ended and its daemon is down.
+   * The task's real state, in Docker's terms. `running` or `stopping`: exactly when properties count its
+   * container as running and healthy. `silent`: the task was last reported as running but does not run, or it
+   * has not ended and its daemon is down.
    */
   readonly state: TaskStateWord;
   /** When its status last changed. */
@@ -370,7 +371,7 @@ export interface ServiceViewModel {
   /** Tasks that should run, and whose containers run and are healthy. */
   readonly running: number;
   readonly wanted: number;
-  /** The replicas that `docker service ls` prints; absent if they are `running` and `wanted`. */
+  /** The replica counts that `docker service ls` prints; absent if they equal `running` and `wanted`. */
   readonly believed?: Share;
   /** A job's completed and total tasks. */
   readonly completed?: Share;
@@ -401,7 +402,7 @@ export interface ServiceViewModel {
     /** The scheduler's error, such as `no suitable node (insufficient resources on 6 nodes)`. */
     readonly reason: string;
     readonly rejections: readonly Rejection[];
-    /** Whether the task can run on one node only, as that of a global service. */
+    /** Whether the task is bound to one node, like a task of a global service. */
     readonly hasNode: boolean;
     /** Absent unless the reason names them. */
     readonly constraints?: readonly string[];
