@@ -25,7 +25,7 @@ export interface PageStart {
   readonly open?: string;
   /** Whether time stands still once that file is open. */
   readonly isPaused?: boolean;
-  /** What the stage shows of it, if it replays a finding. */
+  /** The services and data to highlight, if that file is the replay of a finding. */
   readonly watched?: Watched | undefined;
   /** The URL of this server's run stream. */
   readonly live?: string;

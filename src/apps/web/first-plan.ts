@@ -2,7 +2,7 @@
 
 import type { Plan } from '../../lab/session/plan/plan.ts';
 
-/** With this seed the first suggestions have their typical outcome. A test checks that. */
+/** With this seed, the page's first suggested actions have their typical outcome. A test checks that. */
 export const emptyPlan: Plan = {
   swarmlab: 'plan',
   version: 1,
@@ -11,7 +11,7 @@ export const emptyPlan: Plan = {
   lines: [],
 };
 
-/** Its name and port are unusual, so that the user's own services can be deployed beside it. */
+/** The name and port are unusual, so that they do not clash with the user's own services. */
 export const firstService = { name: 'hello', replicas: 5, port: 8088, image: 'nginx:1.28' } as const;
 
 const { name, replicas, port, image } = firstService;
@@ -20,7 +20,7 @@ export const firstCommand = `docker service create -d --name ${name} --replicas 
 /** Clients, so that the first screen shows the swarm at work. They have a terminal of their own. */
 export const firstLoad = { on: 'worker3', type: `lab load --rate 1 --for 1h worker1:${port}` } as const;
 
-/** All its tasks run by then. */
+/** The virtual time at which the page opens. All tasks of `firstService` are running by then. */
 export const firstMoment = '10s';
 
 export const firstPlan: Plan = {

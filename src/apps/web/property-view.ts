@@ -1,4 +1,5 @@
-// What the worker tells the page about properties. Times are virtual, in microseconds.
+// The data that the worker sends to the page about properties: conditions, such as `web responds`, that are
+// monitored over time. Times are virtual, in microseconds.
 
 import type { Operator } from '../../lab/properties/conditions/condition.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
@@ -15,7 +16,7 @@ export interface PropertyView {
   readonly statedAt: number;
   /** When it was first met. */
   readonly metAt: number | undefined;
-  /** When it was no longer monitored. */
+  /** When its monitoring ended. */
   readonly endedAt: number | undefined;
   /** Oldest first. */
   readonly outages: readonly Readonly<Outage>[];
@@ -36,7 +37,7 @@ export interface PropertyEvent extends Pick<ReportedCause, 'cause' | 'causeKind'
 
 export type PropertyState =
   | { readonly is: 'failed'; readonly failure: PropertyEvent }
-  /** It is not met, and has not reached its limit. */
+  /** The condition is false, but not yet for longer than `within`. */
   | { readonly is: 'in outage'; readonly lasts: number; readonly within: number }
   /** `awaits end`: an `eventually` property, which only `lab verdicts` evaluates. */
   | { readonly is: 'not met yet' | 'awaits end' | 'holds' | 'held' };

@@ -1,6 +1,6 @@
-// A lesson in the playground. Loaded on demand. It has a branch of its own, which is one run with its own timeline.
+// A lesson in the playground. Loaded on demand. A lesson has its own branch: a run with its own timeline.
 //
-// The lesson controls the clock. Time stands still while the learner reads, and runs during a drive:
+// The lesson controls the clock. Time stands still while the learner reads, and runs during a "drive":
 //
 //   1. The commands of a block run, and for a solution those of the following blocks too.
 //   2. The drive waits for the step's goal, unless the learner has a block left to run.
@@ -53,7 +53,7 @@ const maxOutputLength = 8_000;
 /** The columns of the terminal on a laptop. */
 const tableWidth = 116;
 
-/** What is played. */
+/** The lesson to play, and its variant. */
 export interface LessonChoice {
   /** The name of its file. */
   readonly name: string;
@@ -84,7 +84,7 @@ export class LessonRun {
   readonly #player: LessonPlayer;
   readonly #controls: LessonControls;
   readonly #notice: UnmetNotice;
-  /** Its lesson is the player's, or a translation. */
+  /** `#choice.lesson` is the player's lesson, or a translation of it. */
   #choice: LessonChoice;
   #drive: Drive | undefined;
   /** The virtual time at which the goal is evaluated next. */
@@ -99,7 +99,7 @@ export class LessonRun {
   #awaitsOwnCommand = false;
   /** The learner has run a command other than the suggested ones. */
   #hasDetour = false;
-  /** Which lines of a task's goal hold, and a summary of the run when they were evaluated. */
+  /** Which conditions of the step's goal hold, and a key for the state in which they were evaluated. */
   #checked: { readonly run: string; readonly lines: readonly boolean[] } | undefined;
   /** Waiting will not reach the goal, as of the last notice. */
   #isStuck = false;
@@ -146,7 +146,7 @@ export class LessonRun {
   /** Whether elections run in slow motion: only where they are the subject, because each takes 15 s. */
   get showsElections(): boolean {
     const { lesson, section } = this.#player;
-    // A step about votes or messages has this view. Without subjects, an election takes the stage by itself.
+    // Steps about votes or messages use the Raft view. A step without subjects shows any election.
     return lesson.showsRaft && (section.view === 'raft' || section.subjects.length === 0);
   }
 
@@ -314,7 +314,7 @@ export class LessonRun {
     return phase === 'done' || phase === 'differs';
   }
 
-  /** It is evaluated on a copy of the world, so only when something has changed and the lesson is at rest. */
+  /** The goal's conditions. Evaluating them copies the world, so it is done only at rest, after a change. */
   #checklist(): NonNullable<LessonView['checklist']> {
     const { lesson, seed } = this.#choice;
     const { state, isAtPrompt } = this.#player;
@@ -370,7 +370,7 @@ export class LessonRun {
     const isOnItsWay = this.#player.isOnItsWay();
     this.#notice.hide();
     if (isOnItsWay) this.#startDrive('goal');
-    // While a question is open, the goal would give its answer away.
+    // Hide the unmet goal while a question is open, because it would give the answer away.
     else if (!this.#player.isAsking) this.#showUnmet();
   }
 

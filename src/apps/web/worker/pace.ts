@@ -1,4 +1,5 @@
-// The speed of virtual time: the one that was chosen, or slow motion during an election and when a node is marked down.
+// Controls the speed of virtual time in the playground: the chosen speed, or slow motion during an election
+// and when a node is marked down. It also pauses when a property is violated.
 
 import type { Run } from './run.ts';
 import type { Timeline } from './timeline.ts';
@@ -7,7 +8,7 @@ import type { Timeline } from './timeline.ts';
 const slowMotion = 0.001;
 /** The maximum duration of slow motion, in wall-clock milliseconds. */
 const maxSlowMotion = 15_000;
-/** For how long a node that is marked down is shown before its tasks are placed again, in wall-clock milliseconds. */
+/** Wall-clock milliseconds of slow motion after a node is marked down, before its tasks are placed again. */
 const lossShown = 2_500;
 
 export class Pace {
@@ -20,9 +21,9 @@ export class Pace {
   #slowUntil = 0;
   /** The number of elections seen, so that each is slowed down only once. */
   #campaigns = 0;
-  /** The same for nodes that were marked down, and the end of their slow motion. */
+  /** How often a node was seen marked down, and the wall-clock time at which that slow motion ends. */
   #losses = { seen: 0, shownUntil: 0 };
-  /** The same for violations, each of which pauses once. */
+  /** The number of violations seen, so that each pauses only once. */
   #violations = 0;
   /** Virtual time that is due but has not run yet: a fraction of a microsecond. */
   #remainder = 0;
@@ -31,7 +32,7 @@ export class Pace {
     this.#clock = clock;
   }
 
-  /** The chosen speed, or less during an election. */
+  /** The chosen speed, or less during slow motion. */
   get slowedSpeed(): number {
     return this.#clock() < Math.max(this.#slowUntil, this.#losses.shownUntil)
       ? Math.min(slowMotion, this.speed)
@@ -46,7 +47,7 @@ export class Pace {
     return due;
   }
 
-  /** Continues on another branch, whose elections and violations so far are not new. */
+  /** Switches to another branch. Its past elections and violations cause no slow motion or pause. */
   switchTo({ timeline, properties }: Run): void {
     this.#remainder = 0;
     this.#campaigns = timeline.campaigns;
@@ -62,7 +63,7 @@ export class Pace {
     return true;
   }
 
-  /** Starts slow motion if a node has just been marked down in real time. @returns whether it did */
+  /** Starts slow motion if a node has just been marked down at speed 1. @returns whether it did */
   detectLoss({ losses }: Timeline): boolean {
     const isShown = losses > this.#losses.seen && this.slowsElections && this.speed === 1;
     this.#losses.seen = losses;

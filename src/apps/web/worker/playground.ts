@@ -1,5 +1,5 @@
-// The worker's side of the page: takes its messages, advances the branch that is shown, and sends frames. The
-// caller owns the clock and calls `turn` repeatedly.
+// The playground's web worker: handles the page's messages, advances the shown branch (one of several
+// alternative runs), and sends frames to draw. The caller owns the clock and calls `turn` repeatedly.
 
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
 import type { UpdateViewModel } from '../../../lab/observe/view-model/update-view.ts';
@@ -61,7 +61,10 @@ export class Playground {
   /** The wall-clock time of the last turn. */
   #last: number;
   #behind = false;
-  /** A frame of thousands of machines is slow to build, so the simulation gets as much time between two frames. */
+  /**
+   * The wall-clock time of the next frame. The gap is at least as long as the last frame took to build, so
+   * that slow frames of thousands of machines leave the simulation half of the time.
+   */
   #nextFrame = 0;
   #viewBuilder = new ViewModelBuilder();
   readonly #sent = new SentState();
@@ -214,14 +217,14 @@ export class Playground {
     if (this.#clock() >= this.#nextFrame) this.#frame();
   }
 
-  /** The moments at which the violations of the branch are to be seen, in order. */
+  /** The virtual times at which the shown branch violates a property or loses data, in order. */
   get #violationTimes(): readonly number[] {
     const { run, trial } = this.#branches.branch;
     if (trial?.loss !== undefined) return [trial.loss.at];
     return violationsIn(run.timeline.marks.properties).map(({ at }) => at);
   }
 
-  /** Pauses at a violation on the way. */
+  /** Plays the recorded past up to `to`, but pauses at the first violation on the way. */
   #playPast(to: number): void {
     const violation = this.#violationTimes.find((at) => at > this.#branches.now && at <= to);
     if (violation !== undefined) this.#pace.speed = 0;
@@ -387,7 +390,7 @@ export class Playground {
     if (output === undefined) {
       if (!isPresent) this.#startBranch(run, text);
       run.type(machine, text, clicked);
-      // A campaign goes on in the next turns, so that the page shows its line and can interrupt it.
+      // A program that runs its own simulations continues in later turns, so the page can show and stop it.
       await (lesson ?? run).advance(run.now, () => !run.terminals.isComputing);
       return;
     }
@@ -414,7 +417,7 @@ export class Playground {
     if (this.#branches.all[branch] === undefined) return;
     this.#branches.show(branch);
     this.#pace.switchTo(this.#branches.run);
-    // Its commands may have been typed again to restore it.
+    // Drop a pending replay: restoring the branch may have run its `swarmlab run` command again.
     this.#branches.run.replay = undefined;
     this.#viewBuilder = new ViewModelBuilder();
     this.#sent.forget();
@@ -441,7 +444,7 @@ export class Playground {
       await this.#beside.run.advance(this.#branches.now, () => this.#clock() - started < budget);
   }
 
-  /** In a lesson, an update has a lane of requests. */
+  /** The updates to draw. In a lesson, each update also gets the requests that were sent during it. */
   #updatesOf({ updates, tally }: Run, now: number): readonly UpdateViewModel[] {
     if (this.#shownLesson === undefined) return updates.at(now);
     return updates.at(now).map((update) => ({

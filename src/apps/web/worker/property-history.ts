@@ -1,4 +1,5 @@
-// Follows the properties of a session, for the timeline of its present world.
+// Records when each property of a session was stated, met and violated, for the page's timeline. Only the
+// session's current world is covered.
 
 import { english } from '../../../lab/explain/catalogue/english.ts';
 import { render } from '../../../lab/explain/catalogue/message.ts';
@@ -15,12 +16,12 @@ import type { Timeline } from './timeline.ts';
 
 interface Entry extends Pick<StatedProperty, 'monitor' | 'statedAt'> {
   readonly swarm: Swarm;
-  /** A persistent property brings those of earlier worlds. */
+  /** The outages that a persistent property had in earlier worlds. They are not shown. */
   readonly earlierOutages: ReadonlySet<Outage>;
   metAt?: number;
   endedAt?: number;
   failure?: PropertyEvent;
-  /** What the timeline has of its monitor. */
+  /** The monitor's state when it was last sent to the timeline. */
   shown?: { readonly metSince: number | undefined; readonly outage: Outage | undefined };
 }
 
@@ -28,7 +29,7 @@ export class PropertyHistory {
   readonly #session: Session;
   #entries: Entry[] = [];
   readonly #newEvents: PropertyEvent[] = [];
-  /** How many there have been, in all worlds. */
+  /** The number of violations, in all worlds. */
   violations = 0;
 
   constructor(session: Session) {
@@ -45,7 +46,7 @@ export class PropertyHistory {
     });
   }
 
-  /** Passes on what has changed. Call it between any two events. */
+  /** Sends any changes to the timeline. Call it between any two events. */
   update(timeline: Timeline): void {
     let hasChanged = this.#newEvents.length > 0;
     for (const entry of this.#entries) hasChanged = this.#refresh(entry) || hasChanged;
@@ -57,7 +58,7 @@ export class PropertyHistory {
     const { monitor, shown } = entry;
     const { metSince, outage, wasMet } = monitor.state;
     const hasEnded = entry.endedAt === undefined && !monitor.isActive && (wasMet || monitor.hasFailed);
-    // A `never` property is met before it can be evaluated, which is no evidence.
+    // Use `hasEvidence`, not `wasMet`: a `never` property counts as met before it has been evaluated.
     const isFirstMet = entry.metAt === undefined && monitor.hasEvidence;
     const isSame = shown !== undefined && shown.metSince === metSince && shown.outage === outage;
     if (isSame && !hasEnded && !isFirstMet) return false;

@@ -1,5 +1,5 @@
-// Records what the timeline and the story show of a run, as facts: commands, faults, elections, and changes of
-// services and nodes.
+// Records the events of a run for the page's timeline and story (its event log): commands, faults, elections,
+// and changes of services and nodes. The entries are data, which the page turns into text.
 
 import { PlainContainerChanges } from '../../../lab/observe/plain-containers.ts';
 import { specChangeOf } from '../../../lab/observe/raft/entry-command.ts';
@@ -73,7 +73,7 @@ export class Timeline implements Watcher<SwarmTypes> {
   #checksQuorum = true;
   /** Whether a campaign that cannot win was recorded since the quorum last changed. */
   #sawHopelessCampaign = false;
-  /** The campaigns worth watching. Of those that cannot win, only the first counts. */
+  /** The number of Raft election campaigns. Of several that cannot win, only the first is counted. */
   campaigns = 0;
   /** How often a node was marked down. */
   losses = 0;
@@ -98,7 +98,7 @@ export class Timeline implements Watcher<SwarmTypes> {
     this.#timelineEvents.length = 0;
   }
 
-  /** Takes over the entries up to `until`, where this run has branched from another. */
+  /** Copies the parent run's entries up to `until`, the time at which this run branched from it. */
   recall({ terms, timelineEvents, busy, missing, downtimes = [] }: Marks, until: number): void {
     const isEarlier = ({ from }: { readonly from: number }): boolean => from < until;
     const before = terms.filter(isEarlier).map((term) => ({ ...term }));
@@ -137,7 +137,7 @@ export class Timeline implements Watcher<SwarmTypes> {
     return current !== undefined && current.to === undefined;
   }
 
-  /** @param events those that are new */
+  /** @param events the failures since the last call */
   takeProperties(properties: readonly PropertyView[], events: readonly PropertyEvent[]): void {
     this.#properties = properties;
     this.#timelineEvents.push(...events);
@@ -197,7 +197,7 @@ export class Timeline implements Watcher<SwarmTypes> {
     switch (note.kind) {
       case 'raft.refused': {
         const { candidate, term, refusal } = note;
-        // A campaign that has no entry, because it cannot win, gets none for its refusals either.
+        // Record a refused vote only if its campaign was recorded, which a hopeless one may not be.
         const asked = this.#timelineEvents.findLast(
           (each) => each.what === 'asks' && each.machine === candidate,
         );
@@ -448,7 +448,7 @@ export class Timeline implements Watcher<SwarmTypes> {
     this.#touched.clear();
   }
 
-  /** The managers may not know yet that a machine has lost its power. */
+  /** Counts the reported tasks with a healthy container. The managers may not know of a power loss yet. */
   #countRunning({ spec }: Service, reported: readonly Task[]): number {
     const healthy = new Set(
       this.#tracker.list(spec.name).flatMap(({ task, isHealthy }) => (isHealthy ? task.id : [])),

@@ -14,7 +14,7 @@ export class UnmetNotice {
   #isShown = false;
   /** The last evaluation, with its wall-clock time. */
   #cached: { readonly unmet: Unmet | undefined; readonly at: number } | undefined;
-  /** Why one condition of the goal is false. It takes a replay, so only `show` finds it. */
+  /** Why one condition of the goal is false. Finding that needs a replay, so only `show` computes it. */
   #reason: { readonly condition: string; readonly text: string | undefined } | undefined;
 
   /** @param clock wall-clock time in milliseconds */

@@ -43,7 +43,10 @@ export interface Thread {
   postMessage(question: ExplainRequest): void;
 }
 
-/** Explains in another thread. @param start starts it at the first request, with a callback for its responses */
+/**
+ * Explains in another thread.
+ * @param start starts the thread at the first request, with a callback for its responses
+ */
 export function whyThere(start: (onFinding: (finding: Finding) => void) => Thread): Why {
   const waiting = new Map<number, (finding: Finding) => void>();
   let asked = 0;

@@ -26,7 +26,7 @@ export function watchChanges(): void {
     before = after;
     at = moment;
     if (changed.length === 0 || changed.length > most) return;
-    // In a scene, a highlight that stays would be taken for what the text points to.
+    // Under a lesson's or replay's caption, a lasting highlight would be mistaken for the text's subject.
     changedTasks.value = new Set(prefersReducedMotion.peek() && isCaptioned.peek() ? [] : changed);
     clearTimeout(timer);
     // With reduced motion, the highlight stays until the next change.

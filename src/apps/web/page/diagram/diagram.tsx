@@ -1,4 +1,4 @@
-// The stage: the headline, and the scene below it.
+// The stage, which is the page's main area: the headline, and below it the scene (the drawing of the swarm).
 
 import { computed, effect, signal } from '@preact/signals';
 import type { JSX } from 'preact';
@@ -19,7 +19,7 @@ import { Properties } from './properties.tsx';
 import { Requests } from './requests.tsx';
 import { maxPlates, Scene } from './subject/scene.tsx';
 
-/** The headline for screen readers. While time runs it changes at most once in 2 s, so that they can follow. */
+/** The headline for screen readers. While time runs it changes at most every 2 s, so users can follow. */
 const announced = signal('');
 const pause = 2_000;
 /** Below this speed the headline is announced at once. */
@@ -47,7 +47,7 @@ function follow(): () => void {
   };
 }
 
-/** The visible headline is always that of the picture below it. */
+/** Only the announcement is delayed: the visible headline always matches the drawing below it. */
 export function Headline(): JSX.Element {
   useEffect(follow, []);
   const [head, more] = headline.value;
@@ -70,7 +70,7 @@ export function Headline(): JSX.Element {
   );
 }
 
-/** Switches between a subject and everything. */
+/** Switches between the focused scene (see state/subject.ts) and the whole swarm. */
 function WholeSwarmButton(): JSX.Element | null {
   const t = texts.value;
   const isNamed = namedSubjects.value.length > 0;
@@ -116,7 +116,7 @@ export function Diagram(): JSX.Element {
   );
 }
 
-/** Shown until there is a world. Restoring one may fail or never end, so a fresh start does not rely on the worker. */
+/** Shown until a world is open. Restoring may fail or hang, so the button does not rely on the worker. */
 function Opening(): JSX.Element {
   const t = texts.value;
   return (

@@ -1,4 +1,9 @@
-// Draws the scene as large as the stage has room for. What is too tall at the smallest size scrolls.
+// Zooms the scene (the drawing of the swarm) to the largest size that fits the stage (the page's main area,
+// `#stage`). A scene that is too tall even at the smallest size scrolls.
+//
+// The sizes are tried in order, and the first that fits is kept. While time runs, the search starts at the
+// current size, so that the scene does not pulse. For example, if new task cards shrink it from 1.5 to 1.35,
+// it stays at 1.35 when those cards are gone, until a pause, a command, a new subject or a layout change.
 
 import { computed, effect } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
@@ -6,12 +11,12 @@ import { phone } from '../state/preferences.ts';
 import { isCaptioned, subjects } from '../state/subject.ts';
 import { marks, speed } from '../state/world.ts';
 
-/** subject.css keeps text at 11 px or more below a scale of 1. */
+/** Zoom factors, largest first. Below 1, subject.css keeps text at 11 px or more. */
 const scales = [2.4, 2.1, 1.85, 1.65, 1.5, 1.35, 1.2, 1.1, 1, 0.95, 0.9, 0.85];
 
 interface Size {
   readonly scale: number;
-  /** In how many rows five or more machines stand. */
+  /** The number of rows of machine cards, if there are five or more cards. */
   readonly rows: number;
 }
 
@@ -19,7 +24,7 @@ const inOneRow = scales.map((scale): Size => ({ scale, rows: 1 }));
 const inTwoRows = scales.filter((scale) => scale > 1).map((scale): Size => ({ scale, rows: 2 }));
 
 const isPaused = computed(() => speed.value === 0);
-const lastLine = computed(() => marks.value.timelineEvents.findLast(({ what }) => what === 'line')?.at);
+const lastLineAt = computed(() => marks.value.timelineEvents.findLast(({ what }) => what === 'line')?.at);
 
 /** Keeps the scenes in the element `#stage` fitted. */
 export function useFit(): void {
@@ -27,20 +32,21 @@ export function useFit(): void {
     () =>
       effect(() => {
         const stage = document.getElementById('stage');
-        // A change of these starts again at the largest size.
-        void [subjects.value, isPaused.value, lastLine.value];
+        // Read these signals so that a change of any of them restarts the search at the largest size.
+        void [subjects.value, isPaused.value, lastLineAt.value];
         const sizes = isCaptioned.value || phone.value ? inOneRow : [...inTwoRows, ...inOneRow];
-        return stage === null ? undefined : follow(stage, sizes);
+        return stage === null ? undefined : keepFitted(stage, sizes);
       }),
     [phone.value],
   );
 }
 
+/** Applies a size to the stage, and returns whether the scene then fits. */
 function fitsAt(stage: HTMLElement, { scale, rows }: Size): boolean {
   stage.style.setProperty('--grown', String(scale));
   stage.dataset.rows = String(rows);
-  // The parts of a scene are centred, so one that is too wide also sticks out to the left, where nothing scrolls.
-  // The sandbox does not grow at the cost of a name.
+  // Check the width too: a scene is centred, so it also overflows to the left, where it cannot be scrolled.
+  // Without a caption (`.free`), a scale above 1 is also rejected if it truncates a name.
   const boxes = scale > 1 ? '.scene, .free .node :is(h3, .name, .middle > *)' : '.scene';
   const isNarrowEnough = [...stage.querySelectorAll(boxes)].every(
     ({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth,
@@ -48,14 +54,14 @@ function fitsAt(stage: HTMLElement, { scale, rows }: Size): boolean {
   return isNarrowEnough && stage.scrollHeight <= stage.clientHeight;
 }
 
-/** While time runs and the stage keeps its place, the size only falls, so that a picture in motion does not pulse. */
-function follow(stage: HTMLElement, sizes: readonly Size[]): () => void {
-  let [first, frame] = [0, 0];
+/** Fits the scene again whenever it or the stage changes size. Returns a function that stops this. */
+function keepFitted(stage: HTMLElement, sizes: readonly Size[]): () => void {
+  let [sizeIndex, frame] = [0, 0];
   const fit = (): void => {
-    const found = sizes.findIndex((size, i) => (i >= first || isPaused.peek()) && fitsAt(stage, size));
-    first = found < 0 ? sizes.length - 1 : found;
+    const fitting = sizes.findIndex((size, i) => (i >= sizeIndex || isPaused.peek()) && fitsAt(stage, size));
+    sizeIndex = fitting < 0 ? sizes.length - 1 : fitting;
   };
-  // A change of size inside an observer's callback is an error.
+  // Wait for the next frame, because resizing inside a ResizeObserver's callback is an error.
   const schedule = (): void => {
     cancelAnimationFrame(frame);
     frame = requestAnimationFrame(fit);
@@ -70,10 +76,10 @@ function follow(stage: HTMLElement, sizes: readonly Size[]): () => void {
       children.observe(parent, { childList: true });
   };
   const restart = (): void => {
-    first = 0;
+    sizeIndex = 0;
     schedule();
   };
-  // The room changes with the window, the terminal's height, and the part that a phone shows.
+  // The available space depends on the window, the terminal's height, and the tab that a phone shows.
   const layout = new MutationObserver(restart);
   layout.observe(stage.closest('.page, .phone') ?? stage, { attributes: true });
   addEventListener('resize', restart);

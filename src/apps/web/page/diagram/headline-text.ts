@@ -1,4 +1,6 @@
-// The headline in the page's language. The caption of a subject takes its place.
+// The text of the headline above the diagram, in the page's language. It is the caption of the lesson step or
+// replay if there is one, else a recent property violation, else the fact that headline.ts selects. If the
+// diagram focuses on some of the services, that fact covers only those services.
 
 import { computed } from '@preact/signals';
 import { showsRaft } from '../state/lesson.ts';
@@ -9,26 +11,26 @@ import { texts } from '../texts/texts.ts';
 import { type Headline, headlineOf } from './headline.ts';
 import { servicesAbout, withTasksOf } from './subject/focus.ts';
 
-/** These say nothing about the cause of a violation. */
-const calm: readonly Headline['what'][] = ['well', 'jobs', 'outside', 'empty'];
+/** Headlines that report no problem. They cannot explain a violation, so they are not shown with one. */
+const calmKinds: readonly Headline['what'][] = ['well', 'jobs', 'outside', 'empty'];
 
 export const headline = computed<readonly [head: string, more: string]>(() => {
   const picture = swarm.value;
   if (picture === undefined) return ['', ''];
   if (caption.value !== undefined) return [caption.value, ''];
-  // Only how long nobody leads changes with each moment.
+  // Subscribe to the clock only while there is no leader, because the headline then shows for how long.
   const moment = picture.leader === undefined ? now.value : picture.now;
-  const known = showsRaft.value ? marks.value : { ...marks.value, timelineEvents: [] };
+  const shownMarks = showsRaft.value ? marks.value : { ...marks.value, timelineEvents: [] };
   const services = servicesAbout(subjects.value, picture.services);
   const isPartial = services.length > 0 && services.length < picture.services.length;
   const fact = isPartial
-    ? headlineOf({ ...picture, services }, withTasksOf(services, machines.value), known, moment)
-    : headlineOf(picture, machines.value, known, moment);
+    ? headlineOf({ ...picture, services }, withTasksOf(services, machines.value), shownMarks, moment)
+    : headlineOf(picture, machines.value, shownMarks, moment);
   const [head, more] = texts.value.headline(fact);
   const names = services.map(({ name }) => name);
   const isCount = fact.what === 'well' || fact.what === 'missing';
   const usual = [isPartial && isCount ? texts.value.ofServices(names, head) : head, more] as const;
   const violation = recentViolation.value;
   if (violation === undefined) return usual;
-  return texts.value.violationHeadline(violation, calm.includes(fact.what) ? undefined : usual);
+  return texts.value.violationHeadline(violation, calmKinds.includes(fact.what) ? undefined : usual);
 });

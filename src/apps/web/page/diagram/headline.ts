@@ -1,4 +1,5 @@
-// The headline: the first of these facts that is true. The order is fixed, with the most serious first.
+// Selects the fact that the headline above the diagram reports: the first one that is true, in a fixed order
+// with the most serious first. headline-text.ts turns it into text.
 
 import {
   hasQuorum,
@@ -29,7 +30,7 @@ interface Count {
 
 /** The nodes of a swarm. */
 export interface Members {
-  /** How many have no outage, and how many of those are managers. */
+  /** The number of machines without an outage, and how many of those are managers. */
   readonly machines: number;
   readonly managers: number;
   readonly outages: readonly OutageView[];
@@ -47,7 +48,7 @@ export type Headline =
   | { readonly what: 'no leader'; readonly silent: number | undefined }
   | ({ readonly what: 'split' } & SplitVote)
   | Discard
-  /** It has won, and leads once an entry of its term is committed. */
+  /** The machine has won the election, and leads once an entry of its term is committed. */
   | { readonly what: 'elected'; readonly machine: string }
   /** The leader cannot act, and the other managers have not replaced it yet. */
   | { readonly what: 'leader lost'; readonly outage: OutageView }
@@ -57,9 +58,9 @@ export type Headline =
       readonly isRollback: boolean;
       readonly shortage: Shortage | undefined;
     } & Count)
-  /** Services without any healthy container. The shortage is that of the first. */
+  /** Services without any healthy container. `shortage` says why the first of them lacks tasks. */
   | ({ readonly what: 'down'; readonly services: readonly string[]; readonly shortage: Shortage } & Count)
-  /** Machines that are cut off still run tasks that the managers have given up. Those in `twice` also run elsewhere. */
+  /** Cut-off machines still run tasks that the managers have given up. `twice`: slots that run twice. */
   | ({
       readonly what: 'given up';
       readonly twice: readonly string[];
@@ -76,7 +77,7 @@ export type Headline =
   /** There are only jobs. */
   | ({ readonly what: 'jobs'; readonly jobs: readonly string[]; readonly completed: Share } & Members)
   | ({ readonly what: 'outside'; readonly members: number; readonly outside: number } & Members)
-  /** No task should run. `isIdle`: and none does. */
+  /** No task should run. `isIdle` is true if no task is still running either. */
   | ({ readonly what: 'empty'; readonly isIdle: boolean } & Members);
 
 export function headlineOf(
@@ -229,7 +230,7 @@ function givenUpOn({ truth, tasks }: MachineViewModel): MachineViewModel['tasks'
   return truth === 'cut' ? tasks.filter(({ state, wanted }) => state === 'running' && wanted === 'stop') : [];
 }
 
-/** The containers that the stage draws as running: also those that the managers have given up. */
+/** Counts the running containers of a service, including tasks that the managers have given up. */
 export function containersOf(
   { id, running }: ServiceViewModel,
   machines: readonly MachineViewModel[],

@@ -28,7 +28,7 @@ interface CardsProps {
   readonly showsTitle?: boolean;
 }
 
-/** An old node entry follows the machine of its name, or else all machines. */
+/** Draws an old node entry after the machine with the same name, or last if there is no such machine. */
 export function Cards({ title, machines, oldNodes = [], showsTitle = false }: CardsProps): JSX.Element {
   const cards = machines.length + oldNodes.length;
   const oldCard = (node: OldNodeViewModel) => <OldNode key={node.id} node={node} />;
@@ -99,7 +99,7 @@ function OldNode({ node: { id, name, belief } }: { readonly node: OldNodeViewMod
   );
 }
 
-/** Of more ports than this, the rest are counted. */
+/** With more ports than this, a card shows only the first port and the number of the others. */
 const maxPorts = 2;
 
 function Ports({ ports }: { readonly ports: NonNullable<MachineViewModel['ports']> }): JSX.Element {
@@ -125,7 +125,7 @@ interface MachineProps {
   readonly services: ReadonlyMap<string, ServiceViewModel>;
   /** The IDs of the tasks to highlight. */
   readonly fresh: ReadonlySet<string>;
-  /** In a comparison: it is the same in both branches. */
+  /** In a comparison: whether the machine is the same in both branches. */
   readonly same?: boolean;
 }
 
@@ -213,7 +213,7 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
         </ul>
       )}
       {tasks.length === 0 ? (
-        // The tasks that a subject leaves out may be here.
+        // Omit "no tasks" in a focused scene, because the machine may have tasks that were filtered out.
         role !== 'none' &&
         !isCaptioned.value &&
         !subjects.value.some(({ kind }) => kind === 'service') && <p class="none-yet">{t.noTasks}</p>

@@ -1,4 +1,5 @@
-// The managers of one swarm in one line: the leader, the quorum, and the way into the Raft view.
+// A one-line summary of a swarm's managers in the diagram: the leader and its term, the quorum, and the
+// button that opens the Raft view.
 
 import type { JSX } from 'preact';
 import type { SwarmView } from '../../../../lab/observe/view-model/view-model.ts';
@@ -10,9 +11,9 @@ import { texts } from '../texts/texts.ts';
 
 interface ManagersProps {
   readonly swarm: SwarmView;
-  /** Its place in `swarms`. */
+  /** The swarm's index in `swarms`. */
   readonly index: number;
-  /** Its name, if there are several swarms. */
+  /** The swarm's title. Undefined unless there are several swarms. */
   readonly title: string | undefined;
   /** Whether the line also counts the machines that are up. */
   readonly showsReady: boolean;
@@ -21,24 +22,24 @@ interface ManagersProps {
 export function Managers({ swarm, index, title, showsReady }: ManagersProps): JSX.Element | null {
   const t = texts.value;
   const { leader, managers } = swarm;
-  // Before Raft is taught, the quorum of a single manager is only noise.
+  // Hide the line for a single manager in lessons that do not show Raft, where its quorum is only noise.
   if (!showsRaft.value && managers.length === 1 && leader !== undefined && title === undefined) return null;
   const isOpen = raftStage.value === index;
-  // The winner of an election is shown at once, as in the ring. Of two that lead, it has the higher term.
-  const [head] = managers.filter(({ state }) => state === 'leads').sort((a, b) => b.term - a.term);
+  // Show an election's winner at once, as ring.tsx does. If two managers lead, the higher term wins.
+  const [newestLeader] = managers.filter(({ state }) => state === 'leads').sort((a, b) => b.term - a.term);
   return (
     <div class="where">
       {title !== undefined && <h2>{title}</h2>}
-      {head === undefined ? (
+      {newestLeader === undefined ? (
         <b class="alarm">
           <Term of="leader">{t.nobodyLeads}</Term>
         </b>
       ) : (
         <span>
           <i class="lead" />
-          <Term of="leader">{t.leaderLabel}</Term> <b>{head.name}</b>
+          <Term of="leader">{t.leaderLabel}</Term> <b>{newestLeader.name}</b>
           {showsRaft.value && t.comma}
-          {showsRaft.value && <Term of="term">{t.term(head.term)}</Term>}
+          {showsRaft.value && <Term of="term">{t.term(newestLeader.term)}</Term>}
         </span>
       )}
       <Quorum swarm={swarm} />
@@ -67,7 +68,7 @@ export function Managers({ swarm, index, title, showsReady }: ManagersProps): JS
   );
 }
 
-/** A box for each manager, and a line after as many as make a quorum. */
+/** Draws a box for each manager, with a line after the number of boxes that a quorum needs. */
 function Quorum({ swarm: { managers, quorum } }: { readonly swarm: SwarmView }): JSX.Element {
   const t = texts.value;
   const { reachable: up, needed } = quorum;

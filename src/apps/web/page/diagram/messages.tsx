@@ -42,7 +42,11 @@ const seen = signal<readonly Seen[]>([]);
 const counts = signal(noCounts);
 let counting = { since: 0, messages: noCounts };
 
-/** Receives the messages of a frame. @param at wall-clock time @param isBack whether virtual time has moved backwards */
+/**
+ * Receives the messages of a frame.
+ * @param at wall-clock time
+ * @param isBack whether virtual time has moved backwards
+ */
 export function takeFlights({ now, speed, flights }: Frame, at: number, isBack: boolean): void {
   if (speed > counted) {
     if (at - counting.since > 1_000) {
@@ -143,11 +147,14 @@ interface Dot {
   readonly way: number;
   readonly isSlow: boolean;
   readonly isLost: boolean;
-  /** Its place in the list of Raft messages, from 1. */
+  /** The message's position in the list of Raft messages, from 1. */
   readonly number?: number;
 }
 
-/** In slow motion, the world says which Raft messages are in flight: one may have been dropped or delayed. */
+/**
+ * The dots to draw. In slow motion, Raft messages come from the swarm's current list and not from `flights`,
+ * because a message may have been dropped or delayed since it was sent.
+ */
 function dotsOf(flights: readonly Seen[], { managers, messages }: SwarmView): readonly Dot[] {
   // Messages to a manager that does not run are lost.
   const dead = managers.filter(({ state }) => isCrossedOut(state)).map(({ name }) => name);
@@ -259,7 +266,7 @@ export function HitArea({ x, y, act }: HitProps): JSX.Element {
 interface PillProps {
   readonly x: number;
   readonly y: number;
-  /** Whether it is left or right of that point; 0 centres it. */
+  /** Puts the label to the left (-1) or right (1) of the point, or centres it (0). */
   readonly side?: -1 | 0 | 1;
   readonly words: string;
   readonly lost: boolean;

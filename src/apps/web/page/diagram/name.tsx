@@ -1,4 +1,4 @@
-// Names in little room: the stack prefix is dropped first, then the middle. A trailing number always stays.
+// Shortens names to fit: the stack prefix is dropped first, then the middle. A trailing number always stays.
 
 import type { JSX } from 'preact';
 import type { ServiceViewModel } from '../../../../lab/observe/view-model/view-model.ts';
@@ -6,12 +6,12 @@ import type { ServiceViewModel } from '../../../../lab/observe/view-model/view-m
 /** Names up to this length are never cut. */
 const short = 10;
 
-/** `shop_db.1` as `db.1`. @param name of the service or one of its tasks */
+/** Shortens `shop_db.1` to `db.1`. @param name the name of the service or of one of its tasks */
 export function withoutStack(name: string, service: ServiceViewModel | undefined): string {
   return service?.stack === undefined ? name : name.slice(service.stack.length + 1);
 }
 
-/** Without its registry and its digest. */
+/** The image's name and tag, without its registry, path and digest. */
 export function shortImage(image: string): string {
   return image.replace(/@sha256:.*/, '').replace(/.*\//, '');
 }

@@ -17,7 +17,7 @@ import { pathBetween, pointOnPath, type StopPlaces, stopsAt } from './request-pa
 
 /** How long one hop is shown at 1x, in wall-clock milliseconds. */
 const stretched = 320;
-/** How long the end of a lost request is shown: in wall-clock milliseconds, and in slow motion in virtual microseconds. */
+/** How long the end of a lost request is shown: wall-clock ms, or virtual microseconds in slow motion. */
 const lasting = 1_400;
 /** The maximum number of requests drawn at once. Lost requests are always drawn. */
 const mostDrawn = 30;
@@ -65,13 +65,17 @@ function noTraffic(): Traffic {
 
 const traffic = { shown: noTraffic(), beside: noTraffic() };
 
-/** Receives the requests of a frame. @param at wall-clock time @param isBack whether virtual time has moved backwards */
+/**
+ * Receives the requests of a frame.
+ * @param at wall-clock time
+ * @param isBack whether virtual time has moved backwards
+ */
 export function takeRequests(
   { now, speed, requests = [], flights, beside }: Frame,
   at: number,
   isBack: boolean,
 ): void {
-  // After a jump in time, as when a lesson opens at a later step, older requests do not belong to the picture.
+  // Drop old requests, which arrive after a jump in time, as when a lesson opens at a later step.
   const since = now - Math.max(1, speed) * second;
   const recent = (legs: readonly RequestLeg[] = []) => legs.filter(({ sent }) => sent >= since);
   const heartbeats = isFirstExperiment.peek() && speed === 1 ? flights.flatMap(heartbeatOf) : [];
@@ -176,7 +180,7 @@ function endedFor(part: Part, { now, at }: Instant): number {
   return (now - (leg.due ?? leg.sent + lostAfter)) / lasting;
 }
 
-/** Whether it has returned to its client. */
+/** Whether this hop brings the request back to its client. */
 function isHome(trip: Trip, { kind, to }: RequestLeg): boolean {
   const { machine = '', task } = trip[0]?.leg.from ?? {};
   return kind !== 'request' && (to.task === undefined || to.task === task) && to.machine === machine;

@@ -89,7 +89,7 @@ export function FileServer({
 function Volume({ volume }: { readonly volume: VolumeViewModel }): JSX.Element {
   const t = texts.value;
   const { name, isAnonymous, inUse, hasData, share, files = [] } = volume;
-  // In a scene, the files of a shared volume are drawn on its server.
+  // Under a lesson's or replay's caption, `FileServer` draws the files of a shared volume.
   if (share !== undefined && isCaptioned.value)
     return (
       <dd class="volume mounted">
@@ -136,7 +136,7 @@ function Reserved({
   );
 }
 
-/** Those that run come first. */
+/** Lists the containers, with the exited ones last. */
 function Containers({ containers }: { readonly containers: readonly ContainerViewModel[] }): JSX.Element {
   const t = texts.value;
   const sorted = containers.toSorted((a, b) => Number(a.state === 'exited') - Number(b.state === 'exited'));

@@ -17,12 +17,12 @@ export interface Place {
 /** The height of a name and its two lines, above or below a manager. */
 const labelHeight = 52;
 
-/** The labels are outside the ring, where no message covers them. @param isNarrow on a phone */
+/** Lays out a ring. Labels go outside it, where no message covers them. @param isNarrow true on a phone */
 export function ringOf(count: number, isNarrow: boolean): RingShape {
   const width = isNarrow ? 358 : 436;
   const radius = count > 7 ? 17 : count > 3 ? 24 : 30;
   const ry = count === 1 ? 0 : count === 3 ? 62 : count > 5 && isNarrow ? 140 : 98;
-  // The first of three has its label beside it, which leaves room for the logs.
+  // With three managers, the top manager's label is beside it, which leaves room for the logs.
   const top = count === 3 ? 8 : labelHeight;
   const places = around(count, width / 2, top + radius + ry, width / 2 - 58, ry);
   const height = Math.max(...places.map(({ y }) => y)) + radius + labelHeight;

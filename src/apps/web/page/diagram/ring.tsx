@@ -19,7 +19,7 @@ import { type Place, type RingShape, ringOf } from './ring-layout.ts';
 /** The height of a line of text below a manager. */
 const lineHeight = 16;
 
-/** `isNumbered`: a list beside it names the messages. */
+/** `isNumbered`: messages show numbers, which refer to a list beside the ring. */
 export function Ring({
   swarm,
   isNumbered,

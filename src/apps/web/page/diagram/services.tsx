@@ -27,7 +27,7 @@ function imagesOf({ image, formerImage }: ServiceViewModel): string {
   return `${short(formerImage)} → ${after}`;
 }
 
-/** With more services than this, or with many machines, they are a table in the side panel. */
+/** With more services than this, or with many machines, the side panel lists the services in a table. */
 export const maxInline = 8;
 /** With more services than this, an image is shown only while it is being replaced. */
 const maxWithImages = 3;
@@ -123,13 +123,13 @@ function Count({ service }: { readonly service: ServiceViewModel }): JSX.Element
 /** How long a downtime is shown after it has ended. */
 const downtimeShown = 30 * second;
 
-/** A short downtime is easy to miss, and leaves no other trace in the picture. */
+/** Shows the last downtime for a while, because a short one is easy to miss and leaves no other trace. */
 function LastDowntime({ service }: { readonly service: ServiceViewModel }): JSX.Element | null {
   const last = marks.value.downtimes?.findLast(
     (each) => each.service === service.name && each.to <= now.value,
   );
   if (last === undefined || service.running === 0 || now.value - last.to > downtimeShown) return null;
-  // In a lesson, that of an earlier step would contradict the text.
+  // In a lesson, hide the downtime of an earlier step, which would contradict the current step's text.
   if (last.to < (lessonView.value?.state.startedAt ?? 0)) return null;
   return <span class="downtime">{texts.value.wasDown(last.to - last.from)}</span>;
 }

@@ -52,7 +52,7 @@ interface CardProps {
   readonly service: ServiceViewModel | undefined;
   /** The moment that is shown; matters only while a task waits for its start. */
   readonly now: number;
-  /** It has just changed, or is what differs between two branches. */
+  /** Highlights the card: the task has just changed, or differs between two compared branches. */
   readonly fresh: boolean;
 }
 
@@ -63,7 +63,7 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
   const [reported, stage] = reports[task.state];
   const detail = detailOf(task, now);
   const showsImage = service?.formerImage !== undefined && task.wanted === 'run';
-  // These are clear without a word: a task that runs, and a lost one that was given up, which is struck through.
+  // Hide the state's name for a running task, and for a lost task that was given up, which is struck through.
   const isPlain = task.state === (task.wanted === 'run' ? 'running' : 'silent') && task.health === undefined;
   const word = task.state === 'running' && task.health !== undefined ? t.healthy : t.taskStates[task.state];
   return (

@@ -21,7 +21,7 @@ type Place = (from: number, to: number) => { readonly left: string; readonly wid
 
 interface LanesProps {
   readonly update: UpdateViewModel;
-  /** Adds why a task that has ended was not counted. */
+  /** Whether to add a note on why a task that has ended was not counted as a failure of the update. */
   readonly hasNote: boolean;
 }
 
@@ -29,7 +29,7 @@ export function Lanes({ update, hasNote }: LanesProps): JSX.Element {
   const t = texts.value;
   const { from, to, lanes, transitions, otherSlots, requests = [] } = update;
   const end = Math.max(to, requests.at(-1)?.at ?? 0);
-  // The axis grows a whole tick at a time, so that the bars stand still. The rest is room for the last label.
+  // The axis grows a whole tick at a time, so that the bars stand still. 12% is added for the last label.
   const seconds = Math.max(12, ((end - from) / second) * 1.12);
   const step =
     tickSteps.find((each) => each * maxTicks >= seconds) ?? 3_600 * Math.ceil(seconds / 3_600 / maxTicks);

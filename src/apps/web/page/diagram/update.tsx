@@ -1,4 +1,5 @@
-// The update view: the state machine of a service's update, the reason for each transition, and a lane for each slot.
+// The playground's view of a rolling update or rollback: a diagram of Docker's update states with the path
+// taken, the reason for each transition, and a timeline (a "lane") for each slot of the service.
 
 import type { JSX } from 'preact';
 import type { UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
@@ -10,11 +11,11 @@ import { moment } from '../timeline/format-time.ts';
 import { colourOf, serviceMarks } from './service-colours.ts';
 import { Lanes } from './update-lanes.tsx';
 
-/** Under a caption it has only the states and the lanes, because a text goes with it. */
+/** In a captioned lesson step or replay, shows only the states and lanes, because its text explains them. */
 export function UpdateView({ update }: { readonly update: UpdateViewModel }): JSX.Element {
   const t = texts.value;
   const { service, serviceId, transitions, passes } = update;
-  const hasWords = !isCaptioned.value;
+  const showsDetails = !isCaptioned.value;
   const close = (): void => {
     updateChoice.value = { serviceId: undefined };
   };
@@ -25,7 +26,7 @@ export function UpdateView({ update }: { readonly update: UpdateViewModel }): JS
     >
       <div class="update-head">
         <States update={update} />
-        {hasWords && (
+        {showsDetails && (
           <>
             <ol class="reasons" aria-label={t.transitions}>
               {transitions.map((transition) => (
@@ -47,8 +48,8 @@ export function UpdateView({ update }: { readonly update: UpdateViewModel }): JS
           </>
         )}
       </div>
-      <Lanes update={update} hasNote={hasWords} />
-      {hasWords &&
+      <Lanes update={update} hasNote={showsDetails} />
+      {showsDetails &&
         passes.map((pass) => (
           <p key={pass.isRollback} class="settings">
             <b class={pass.failed > 0 ? 'alarm' : ''}>{t.failures(pass)}</b> {t.settings(pass)}
@@ -58,7 +59,7 @@ export function UpdateView({ update }: { readonly update: UpdateViewModel }): JS
   );
 }
 
-/** Rows and columns of a grid with a track for the arrows between any two states. */
+/** The CSS grid position (`row / column`) of each state. Even rows and columns hold the arrows. */
 const places: Readonly<Record<UpdateState, string>> = {
   paused: '1 / 1',
   updating: '1 / 3',
@@ -68,7 +69,10 @@ const places: Readonly<Record<UpdateState, string>> = {
   rollback_completed: '3 / 5',
 };
 
-/** The transitions that the updater makes, and the usual one by command. A command can lead from any state to the two in the middle. */
+/**
+ * The updater's transitions, and the usual manual one: a rollback of a paused update. The other manual
+ * transitions are not drawn, because a command can lead from any state to `updating` or `rollback_started`.
+ */
 const arrows = [
   { from: 'updating', to: 'paused', place: '1 / 2', way: 'left', label: 'pause' },
   { from: 'updating', to: 'completed', place: '1 / 4', way: 'right', label: 'done' },
@@ -81,7 +85,8 @@ const arrows = [
 function States({ update: { transitions } }: { readonly update: UpdateViewModel }): JSX.Element {
   const t = texts.value;
   const path: readonly (string | undefined)[] = transitions.flatMap((step) =>
-    // The arrow from `updating` is the updater's.
+    // A manual rollback adds the state that it came from, to highlight that arrow. `updating` is left out,
+    // because its arrow stands for the updater's automatic rollback.
     step.cause === 'rollback' && step.from !== 'updating' ? [step.from, step.to] : [step.to],
   );
   const present = path.at(-1);

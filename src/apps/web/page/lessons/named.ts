@@ -3,7 +3,10 @@
 import { type Inline, inlinesIn, sectionAt } from '../../../../tools/lessons/lesson.ts';
 import type { LessonView } from '../../protocol.ts';
 
-/** The nodes among the step's subjects. Without subjects, the words of its title, and of its instructions or, once it has ended, its result. */
+/**
+ * The names to highlight: the nodes among the step's subjects. If the step has no subjects, the words of its
+ * title and of its instructions or, once the step has ended, of its result.
+ */
 export function namesIn({ lesson, state }: LessonView): readonly string[] {
   const section = sectionAt(lesson, state.position);
   if (section === undefined) return [];

@@ -52,7 +52,7 @@ export function Step(step: StepProps): JSX.Element {
       (find(isUnmet ? '.unmet' : '.hint, .solution') ?? next)?.scrollIntoView({ block: 'nearest' });
       return undefined;
     }
-    // It reports the present size too. On a phone, the picture may take some of the room later.
+    // The observer fires at once, and again if the diagram later takes some of the room on a phone.
     const sizes = new ResizeObserver(() => find('.result')?.scrollIntoView({ block: 'start' }));
     if (box !== null) sizes.observe(box);
     return () => sizes.disconnect();
@@ -154,7 +154,7 @@ function Heading({ view }: StepProps): JSX.Element {
   );
 }
 
-/** What the main button does. It has no action while the lesson is at work. */
+/** The label and action of the main button. There is no action while the lesson prepares, runs or waits. */
 function mainAction(step: StepProps): readonly [label: string, action?: () => void] {
   const w = words.value;
   const { state, isDriving, isBusy, isStuck, isRepair, isTest } = step.view;

@@ -63,7 +63,7 @@ export function Bar(): JSX.Element | null {
 /** The headline and the machines in one line. A tap opens the diagram. */
 export function Glance(): JSX.Element {
   const unmet = lessonView.value?.checklist?.filter(({ isMet }) => !isMet) ?? [];
-  // A learner who types the solution of a task cannot see the lesson's panel.
+  // Show the unmet goals here, because a learner who types in the terminal cannot see the lesson's panel.
   const [head, more] =
     unmet.length > 0
       ? [texts.value.goal, unmet.map(({ text }) => plainText(text)).join(' ')]
@@ -90,7 +90,7 @@ export function Glance(): JSX.Element {
   );
 }
 
-/** The first suggestion. */
+/** A button for the first suggested action. Hidden in lessons and on the first screen. */
 export function FirstSuggestion(): JSX.Element | null {
   const [action] = suggestions.value;
   return action === undefined || lessonView.value !== undefined || isFirstScreen.value ? null : (

@@ -1,5 +1,5 @@
-// A rule number that shows its rule in place. The rules are bundled with the playground and loaded on demand, so they
-// need no internet access.
+// A button with a rule ID, such as R-S26, that expands to the rule's text. The rules in docs/rules/ describe
+// the simulated behaviour. They are bundled with the playground and loaded on demand, so they work offline.
 
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
@@ -7,6 +7,7 @@ import { pageOf } from '../../../../lab/explain/rule-page.ts';
 import { texts } from '../texts/texts.ts';
 
 const repository = '../../../../../';
+/** A loader for each rule page. `?rules` maps its rule IDs to their texts (see bundling/rule-texts.ts). */
 const pages = import.meta.glob<Readonly<Record<string, string>>>('../../../../../docs/rules/[a-z]*.md', {
   query: '?rules',
   import: 'default',
@@ -40,7 +41,7 @@ export function RuleLink({ reference }: { readonly reference: string }): JSX.Ele
   );
 }
 
-/** Returns undefined if the page cannot be loaded. */
+/** The text of a rule. Undefined if the rule does not exist or its page cannot be loaded. */
 async function loadRule(reference: string): Promise<string | undefined> {
   const [path] = pageOf(reference).split('#');
   const rules = await pages[`${repository}${path}`]?.().catch(() => undefined);

@@ -1,4 +1,5 @@
-// The worlds that a user can start with.
+// The simulated swarms ("worlds") that a playground user can start with. The default, `firstWorld`, already
+// runs a service and sends it requests. This file also tracks how far the user has got in that world.
 
 import { computed, effect } from '@preact/signals';
 import { emptyPlan, firstCommand, firstLoad, firstPlan } from '../../first-plan.ts';
@@ -20,28 +21,28 @@ export const bareMachines: WorldSource = {
 
 const lines = computed(() => marks.value.timelineEvents.filter((event) => event.what === 'line'));
 
-/** How many lines the user has entered in the first world; -1 in any other. */
-const ownLines = computed(() => {
+/** How many command lines the user has entered in `firstWorld`; -1 in any other world. */
+const userLineCount = computed(() => {
   if (lines.value[0]?.line !== firstCommand || lessonView.value !== undefined) return -1;
   return lines.value.filter(({ line }) => line !== firstLoad.type).length - 1;
 });
 
-export const isFirstScreen = computed(() => ownLines.value === 0);
+export const isFirstScreen = computed(() => userLineCount.value === 0);
 
-/** The first screen, and what follows its one button. */
+/** True on the first screen, and while the only command is a clicked one, such as that screen's button. */
 export const isFirstExperiment = computed(
-  () => isFirstScreen.value || (ownLines.value === 1 && lines.value.at(-1)?.clicked === true),
+  () => isFirstScreen.value || (userLineCount.value === 1 && lines.value.at(-1)?.clicked === true),
 );
 
-/** Stops the first world's clients when the user goes on, because their requests would hide the user's own. */
+/** Stops the requests of `firstWorld` after the first experiment, because they would hide the user's own. */
 export function followFirstLoad(): void {
-  const isInTheWay = computed(
+  const shouldStopLoad = computed(
     () =>
-      ownLines.value > 0 &&
+      userLineCount.value > 0 &&
       !isFirstExperiment.value &&
       lines.value.findLast(({ machine }) => machine === firstLoad.on)?.line === firstLoad.type,
   );
   effect(() => {
-    if (isInTheWay.value && !isIdle(firstLoad.on)) tell({ kind: 'interrupt', machine: firstLoad.on });
+    if (shouldStopLoad.value && !isIdle(firstLoad.on)) tell({ kind: 'interrupt', machine: firstLoad.on });
   });
 }

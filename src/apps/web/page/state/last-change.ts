@@ -1,4 +1,4 @@
-// What the last command has changed. The sandbox takes its subject from that.
+// Finds the services that the last command changed. Outside lessons and replays, the diagram focuses on them.
 
 import type { TimelineEvent } from '../../protocol.ts';
 
@@ -9,7 +9,11 @@ const nodeChanges: Kinds = ['joined', 'left', 'node-removed', 'availability', 'r
 const faults: Kinds = ['power-lost', 'power-back', 'daemon-stopped', 'daemon-started', 'cut-off', 'fault'];
 const changes: Kinds = [...serviceChanges, ...nodeChanges, ...faults, 'healed', 'removed', 'container'];
 
-/** The services that the last line to change anything has changed. None after a change of a machine or a fault. */
+/**
+ * The services changed by the last command that changed anything, up to `now`. For example, after
+ * `docker service scale web=3 db=2` and then `docker service ls`, returns `web` and `db`. Empty if the last
+ * change was of another kind, such as a fault, a node change or the removal of a service.
+ */
 export function lastChangedServices(events: readonly TimelineEvent[], now: number): readonly string[] {
   const past = events.filter(({ what, at }) => at <= now && (what === 'line' || changes.includes(what)));
   const untilLast = past.slice(0, past.findLastIndex(({ what }) => what !== 'line') + 1);

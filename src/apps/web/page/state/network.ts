@@ -10,28 +10,31 @@ import { requestsSince } from '../../../../lab/observe/view-model/network/summar
 import { lessonView } from './lesson.ts';
 import { tell } from './worker-link.ts';
 
-/** Whether the network view takes the whole stage. */
+/** Whether the network view fills the stage, the page's main area. */
 export const networkStage = signal(false);
 
-/** A scene shows the outcome of a request only when its packet has arrived. */
+/** True while a packet is animated. A lesson step shows the request's outcome only after that. */
 export const isPacketMoving = signal(false);
 
 /** Undefined until the worker has answered. */
 export const network = signal<NetworkViewModel | undefined>(undefined);
 
-/** Undefined until a command has run in the step, because a request of the step before can have the same time. */
+/**
+ * The virtual time at which the lesson step started. Undefined until a command has run in the step, because a
+ * request of the previous step can have the same time.
+ */
 const stepStart = computed(() => {
   const { state, hasDetour } = lessonView.value ?? {};
   const isUntouched = state?.phase === 'working' && state.commandsRun === 0 && !hasDetour;
   return isUntouched ? undefined : (state?.startedAt ?? 0);
 });
 
-/** Those that were sent during the lesson's step. */
+/** The requests that were sent during the lesson step. */
 export const stepRequests = computed(() =>
   stepStart.value === undefined ? [] : requestsSince(network.value?.requests ?? [], stepStart.value),
 );
 
-/** The user's choice of a request and of a step of it. It lasts until another client asks for something. */
+/** The request and step that the user has selected. Reset when a request from another source arrives. */
 export const requestChoice = signal<{ readonly id: string; readonly step?: number } | undefined>(undefined);
 
 /** The chosen request, or else the latest. */

@@ -1,4 +1,5 @@
-// Gives the stage the subjects of the trial that is replayed, until the user types a line of their own.
+// Chooses the subjects (what the diagram focuses on) and the caption while the page replays a trial, which is
+// one failure test of a stack check. The focus ends when the user types a command.
 
 import { computed } from '@preact/signals';
 import { dataStateOf, isShort, type ReplayMoment, replaySubjects } from '../../replay-subjects.ts';
@@ -19,7 +20,7 @@ export const replayFocus = computed(() => {
   return { subjects: replaySubjects(trial, moment), caption: captionOf(trial, moment) };
 });
 
-/** Undefined where the caption of the first subject says it. */
+/** A caption about the data or a violated property. Undefined if the first subject's own caption applies. */
 function captionOf({ service, route = [], loss }: TrialFocus, moment: ReplayMoment): string | undefined {
   const t = texts.value;
   if (loss !== undefined) {

@@ -1,5 +1,9 @@
-// What the stage is about, and the state of that at the moment that is shown. A lesson's step and a replay name their
-// subjects. Elsewhere they follow from the user's selection, a violated property or the last command.
+// Chooses the subjects of the playground's diagram, and computes their state at the moment that is shown. A
+// subject is something that the diagram focuses on, such as the service `web`, a volume or an election.
+//
+// A lesson step or the replay of a finding names its subjects. The diagram then draws only those subjects,
+// under a one-sentence caption. Otherwise the subjects follow from the view that the user has selected, an
+// election, a violated property or the last command.
 
 import { computed, signal } from '@preact/signals';
 import { hasQuorum, maxDetailedMachines, swarmsOf } from '../../../../lab/observe/view-model/view-model.ts';
@@ -19,51 +23,57 @@ import { replayFocus } from './replay.ts';
 import { raftStage, shownUpdate, shownView, stepView } from './views.ts';
 import { beside, branches, files, machines, marks, now, shown, speed, swarm } from './world.ts';
 
-/** The user has asked for the whole swarm. That lasts until the step, the branch or the last command's subject changes. */
+/** Whether the user has asked to see the whole swarm. Reset when `focusKey` changes. */
 export const showsEverything = signal(false);
 
 const none: readonly Subject[] = [];
 
-/** Those of the step or the replay, whether or not they are drawn. */
+/** The subjects that the lesson step or the replay names, whether or not they are drawn. */
 export const namedSubjects = computed((): readonly Subject[] => {
   if (beside.value !== undefined) return none;
   if (replayFocus.value !== undefined) return replayFocus.value.subjects;
-  // Several kinds need details that the view model of a large swarm lacks. A replay does without them.
+  // A large swarm's view model lacks details that some subjects of lessons need. Replays do not need them.
   if (machines.value.length > maxDetailedMachines) return none;
   const view = lessonView.value;
   if (view === undefined || branches.value[shown.value]?.isLesson !== true) return none;
   return sectionAt(view.lesson, view.state.position)?.subjects ?? none;
 });
 
-/** Whether the stage draws only what the step or the replay names, under a caption. */
+/** Whether the diagram draws only the named subjects, under a caption. */
 export const isCaptioned = computed(() => {
   const [main] = namedSubjects.value;
-  // Opening or closing the network view leaves the subject.
+  // False once the user opens or closes the network view, if the main subject needs the other view.
   return main !== undefined && !showsEverything.value && (viewOf(main) === 'network') === networkStage.value;
 });
 
-/** The first line of a task's goal that the learner's own commands have not met. */
+/** The first unmet condition of the step's goal, once the learner has run commands of their own. */
 const unmetGoal = computed(() => {
   const view = lessonView.value;
   return view?.hasDetour ? view.checklist?.find(({ isMet }) => !isMet) : undefined;
 });
 
-/** After a wrong attempt, a service with pending tasks comes first, because it shows the cause. */
+/**
+ * While the learner's attempt misses the goal, moves a service with pending tasks to the front, because it
+ * shows the cause. The subjects of the network view are then dropped.
+ */
 function withCauseFirst(named: readonly Subject[]): readonly Subject[] {
   const stuck = named.find(
     ({ kind, name }) =>
-      kind === 'service' && swarm.value?.services.some((each) => each.name === name && each.pending),
+      kind === 'service' && swarm.value?.services.some((service) => service.name === name && service.pending),
   );
   if (stuck === undefined || unmetGoal.value === undefined) return named;
-  return [stuck, ...named.filter((each) => each !== stuck && viewOf(each) !== 'network')];
+  return [stuck, ...named.filter((other) => other !== stuck && viewOf(other) !== 'network')];
 }
 
-/** The services of a violation, until a line is typed after it, or else those of the last command. None if that is all of them. */
+/**
+ * The services to focus on outside lessons: the service of a property that was violated since the last
+ * command, or else the services that were changed last. Empty if that would be all services.
+ */
 export const followedServices = computed((): readonly string[] => {
   const { timelineEvents, properties } = marks.value;
   const all = swarm.value?.services.map(({ name }) => name) ?? [];
-  const isMap = machines.value.length > maxDetailedMachines;
-  if (stepView.value !== undefined || isMap || swarmsOf(swarm.value).length > 1) return [];
+  const isLarge = machines.value.length > maxDetailedMachines;
+  if (stepView.value !== undefined || isLarge || swarmsOf(swarm.value).length > 1) return [];
   const typedAt = timelineEvents.findLast(({ what, at }) => what === 'line' && at <= now.value)?.at ?? 0;
   const violation = violationsIn(properties).find(({ at }) => at >= typedAt);
   const names = violation ? [violation.subject] : lastChangedServices(timelineEvents, now.value);
@@ -71,7 +81,7 @@ export const followedServices = computed((): readonly string[] => {
   return followed.length < all.length ? followed : [];
 });
 
-/** The index of a swarm that holds an election, or that has just held one while time is paused. Otherwise -1. */
+/** The index of a swarm that is electing a leader, or has just elected one while time is paused; else -1. */
 const electingSwarm = computed(() => {
   const hasJustElected = marks.value.terms
     .slice(1)
@@ -110,12 +120,16 @@ const latestSubjects = computed((): readonly Subject[] => {
 
 const subjectsKey = computed(() => JSON.stringify(latestSubjects.value));
 
-/** The main one first. Without any, the scene has all services on all machines. It is the same list while they stay. */
+/**
+ * The current subjects, main subject first. If empty, the diagram draws all services on all machines. The
+ * array is replaced only when its content changes, so that dependent signals do not recompute.
+ */
 export const subjects = computed((): readonly Subject[] =>
   subjectsKey.value === '[]' ? none : latestSubjects.peek(),
 );
 
-const place = computed(() =>
+/** Changes with the branch, the lesson step and, if no subjects are named, the followed services. */
+const focusKey = computed(() =>
   JSON.stringify([
     shown.value,
     lessonView.value?.name,
@@ -123,7 +137,7 @@ const place = computed(() =>
     namedSubjects.value.length === 0 && followedServices.value,
   ]),
 );
-place.subscribe(() => {
+focusKey.subscribe(() => {
   showsEverything.value = false;
 });
 
@@ -131,12 +145,12 @@ function isRaftEvent(event: TimelineEvent): event is TimelineEvent & RaftEvent {
   return ['no-leader', 'asks', 'leads', 'refused', 'discarded'].includes(event.what);
 }
 
-/** One for each of `subjects`. */
+/** The state of each of `subjects`, in the same order. */
 export const subjectStates = computed((): readonly SubjectState[] => {
   if (subjects.value.length === 0 || swarm.value === undefined) return [];
-  const own = swarmsOf(swarm.value)[subjectSwarm.value];
+  const swarmView = swarmsOf(swarm.value)[subjectSwarm.value];
   const world = {
-    picture: { ...swarm.value, ...own, now: now.value, machines: machines.value },
+    picture: { ...swarm.value, ...swarmView, now: now.value, machines: machines.value },
     raftEvents: marks.value.timelineEvents.filter(isRaftEvent).filter(({ at }) => at <= now.value),
     requests: stepRequests.value,
     readFile: (name: string) => files.value.find((file) => file.name === name)?.text,
@@ -144,11 +158,11 @@ export const subjectStates = computed((): readonly SubjectState[] => {
   return subjects.value.map((subject) => stateOf(subject, world));
 });
 
-/** In the page's language. Undefined unless the subjects are named. */
+/** The sentence about the main subject, in the page's language. Undefined unless `isCaptioned`. */
 export const caption = computed((): string | undefined => {
   const t = texts.value.captions;
   const [main] = isCaptioned.value ? subjectStates.value : [];
-  // The check of a goal works on a copy of the world, so its requests are not drawn.
+  // Name the unmet goal. It is checked on a copy of the world, so there are no requests of it to draw.
   if (main?.kind === 'missing' && unmetGoal.value) return t.notMet(plainText(unmetGoal.value.text));
   if ((main?.kind === 'request' || main?.kind === 'packet') && isPacketMoving.value) return t.onItsWay();
   return main && (replayFocus.value?.caption ?? captionOf(main, t));

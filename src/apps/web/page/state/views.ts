@@ -1,4 +1,5 @@
-// The view that the user, the lesson's step or the address has selected. subject.ts turns it into subjects.
+// The view (machines, update, Raft, log or network) that the user, the lesson step or the page's URL has
+// selected. subject.ts turns it into subjects, the things that the diagram focuses on.
 
 import { batch, computed, signal } from '@preact/signals';
 import type { UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
@@ -14,7 +15,7 @@ import { branches, marks, now, shown, speed, updates } from './world.ts';
 /** The index of the swarm whose Raft view takes the whole stage. */
 export const raftStage = signal<number | undefined>(undefined);
 
-/** The user's choice of an update, or of none. It lasts until another update starts. */
+/** The update that the user has opened; no `serviceId` if they closed it. Reset when an update starts. */
 export const updateChoice = signal<{ readonly serviceId: string | undefined } | undefined>(undefined);
 
 /** How long the view stays after an update has ended, unless it was paused. */
@@ -22,7 +23,7 @@ const afterglow = 30 * second;
 
 const query = new URLSearchParams(globalThis.location?.search);
 const addressView = viewNamed(query.get('view'));
-/** The address describes the moment at which it opens. A later update is shown as usual. */
+/** The URL's view applies to the moment at which the page opens. A later update is shown as usual. */
 const hasLaterUpdate = signal(false);
 
 /** Undefined outside a lesson. */
@@ -35,7 +36,7 @@ const step = computed(() => JSON.stringify([lessonView.value?.name, lessonView.v
 const namedView = computed(() => stepView.value ?? addressView);
 const newestStart = computed(() => updates.value[0]?.from);
 
-/** Undoes the user's own choices. */
+/** Opens the view that the lesson step or the URL names, and discards the user's own selection. */
 export function openNamedView(): void {
   const name = namedView.peek();
   batch(() => {
@@ -52,7 +53,7 @@ newestStart.subscribe(() => {
   if (speed.peek() > 0) hasLaterUpdate.value = true;
 });
 
-/** Undefined unless the branch that is shown replays a cell of the failure grid, or a finding. */
+/** The failure test that the shown branch replays, for a finding or a cell of the failure grid, if any. */
 export const shownTrial = computed(() => branches.value[shown.value]?.trial);
 
 export const shownUpdate = computed((): UpdateViewModel | undefined => {

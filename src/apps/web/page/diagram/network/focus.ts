@@ -1,4 +1,4 @@
-// Leaves out of the map what does not concern the subject of a lesson's step.
+// Filters the network map down to the machines, networks and containers that a lesson step is about.
 
 import type {
   ContainerStop,
@@ -14,7 +14,7 @@ import { placeKey, stopsOf } from './route.ts';
 export interface Focus {
   readonly showsRequests: boolean;
   readonly showsPacket: boolean;
-  /** The names of what is drawn even if no request passes it. */
+  /** This list and the next two name what is drawn even if no request passes through it. */
   readonly networks: readonly string[];
   /** Services and slots. */
   readonly owners: readonly string[];
@@ -34,7 +34,7 @@ export function focusOf(subjects: readonly Subject[]): Focus {
   };
 }
 
-/** @param steps those of all requests that are drawn */
+/** @param steps the steps of all requests that are drawn */
 export function focusedMap(map: NetworkMap, steps: readonly TraceStep[], focus: Focus): NetworkMap {
   const passed = steps.flatMap(stopsOf);
   const keys = new Set(passed.map(placeKey));
@@ -43,7 +43,7 @@ export function focusedMap(map: NetworkMap, steps: readonly TraceStep[], focus: 
     ...passed.flatMap((stop) => (stop.kind === 'host' ? [] : (stop.network?.name ?? []))),
   ]);
   const isOnUsed = ({ network }: ContainerStop) => network !== undefined && used.has(network.name);
-  // A container on several networks is drawn on those that matter, if it is on any of them.
+  // Draw a named container only on the networks in `used`, or on all its networks if it is on none of them.
   const isAtBestPlace = (stop: ContainerStop) =>
     isOnUsed(stop) || !map.containers.some((other) => other.id === stop.id && isOnUsed(other));
   const isNamed = (stop: ContainerStop) => focus.owners.some((owner) => isTaskOf(owner, stop));
@@ -53,7 +53,7 @@ export function focusedMap(map: NetworkMap, steps: readonly TraceStep[], focus: 
       focus.networks.includes(stop.network?.name ?? '') ||
       (isNamed(stop) && isAtBestPlace(stop)),
   );
-  // One that joins two of the networks that are drawn is drawn on both.
+  // A chosen container that is attached to two of the drawn networks is drawn on both.
   const containers = map.containers.filter(
     ({ id, network }) =>
       chosen.some((stop) => stop.id === id) && chosen.some((stop) => stop.network?.id === network?.id),

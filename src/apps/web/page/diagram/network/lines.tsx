@@ -12,15 +12,15 @@ export type Places = ReadonlyMap<string, Place>;
 export interface Line {
   readonly step: TraceStep;
   readonly corners: readonly Place[];
-  /** The part of it that is on the wire. */
+  /** The segment that runs along the wire, which is the network between the machines. */
   readonly onWire: readonly [Place, Place] | undefined;
 }
 
-/** From the left edge of a machine to its lines. */
+/** Pixels from the left edge of a machine to its lines. */
 const inset = 7;
 /** How far a packet for an unknown address is drawn along the wire. */
 const strayLength = 90;
-/** From the top of a place to where a line meets it, unless it is lower. */
+/** Pixels from the top of an element to where a line meets it, but at most half the element's height. */
 const anchor = 12;
 const trackGap = 5;
 
@@ -39,7 +39,7 @@ export function measure(map: HTMLElement): Places {
   );
 }
 
-/** The corners of a route, and the part of it that is on the wire. Undefined if one of its places is not drawn. */
+/** The corners of a route, and its segment on the wire. Undefined if one of its places is not drawn. */
 function cornersOf({ places: keys, crossing, isCutShort, isStray }: Route, host: string, places: Places) {
   const corners: Place[] = [];
   let onWire: readonly [Place, Place] | undefined;
@@ -76,7 +76,10 @@ export function pathOf(corners: readonly Place[]): string {
   return corners.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x} ${y}`).join('');
 }
 
-/** Those of the steps whose places are drawn. Each request has a track of its own, so that their paths can be told apart. */
+/**
+ * Returns a line for each step whose places are drawn.
+ * @param track the request's index, which shifts its lines so that the paths of requests can be told apart
+ */
 export function linesOf(steps: readonly TraceStep[], all: Places, track: number): readonly Line[] {
   const shift = [0, 1, -1, 2][track % 4] ?? 0;
   const places = new Map(
@@ -91,7 +94,7 @@ export function linesOf(steps: readonly TraceStep[], all: Places, track: number)
 
 interface LinesProps {
   readonly all: readonly Line[];
-  /** Those that are highlighted. */
+  /** The lines to highlight. */
   readonly present: readonly Line[];
   /** The steps that are still to come. */
   readonly ahead: readonly TraceStep[];

@@ -27,18 +27,18 @@ const minColumn = 108;
 /** Pixels of the column with the names of the networks. A narrow map has them below the machines. */
 const gutter = 128;
 const unlimited: Room = { machines: Infinity, overlays: Infinity, containers: Infinity };
-/** The stage scales a subject until it fits. */
+/** Limits for a lesson step's map. They ignore the width, because the stage zooms the map to fit. */
 const focusedRoom: Room = { machines: 5, overlays: 4, containers: 4 };
 /** The rows of the grid: clients, the machines' network, the machines' names, and then the overlay networks. */
 const machineRow = 3;
 
 interface MapProps {
   readonly map: NetworkMap;
-  /** The steps of each request. The first is highlighted. */
+  /** The steps of each request. The first request is highlighted. */
   readonly paths: readonly (readonly TraceStep[])[];
   /** How many requests have taken each path, where that is known. */
   readonly counts?: readonly number[];
-  /** The step of the first that is highlighted; undefined for all of them. */
+  /** The index of the highlighted step of the first request; undefined highlights all its steps. */
   readonly current: number | undefined;
   readonly focus: Focus | undefined;
   /** The packet moves again when this changes. */
@@ -91,7 +91,7 @@ export function OverlayMap({ map, paths, counts = [], current, focus, motionKey 
   useLayoutEffect(() => {
     const element = box.current;
     if (element === null || at === undefined) return;
-    // A step with a packet is about what is above the machines.
+    // Scroll to the top if the step has a packet, because the packet is drawn above the machines.
     const top = packetStep === undefined ? at.y + 24 - element.clientHeight : 0;
     element.scrollTo(at.x + minColumn - element.clientWidth, top);
   }, [target, at?.x, at?.y, width, height]);

@@ -49,7 +49,7 @@ interface SubjectProps {
   readonly focus: Focus;
 }
 
-/** What a lesson's step is about: all of its requests at once, and only the places that concern them. */
+/** The map for a lesson step: all of the step's requests at once, and only the places that they involve. */
 function Subject({ model, focus }: SubjectProps): JSX.Element {
   const t = texts.value.network;
   const [replays, setReplays] = useState(0);
@@ -87,7 +87,7 @@ function Subject({ model, focus }: SubjectProps): JSX.Element {
   );
 }
 
-/** Everything, and one request that is followed step by step. */
+/** The whole map, with one request that the user follows step by step. */
 function Explorer({ model }: { readonly model: NetworkViewModel }): JSX.Element {
   const t = texts.value.network;
   const [request, step] = [shownRequest.value, shownStep.value];

@@ -1,4 +1,4 @@
-// The few words that the map has beside the places of a request.
+// The short notes that the network map shows beside the machines, containers and links on a request's path.
 
 import type { Labels } from '../../../../../lab/observe/catalogue/en/network.ts';
 import { isOnLink, type TraceStep } from '../../../../../lab/observe/view-model/network/network-view.ts';
@@ -6,7 +6,7 @@ import type { Focus } from './focus.ts';
 import { hostKey, placeKey, wireKey } from './route.ts';
 
 export interface Note {
-  /** The key of its place. */
+  /** The key of the map element beside which the note is shown. */
   readonly place: string;
   readonly text: string;
   readonly isFailure: boolean;
@@ -23,7 +23,7 @@ export function notesOf(
   const steps = paths.flatMap((path) =>
     path.some(({ kind }) => kind === 'failure') ? path.filter(({ kind }) => kind !== 'mesh') : path,
   );
-  // With several paths, each port says how many requests it has taken, which shows the turns of a load balancer.
+  // With several paths, each port shows its number of requests, to show how a load balancer spreads them.
   const takenBy = (host: string): number =>
     paths.reduce(
       (sum, path, i) =>

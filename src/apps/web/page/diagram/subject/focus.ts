@@ -1,4 +1,5 @@
-// Leaves out of the view models what does not concern the subjects.
+// Filters the view models down to the subjects: the services, nodes, volumes and so on that the diagram
+// focuses on (see state/subject.ts).
 
 import type {
   MachineViewModel,
@@ -10,7 +11,7 @@ import type { Subject, SubjectKind } from '../../../../../tools/lessons/subject.
 import { isTaskOf } from '../../../../../tools/lessons/subject-state.ts';
 import { hasEnded } from '../task-card.tsx';
 
-/** Up to this many machines, a service is also about those on which it does not run. */
+/** Up to this many machines, a service's scene also draws the machines on which the service does not run. */
 const fewMachines = 5;
 
 /** A scene draws no more machines than this. */
@@ -20,7 +21,7 @@ function namesOf(subjects: readonly Subject[], ...kinds: SubjectKind[]): string[
   return subjects.flatMap(({ kind, name }) => (kinds.includes(kind) ? name : []));
 }
 
-/** The services that are named, or whose slots are. */
+/** The names of the services that the subjects refer to, directly or by a slot such as `web.1`. */
 function ownersIn(subjects: readonly Subject[]): string[] {
   const names = namesOf(subjects, 'service', 'image', 'update', 'task', 'logs');
   return names.map((name) => name.replace(/\.\d+$/, ''));
@@ -34,7 +35,7 @@ export function servicesAbout(
   return all.filter(({ name, stack = '' }) => owners.includes(name) || stacks.includes(stack));
 }
 
-/** Without any service, the machines keep all their tasks. */
+/** Keeps only the tasks of `services` on each machine, or all tasks if `services` is empty. */
 export function withTasksOf(
   services: readonly ServiceViewModel[],
   all: readonly MachineViewModel[],
@@ -44,7 +45,7 @@ export function withTasksOf(
   return all.map((machine) => ({ ...machine, tasks: machine.tasks.filter(isOwn) }));
 }
 
-/** @param services those that the subjects are about */
+/** @param services the services that the subjects are about */
 export function machinesAbout(
   subjects: readonly Subject[],
   services: readonly ServiceViewModel[],
@@ -66,7 +67,10 @@ export function machinesAbout(
   return concerned.length > 0 ? concerned : reduced;
 }
 
-/** Keeps those that a failure concerns most, in their order. */
+/**
+ * Keeps `maxCards` machines in their original order. It prefers machines that have a fault, are not active or
+ * have a volume, and then the machines whose tasks changed last.
+ */
 export function mostConcerned(machines: readonly MachineViewModel[]): readonly MachineViewModel[] {
   const newest = ({ tasks }: MachineViewModel): number => Math.max(0, ...tasks.map(({ since }) => since));
   const isHit = ({ truth, availability, volumes }: MachineViewModel): number =>
@@ -97,7 +101,7 @@ function reducedMachine(
   };
 }
 
-/** A task that has ended matters only where none runs, and only the last one of its slot. */
+/** Drops ended tasks. If none of the machine's tasks runs, it keeps the last ended task of each slot. */
 function withoutHistory(tasks: readonly TaskViewModel[]): TaskViewModel[] {
   const isIdle = tasks.every(({ state }) => state !== 'running');
   const isLast = (task: TaskViewModel): boolean =>
@@ -105,7 +109,7 @@ function withoutHistory(tasks: readonly TaskViewModel[]): TaskViewModel[] {
   return tasks.filter((task) => !hasEnded(task) || (isIdle && isLast(task)));
 }
 
-/** Keeps `count` columns of the logs: from the one before an index on, or else the last. */
+/** Keeps `count` columns of the Raft logs, starting one before entry `index`, or else the last columns. */
 export function logAround(swarm: SwarmView, index: number | undefined, count: number): SwarmView {
   const { log, managers } = swarm;
   const column = log.findIndex((entry) => entry.index === index);

@@ -1,5 +1,9 @@
-// The picture of the subjects: a part for each kind, and the machines. Under a caption, one line sums the subjects up
-// and all else is left out. Otherwise each swarm has its managers and services above the picture, with their menus.
+// Draws the scene, the main part of the playground's diagram: one part for each subject, and the machines. A
+// subject is something that the diagram focuses on, such as a service or an election (see state/subject.ts).
+//
+// When a lesson step or a replay names the subjects, the scene is "captioned": it has a one-line summary of
+// the subjects, and omits everything else. Otherwise each swarm also shows its managers and services, with
+// their menus, above its drawing.
 
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
@@ -34,7 +38,7 @@ import { TaskHistory } from './history.tsx';
 import { useReplacements } from './replacements.ts';
 import { SettingsCard } from './settings.tsx';
 
-/** Up to this many machines are tiles if they are too many for cards. Beyond that they are a heat map. */
+/** Machines that are too many for cards are drawn as tiles up to this number, and as a heat map above it. */
 export const maxPlates = 300;
 
 export function Scene(): JSX.Element {
@@ -45,18 +49,18 @@ export function Scene(): JSX.Element {
   }
   if (isCaptioned.value) return <Picture index={0} />;
   const outside = all.filter((machine) => machine.swarm === undefined);
-  const isAlone = raftStage.value !== undefined && swarms.value.length > raftStage.value;
+  const isRaftView = raftStage.value !== undefined && swarms.value.length > raftStage.value;
   return (
     <>
       {swarms.value.length === 0 && <Surroundings />}
       {swarms.value.map(
         (swarm, index) =>
-          (!isAlone || index === raftStage.value) && <Swarm key={index} swarm={swarm} index={index} />,
+          (!isRaftView || index === raftStage.value) && <Swarm key={index} swarm={swarm} index={index} />,
       )}
-      {!isAlone &&
+      {!isRaftView &&
         all.length > maxDetailedMachines &&
         (all.length > maxPlates ? <Heat /> : <Plates machines={all} />)}
-      {!isAlone && all.length <= maxDetailedMachines && outside.length > 0 && (
+      {!isRaftView && all.length <= maxDetailedMachines && outside.length > 0 && (
         <div class="scene">
           <Cards
             title={swarms.value.length > 0 ? t.outside : t.machines}
@@ -87,7 +91,7 @@ function Swarm({ swarm, index }: { readonly swarm: SwarmView; readonly index: nu
   );
 }
 
-/** The hosts that are no nodes. */
+/** The hosts that are not swarm nodes: the registry and the load balancers. */
 function Surroundings(): JSX.Element {
   return (
     <>
@@ -97,7 +101,7 @@ function Surroundings(): JSX.Element {
   );
 }
 
-/** The part of the stage that grows. @param index of its swarm */
+/** The subjects and machines of one swarm, which fit.ts zooms. @param index the swarm's index in `swarms` */
 function Picture({ index }: { readonly index: number }): JSX.Element {
   const states = index === subjectSwarm.value ? subjectStates.value : [];
   const scene = useRef<HTMLDivElement>(null);
@@ -164,7 +168,7 @@ interface PartProps {
   readonly isAlone: boolean;
 }
 
-/** What a subject draws besides the machines. */
+/** Draws one subject, apart from its machines. Subjects that appear only on the machines draw nothing. */
 function Part({ state, isAlone }: PartProps): JSX.Element | null {
   const swarm = swarms.value[subjectSwarm.value];
   const update = updateOf(state);
@@ -218,7 +222,7 @@ function Part({ state, isAlone }: PartProps): JSX.Element | null {
   }
 }
 
-/** The machines also stand in for what does not exist yet. */
+/** Whether to draw the machines. They also fill the scene while the main subject does not exist yet. */
 function needsMachines(states: readonly SubjectState[]): boolean {
   if (!isCaptioned.value) return !states.some((state) => state.kind === 'message' || updateOf(state));
   return states.some((state, i) => {
@@ -258,7 +262,7 @@ function Machines({ states, index }: StatesProps & { readonly index: number }): 
           <Cards
             key={i}
             title={t.swarmNumber(i + 1)}
-            machines={shown.filter((each) => (each.swarm ?? 0) === i)}
+            machines={shown.filter((machine) => (machine.swarm ?? 0) === i)}
             showsTitle
           />
         ))}
