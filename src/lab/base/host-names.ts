@@ -1,10 +1,11 @@
-// Finds the host names in the value of a variable, or in an argument.
+// Guesses which host names an environment variable, a command argument or a config file refers to. Callers
+// use the names to infer which services depend on each other.
 
 /** Variables whose value is a host name even without a scheme or a port. */
 const hostVariable = /(?:HOST|HOSTNAME|ADDR|ADDRESS|SERVER|URL|URI|ENDPOINT|BROKER|NODE|SEED|PEER)S?$/i;
-/** In a connection string, a flag or a script: `Host=db;Port=5432`, `--db-host=db`. */
+/** A host as `key=value` in a connection string, a flag or a script: `Host=db;Port=5432`, `--db-host=db`. */
 const hostInPair = /(?:host|server|data source)=(?:tcp:)?([\w.-]+)/gi;
-/** Variables that list the names by which others reach the service itself. */
+/** Variables to ignore, such as `ALLOWED_HOSTS`: they list names by which others reach the service itself. */
 const ownNameVariable = /ALLOWED|TRUSTED|VIRTUAL_HOST|NO_PROXY|CORS|ORIGIN/i;
 
 /**

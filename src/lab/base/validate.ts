@@ -59,7 +59,7 @@ export function list(check: Check): Check {
   };
 }
 
-/** For an option that the function which reads it checks. */
+/** Accepts any value. For an option that is validated later, by the function that reads it. */
 export const checkedLater: Check = () => {};
 
 export const text: Check = kind('string', 'a string');
@@ -189,7 +189,10 @@ export function isNonNegativeInteger(text: string): boolean {
   return /^(?:0|[1-9]\d{0,14})$/.test(text);
 }
 
-/** Whether a user's function was async. The caller reports that, so a later rejection must not end the process. */
+/**
+ * Returns whether a user's function returned a promise, and ignores that promise's rejection. The caller
+ * reports the async function as an error, so a later rejection must not end the process.
+ */
 export function discardIfPromise(result: unknown): boolean {
   if (!isRecord(result) || typeof result.then !== 'function') return false;
   result.then(undefined, () => {});

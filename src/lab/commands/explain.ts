@@ -72,7 +72,7 @@ function printExplanation(call: LabCall, subject: string): void {
   terminal.out(`${output}\n`);
 }
 
-/** The language of `--lang`, or else of the shell's locale, or else of the page. JSON does not follow the page. */
+/** The language of `--lang`, else of the shell's locale, else (except for JSON) of the playground page. */
 function catalogueOf({ flags: given, terminal: { env, screen } }: LabCall): Catalogue {
   const ofPage = given.on('json') ? undefined : translationFor(screen, env)?.language;
   const language = given.text('lang') || env.get('LC_ALL') || env.get('LANG') || ofPage || '';

@@ -1,4 +1,5 @@
-// `lab program`: describes the program of a service. A project types it for each of its services.
+// `lab program`: describes how the simulated program of a service behaves. Deploying a project adds this
+// command to the session's plan for each of the project's services.
 
 import { exactly } from '../../simulation/docker/command-line/command.ts';
 import { bool, string } from '../../simulation/docker/command-line/flag.ts';

@@ -69,9 +69,9 @@ export interface SwarmContent {
   readonly services?: readonly ApiObject[];
   /** By service: the machine of each of its running tasks. Default: the scheduler places them. */
   readonly placement?: Readonly<Record<string, readonly string[]>>;
-  /** By machine: the sources of bind mounts that it has. Default: all have those of the services that run. */
+  /** The bind-mount sources on each machine. Default: every machine has the sources of running services. */
   readonly paths?: Readonly<Record<string, readonly string[]>>;
-  /** By service: what `lab.program` takes. */
+  /** By service: the options of `lab.program`. */
   readonly programs?: Readonly<Record<string, ProgramScript>>;
 }
 
@@ -137,7 +137,7 @@ export function checkEngine(what: string, value: unknown): void {
   parsed(what, typeof value === 'string' ? value : JSON.stringify(value), parseEngine);
 }
 
-/** The cluster with this version on every machine. Unchanged without one. */
+/** The cluster with this engine version on every machine. Unchanged if `engine` is undefined. */
 export function withEngine(cluster: ClusterRequest, engine: ClusterRequest['engine']): ClusterRequest {
   if (engine === undefined) return cluster;
   const nodes = Object.entries(cluster.nodes ?? {}).map(

@@ -67,7 +67,10 @@ function turnOff(swarm: Swarm, hosts: readonly string[]): void {
   swarm.runUntil(isDetected, detectionTimeout);
 }
 
-/** A task that runs proves that the sources of its bind mounts exist. */
+/**
+ * Creates the sources of bind mounts: `paths` if given, and otherwise the sources of all services on every
+ * machine, because a running task proves that they exist. Skips services that should run but had no task.
+ */
 function createBindSources(
   swarm: Swarm,
   { paths, placement }: SwarmContent,

@@ -1,4 +1,4 @@
-// Needs as `lab image` and `lab program` take them.
+// Parses a "need" of `lab image` and `lab program`: a host that a container's program depends on.
 
 import type { Need, NeededHost } from '../../simulation/model/images/needs.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
@@ -26,5 +26,3 @@ function neededHost(text: string): NeededHost {
     `a service that an image needs must be like db:5432, not ${JSON.stringify(text)}`,
   );
 }
-
-/** `ADDRESS=SERVICE`. */

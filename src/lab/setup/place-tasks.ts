@@ -1,5 +1,9 @@
-// Puts the tasks of imported services on the machines where they really run. The scheduler cannot be told a node, so all
-// nodes are paused, and one at a time is made active while its services are scaled up by their tasks there.
+// Places the tasks of services imported from a real swarm on the machines where they run in that swarm.
+//
+// The scheduler cannot be told which node to use, so all active nodes are paused, and then activated one at a
+// time. For example, `web` has two tasks on worker1 and one on worker2. With only worker1 active, `web` is
+// scaled from 0 to 2. With only worker2 active, it is scaled to 3. Finally the nodes are activated again and
+// `web` is scaled to the replicas in its spec, so the scheduler places any remaining tasks.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { type ApiClient, fetchJson, fetchList, send } from '../../simulation/docker/client.ts';
@@ -8,12 +12,12 @@ import type * as api from '../../simulation/engine/api.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
 
-/** The scheduler takes a task within about a second. One that fits nowhere is not waited for. */
+/** How long to wait for a node's tasks. Scheduling takes about 1 s; a task that does not fit times out. */
 const placingTime = 2 * second;
-/** An update is refused if the managers have changed the object since it was read. */
+/** Updates are retried, because one is rejected if the managers have changed the object since it was read. */
 const maxAttempts = 5;
 
-/** @param hostsByService the services exist with no replicas, and get the number in their specs */
+/** @param hostsByService the machine of each task. The services must already exist, with 0 replicas. */
 export function* placeTasks(
   swarm: Swarm,
   client: ApiClient,
@@ -28,15 +32,16 @@ export function* placeTasks(
   const scale = ({ Name }: api.ServiceSpec, Replicas: unknown) =>
     update(client, `/services/${Name}`, { Mode: { Replicated: { Replicas } } });
   for (const node of nodes) yield* setAvailability(node, 'pause');
-  const done = new Set<string>();
+  const visited = new Set<string>();
   for (const node of nodes) {
     const host = node.Description.Hostname ?? '';
-    const own = [...hostsByService].filter(([, hosts]) => hosts.includes(host));
-    done.add(host);
-    if (own.length === 0) continue;
+    const servicesHere = [...hostsByService].filter(([, hosts]) => hosts.includes(host));
+    visited.add(host);
+    if (servicesHere.length === 0) continue;
     yield* setAvailability(node, 'active');
-    for (const [service, hosts] of own) yield* scale(service, hosts.filter((each) => done.has(each)).length);
-    const wanted = own.flatMap(([, hosts]) => hosts.filter((each) => each === host)).length;
+    for (const [service, hosts] of servicesHere)
+      yield* scale(service, hosts.filter((name) => visited.has(name)).length);
+    const wanted = servicesHere.flatMap(([, hosts]) => hosts.filter((name) => name === host)).length;
     yield* sleepUntil(
       swarm.world.now + placingTime,
       () => (swarm.state()?.tasksOfNode(node.ID).length ?? 0) >= wanted,
@@ -46,7 +51,7 @@ export function* placeTasks(
   for (const node of nodes) yield* setAvailability(node, 'active');
   for (const [service, hosts] of hostsByService) {
     const wanted = service.Mode.Replicated?.Replicas ?? 1;
-    if (Number(wanted) !== hosts.filter((each) => done.has(each)).length) yield* scale(service, wanted);
+    if (Number(wanted) !== hosts.filter((name) => visited.has(name)).length) yield* scale(service, wanted);
   }
 }
 

@@ -1,4 +1,5 @@
-// The options of `lab.program`, and their conversion to a `ServiceProgram`.
+// The options of `lab.program`, which describe how the simulated program of a service behaves, and their
+// conversion to a `ServiceProgram`. In the comments on the options, "it" is that program.
 
 import { parseDuration } from '../../simulation/model/duration.ts';
 import { parseBytes } from '../../simulation/model/encoding/size.ts';
@@ -53,13 +54,16 @@ export interface ProgramScript extends Pick<ImageScript, 'stop' | 'needs'> {
   readonly endsAfter?: string;
   /** It exits at startup unless one of these variables is set. */
   readonly requires?: readonly string[];
-  /** It exits at startup with one of these, unless `requires` is met: `NAME`, `NAME=VALUE`, `--flag` or the target of a mount. */
+  /**
+   * It exits at startup if its container has one of these, unless `requires` is met: a variable (`NAME` or
+   * `NAME=VALUE`), a `--flag`, or the target of a mount.
+   */
   readonly refuses?: readonly string[];
   /** Its command and its health check count as working, even if they can be run. */
   readonly alwaysWorks?: boolean;
-  /** The paths in its container that `keeps its data` is about. */
+  /** The paths in its container that the property `keeps its data` checks. */
   readonly data?: readonly string[];
-  /** The same, for paths at which every machine has the same files. */
+  /** Like `data`, for paths at which every machine has the same files. */
   readonly sharedData?: readonly string[];
   /** The services of the cluster that replicates its data, including itself. */
   readonly peers?: readonly string[];
@@ -163,7 +167,7 @@ function proxyProgram(script: ProgramScript): ProxyProgram | undefined {
   };
 }
 
-/** The `lab program` command that does the same. */
+/** The `lab program` command line that is equivalent to these options. */
 export function programLine(service: string, script: ProgramScript): string {
   const flags = Object.entries(script).flatMap(
     ([option, value]: [string, ProgramScript[keyof ProgramScript]]) => {

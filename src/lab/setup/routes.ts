@@ -1,4 +1,6 @@
-// A route as `lab program --route` takes it: `ADDRESS=SERVICE`, and options after spaces.
+// Parses and formats the value of `lab program --route`, which tells a simulated reverse proxy where to send
+// the requests for an address. The syntax is `ADDRESS=SERVICE`, followed by options after spaces, as in
+// `https://shop.example/api=api exact connect=5s`. `FixedRoute` describes the options.
 
 import { formatDuration, parseDuration } from '../../simulation/model/duration.ts';
 import { formatWebAddress } from '../../simulation/model/networking/web-address.ts';
@@ -6,12 +8,14 @@ import type { FixedRoute } from '../../simulation/model/proxy/types.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { parsed, webAddress } from '../base/validate.ts';
 
+/** The `FixedRoute` field for each option without a value. */
 const switches = {
   exact: 'isExact',
   caseless: 'isCaseless',
   hidden: 'isHidden',
   unknown: 'isUnknown',
 } as const;
+/** The `FixedRoute` field for each option of the form `name=N`. */
 const numbers = { order: 'order', port: 'port', status: 'status', redirect: 'redirectsTo' } as const;
 
 export function parseRoute(text: string): FixedRoute {
@@ -36,7 +40,7 @@ function parseOption(option: string): Partial<FixedRoute> {
   );
 }
 
-/** A repeated group can take exponential time. */
+/** Whether a regular expression is valid and has no repeated group, which could take exponential time. */
 export function isSafePattern(pattern: string): boolean {
   try {
     return !/\)[*+{]/.test(new RegExp(pattern).source);

@@ -1,6 +1,6 @@
-// Hints for errors that come from typing a tutorial as it is printed: its tokens, addresses and names are not
-// ours, and it expects the internet. The shell prints one after the error, on a terminal only, so that the
-// output of commands stays that of the real ones.
+// Hints for errors that come from copying a Docker tutorial literally: its tokens, addresses and names do not
+// exist in the simulation, and it expects internet access. The shell prints a hint after the error, and only
+// on a terminal, so that the output of commands stays the same as that of the real commands.
 
 import type { Language } from '../base/language.ts';
 import type { Session } from '../session/session.ts';
@@ -21,7 +21,7 @@ export interface CommandOutcome {
 interface Hint {
   readonly line?: RegExp;
   readonly error?: RegExp;
-  /** Whether it follows a command that worked, and is therefore shown only once. */
+  /** Shows the hint only once. For hints that follow a successful command. */
   readonly isOnce?: true;
   readonly text: (
     t: PromptTexts,
@@ -33,7 +33,7 @@ interface Hint {
 
 const maxListed = 8;
 
-/** The first one that matches applies. */
+/** The first hint that matches is used. */
 const hints: readonly Hint[] = [
   {
     line: /(?:^|[\s=:/@"'])<[^\s<>()][^<>]*>/,

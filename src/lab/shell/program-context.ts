@@ -31,7 +31,7 @@ export interface Typing {
   readonly promptOf: (shell: Shell) => string;
   /** Opens the user's editor. Absent, or returns undefined, where there is none. */
   readonly edit?: ((request: EditRequest) => EditResult | undefined) | undefined;
-  /** Whether time runs at the prompt. Absent where it never does, or where the host has controls of its own. */
+  /** Whether time runs at the prompt. Absent if it never does, or if the host has its own time controls. */
   readonly promptClock?: { isPaused: boolean } | undefined;
 }
 
@@ -60,7 +60,7 @@ export interface ProgramContext {
   readonly typing?: Typing;
   /** The command history, newest first. */
   readonly history?: () => readonly string[];
-  /** Makes `lab` use the real disk, or say that it does not. By default it uses the machines' in-memory files. */
+  /** Lets `lab` use the real disk, or print a notice that it does not. Default: the in-memory files. */
   readonly withRealFiles?: (terminal: Terminal) => Terminal;
 }
 

@@ -38,11 +38,11 @@ export const realWallClock: WallClock = {
 
 /** Milliseconds of work after which the loop yields to the console. */
 const slice = 20;
-/** Process turns after which it yields, however fast they are. */
+/** The number of process turns after which the loop yields, even if `slice` has not passed. */
 const maxTurns = 20;
 /** The virtual time that a command gets to exit by itself after Ctrl-C. */
 const gracePeriod = second;
-/** The most time that passes at one prompt. A shell that is left open overnight still has a plan that replays. */
+/** The most virtual time that passes at one prompt, so that a shell left open overnight can be replayed. */
 const maxIdleTime = 60 * minute;
 /** How many characters of a command's errors are searched for a hint. */
 const maxErrorLength = 2_000;

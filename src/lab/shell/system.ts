@@ -112,7 +112,7 @@ export class LabSystem implements System {
   onOmission = (omission: Omission, place: Place | undefined): void =>
     this.session.notSimulated.addCommand(omission, place);
 
-  /** A real machine may have the program, so a script that looks for it with `command -v` is told too. */
+  /** Explains a missing program. Records a caveat even for `command -v`, as a real machine may have it. */
   whyNotInstalled = (name: string): string | undefined => {
     const reason = whyNotInstalled(name);
     this.onOmission(omissionOf(name, reason ?? notInstalled), this.at?.place);
@@ -149,10 +149,13 @@ export class LabSystem implements System {
 /** Exit code of a program that hit a bug: `EX_SOFTWARE` of sysexits.h. */
 const internalError = 70;
 
-/** Errors that JavaScript and `assert` throw. Those of our own classes are control flow, or end the whole run. */
+/** Errors thrown by JavaScript or `assert`. swarmlab's own error classes are control flow, or end the run. */
 const bugs: ReadonlySet<unknown> = new Set([Error, TypeError, ReferenceError, SyntaxError, URIError]);
 
-/** A bug in a program fails that command only. So does running out of memory at a terminal; a script is stopped for that. */
+/**
+ * Wraps a program so that a bug in it fails only that command. Running out of memory also fails only the
+ * command in an interactive shell, but stops a script.
+ */
 function containingBugs(name: string, program: ShellProgram): ShellProgram {
   return function* (call) {
     try {
@@ -169,7 +172,7 @@ function containingBugs(name: string, program: ShellProgram): ShellProgram {
   };
 }
 
-/** Runs a program as a command of the session, unless a search makes it fail. */
+/** Runs a program as a command of the session. If `failsCommand` selects it, it exits with 1 instead. */
 function asCommand(
   name: string,
   program: ShellProgram,

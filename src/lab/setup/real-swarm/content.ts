@@ -1,4 +1,6 @@
-// Converts the services of a real swarm to specs that can be created again, with names instead of IDs.
+// Converts the `docker inspect` output of a real swarm to the initial content of a simulated swarm: networks,
+// secrets, configs, service specs and task placement. IDs are replaced by names, so that the objects can be
+// created again, and most environment values are removed, because they may hold passwords.
 
 import { serviceSpec } from '../../../simulation/engine/api/service.ts';
 import type * as api from '../../../simulation/engine/api.ts';
@@ -14,6 +16,7 @@ import type { InspectOutput } from './read.ts';
 
 /**
  * @param machines the simulated machine's name for each node ID
+ * @param notes receives messages for the user about guessed names and placeholder content
  * @returns undefined if the swarm has no services or networks
  */
 export function contentOf(
@@ -22,22 +25,23 @@ export function contentOf(
   notes: string[],
 ): SwarmContent | undefined {
   const networks = networksOf(saved, services);
-  const here = new Set(machines.values());
+  const machineNames = new Set(machines.values());
   const renamed = new Map(
     nodes.flatMap(({ ID, Description: { Hostname = '' } }) => {
       const name = machines.get(ID);
-      return name === undefined || here.has(Hostname) ? [] : [[Hostname, name] as const];
+      return name === undefined || machineNames.has(Hostname) ? [] : [[Hostname, name] as const];
     }),
   );
-  const constraint = (text: string): string => {
+  // Rewrites `node.id==ID`, or the host name of a renamed node, to `node.hostname==SIMULATED_NAME`.
+  const convertConstraint = (text: string): string => {
     const [, key, equals, value = ''] =
       /^\s*(node\.id|node\.hostname)\s*(==|!=)\s*(.*?)\s*$/.exec(text) ?? [];
     const name = key === 'node.id' ? machines.get(value) : renamed.get(value);
     return name === undefined || equals === undefined ? text : `node.hostname${equals}${name}`;
   };
-  const hosts = new Set(services.flatMap(({ Spec }) => hostNamesOf(Spec)));
+  const serviceHosts = new Set(services.flatMap(({ Spec }) => hostNamesOf(Spec)));
   const specs = services
-    .map((service) => specOf(service, networks.names, constraint, hosts))
+    .map((service) => specOf(service, networks.names, convertConstraint, serviceHosts))
     .sort((a, b) => ((a.Name ?? '') < (b.Name ?? '') ? -1 : 1));
   const containers = specs.flatMap(({ TaskTemplate }) => TaskTemplate.ContainerSpec ?? []);
   const secrets = unique(
@@ -58,7 +62,7 @@ export function contentOf(
     ...(networks.requests.length > 0 && { networks: networks.requests }),
     ...(secrets.length > 0 && { secrets }),
     ...(configs.length > 0 && { configs }),
-    services: specs.map(plain),
+    services: specs.map(toApiObject),
     ...(tasks.length > 0 && { placement: placementOf(services, tasks, machines) }),
   };
 }
@@ -72,7 +76,7 @@ function placementOf(
     ({ DesiredState, Status }) => DesiredState === 'running' && Status.State === 'running',
   );
   const byService = groupsOf(running, ({ ServiceID }) => ServiceID).map(
-    (own) => [own[0].ServiceID, own] as const,
+    (serviceTasks) => [serviceTasks[0].ServiceID, serviceTasks] as const,
   );
   const tasksOf = new Map(byService);
   return Object.fromEntries(
@@ -91,7 +95,10 @@ function unique(names: readonly string[]): readonly string[] {
   return [...new Set(names)].filter((name) => name !== '').sort((a, b) => (a < b ? -1 : 1));
 }
 
-/** The docker client fills in defaults when it inspects a job, and the engine would reject them. */
+/**
+ * Removes the update, rollback and restart defaults that `docker inspect` adds to a job's spec, because the
+ * engine would reject them.
+ */
 function withoutDefaults({ UpdateConfig: _, RollbackConfig: __, ...spec }: api.ServiceSpec): api.ServiceSpec {
   const { RestartPolicy, ...task } = spec.TaskTemplate;
   const { Condition, ...restart } = RestartPolicy ?? {};
@@ -102,8 +109,8 @@ function withoutDefaults({ UpdateConfig: _, RollbackConfig: __, ...spec }: api.S
 function specOf(
   { Spec }: api.Service,
   networks: ReadonlyMap<string, string>,
-  constraint: (text: string) => string,
-  hosts: ReadonlySet<string>,
+  convertConstraint: (text: string) => string,
+  serviceHosts: ReadonlySet<string>,
 ): api.ServiceSpec {
   const isJob = Boolean(Spec.Mode.ReplicatedJob ?? Spec.Mode.GlobalJob);
   const { Networks: old, ...spec } = isJob ? withoutDefaults(Spec) : Spec;
@@ -112,40 +119,45 @@ function specOf(
     ...spec,
     TaskTemplate: {
       ...task,
-      ...(ContainerSpec && { ContainerSpec: containerOf(ContainerSpec, hosts) }),
-      ...(Placement && { Placement: { ...Placement, Constraints: Placement.Constraints?.map(constraint) } }),
+      ...(ContainerSpec && { ContainerSpec: containerOf(ContainerSpec, serviceHosts) }),
+      ...(Placement && {
+        Placement: { ...Placement, Constraints: Placement.Constraints?.map(convertConstraint) },
+      }),
       Networks: Networks.map((each) => ({ ...each, Target: networks.get(each.Target ?? '') ?? each.Target })),
     },
   };
 }
 
-/** The variables that say how a proxy routes, or where a server keeps its data. None of them holds a secret. */
+/** Variables that say how a proxy routes, or where a server keeps its data. None of them holds a secret. */
 const routingVariable =
   /^(?:TRAEFIK_PROVIDERS_(?:DOCKER|SWARM)(?:_(?:SWARMMODE|\w*REFRESHSECONDS|EXPOSEDBYDEFAULT|NETWORK|CONSTRAINTS|WATCH))?|TRAEFIK_ENTRYPOINTS_\w+|CADDY_INGRESS_NETWORKS|CADDY_DOCKER_MODE|VIRTUAL_(?:HOST|PATH)|PGDATA)$/;
 
-/** Values often hold passwords. Of most, only the services that they name are kept: `postgres://app:secret@db/shop` becomes `//db`. */
-function withoutSecret(variable: string, hosts: ReadonlySet<string>): string {
+/**
+ * Reduces the value of a `NAME=VALUE` variable to the services that it names, because values often hold
+ * passwords: `postgres://app:secret@db/shop` becomes `//db`. Templates and routing variables are kept whole.
+ */
+function withoutSecret(variable: string, serviceHosts: ReadonlySet<string>): string {
   const [name = '', value = ''] = variable.split(/=(.*)/s);
   if (value.includes('{{') || routingVariable.test(name)) return variable;
-  const named = hostsIn(value, name).filter((host) => hosts.has(host.replace(/^tasks\./, '')));
+  const named = hostsIn(value, name).filter((host) => serviceHosts.has(host.replace(/^tasks\./, '')));
   const prefix = name === 'DOCKER_HOST' || name.endsWith('_ENDPOINT') ? 'tcp://' : '//';
   return variable.includes('=') ? `${name}=${[...new Set(named)].map((host) => prefix + host)}` : variable;
 }
 
-/** Clears the IDs of secrets and configs. */
+/** Clears the IDs of secrets and configs, and removes possible passwords from the environment. */
 function containerOf(
   { Env, Secrets, Configs, ...container }: api.ContainerSpec,
-  hosts: ReadonlySet<string>,
+  serviceHosts: ReadonlySet<string>,
 ): api.ContainerSpec {
   return {
     ...container,
-    ...(Env && { Env: Env.map((each) => withoutSecret(each, hosts)) }),
+    ...(Env && { Env: Env.map((each) => withoutSecret(each, serviceHosts)) }),
     ...(Secrets && { Secrets: Secrets.map((each) => ({ ...each, SecretID: '' })) }),
     ...(Configs && { Configs: Configs.map((each) => ({ ...each, ConfigID: '' })) }),
   };
 }
 
-function plain(spec: api.ServiceSpec): ApiObject {
+function toApiObject(spec: api.ServiceSpec): ApiObject {
   const data: unknown = JSON.parse(encodeAs(serviceSpec, spec));
   return isRecord(data) ? data : {};
 }

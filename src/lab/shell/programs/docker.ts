@@ -99,14 +99,14 @@ function dockerClient(surroundings: ProgramContext, system: LabSystem): ShellPro
       },
     });
     const stopListening = session.notSimulated.listen((entry) => {
-      // A command that waits for such a job would never say why.
+      // Print the caveat about a job now, because a command that waits for the job would never say why.
       if (entry.kind === 'job' && /^(?:service|stack) /.test(commandLine(args)))
         terminal.err(`swarmlab: ${omit(session, terminal, entry)}\n`);
       else if (entry.id === oneOffCaveat && startsProcess(args))
         terminal.err(`swarmlab: ${omit(session, terminal, entry)}\n`);
       else if (entry.kind === 'container command' && startsProcess(args))
         session.notSimulated.latestCommand = entry;
-      // A container does not know the line that has given it a command.
+      // Record the caveat again with this command's location, which the container does not know.
       else if (entry.kind === 'command' && entry.locations === undefined && startsProcess(args))
         omit(session, terminal, entry);
     });
@@ -123,7 +123,10 @@ const usualFiles = ['compose', 'docker-compose', 'docker-compose.override'].flat
   `${name}.yaml`,
 ]);
 
-/** Compose 1 printed a stack file, with the variables of the current folder's `.env`. */
+/**
+ * The caveat for `docker-compose config`. Compose 1 printed a valid stack file, with the variables of the
+ * current folder's `.env`, so the remedy substitutes `docker stack config`.
+ */
 function oldConfig({ args, shell }: Call): Omission {
   const named = args.filter((_, i) => args[i - 1] === '-f' || args[i - 1] === '--file');
   const exists = (path: string) => shell.files.find(shell.path(path)) !== undefined;
@@ -157,7 +160,10 @@ export function labProgram(surroundings: ProgramContext): ShellProgram {
   });
 }
 
-/** Reports a failure with its message, also where the shell would drop the status: in a pipeline, or before `&&`. */
+/**
+ * Wraps a command so that its failure is reported with its error message, even where the shell would drop the
+ * exit code: in a pipeline, or before `&&`.
+ */
 function reporting(
   name: string,
   surroundings: ProgramContext,
@@ -188,7 +194,7 @@ export function curlProgram(surroundings: ProgramContext): ShellProgram {
   );
 }
 
-/** `wget -qO- URL...`: 4 for an error of the network, else 8 for one of the server. */
+/** `wget -qO- URL...`. Exits with 4 after any network error, or else with 8 after an HTTP error. */
 export function wgetProgram(surroundings: ProgramContext): ShellProgram {
   return terminalProgram(surroundings, function* (args, terminal) {
     const commands = curlArguments(args);

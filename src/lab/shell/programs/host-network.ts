@@ -121,7 +121,7 @@ export function hostNetworkPrograms({
     return 0;
   };
 
-  /** firewalld filters nothing, so requests to open ports are already fulfilled. */
+  /** The simulated firewalld blocks nothing, so commands that open ports succeed without any effect. */
   const firewallCmd: ShellProgram = function* (call) {
     const isHarmless = (arg: string): boolean =>
       !arg.startsWith('-') ||

@@ -1,4 +1,5 @@
-// Programs that describe or control a machine: `hostname -I`, `uname`, `nproc`, and those of the files beside this one.
+// Programs that describe or control a machine: `hostname -I`, `uname`, `nproc` and others. The list also
+// includes the network, firewall, systemd and process tools from the neighbouring files.
 
 import type { Call, ShellProgram } from '../../bash/shell.ts';
 import { parseShortOptions } from '../../bash/short-options.ts';

@@ -34,7 +34,7 @@ type ReadsInput = (args: readonly string[], namesFile: boolean) => boolean;
 const commands: Readonly<Record<string, ReadsInput>> = {
   'html-to-markdown': (_, namesFile) => !namesFile,
   xan: (args, namesFile) => args.length > 0 && !namesFile,
-  // With a database and no SQL.
+  // sqlite3 reads standard input if it is given a database and no SQL.
   sqlite3: (args) =>
     args.filter(
       (arg, i) => !arg.startsWith('-') && !/^-(?:cmd|separator|newline|nullvalue)$/.test(args[i - 1] ?? ''),
@@ -43,7 +43,7 @@ const commands: Readonly<Record<string, ReadsInput>> = {
 
 const notFound = 127;
 
-/** Not imported, because the playground bundles this file too. */
+/** Loads Node's built-in modules. They are not imported, because the playground bundles this file too. */
 const builtin = globalThis.process?.getBuiltinModule;
 
 function isInstalled(): boolean {

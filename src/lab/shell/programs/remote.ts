@@ -33,7 +33,7 @@ export function remotePrograms({
     return sshEnvironment(env, login.user, homeOf(shell, login), `${client} 50000 ${server} 22`);
   };
 
-  /** A script may name a real server, for which a machine can stand in. */
+  /** Finds the machine for a host name. A script may name a real server, which `--stand-in` maps to one. */
   const machineFor = (name: string, shell: Shell): string | undefined => {
     const standIn = hostStandIns?.get(name);
     const host = machineNamed(session, standIn ?? name);
