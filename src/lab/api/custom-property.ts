@@ -84,9 +84,12 @@ function functionProbe(
   let value = false;
   let isRunning = false;
   let caveat: PropertyCaveat | undefined;
-  /** Since when it has been met only because `lab.alive` leaves out containers. */
+  /** Since when the property has been met only because `lab.alive` leaves out unhealthy containers. */
   let doubtedSince: number | undefined;
-  /** As in a built-in condition, a container that is not healthy must not count in favour of the property. */
+  /**
+   * Sets `caveat` if the property has been met for `within` only because `lab.alive` leaves out unhealthy
+   * containers. As in a built-in condition, such a container must not count in favour of the property.
+   */
   const doubt = ({ unhealthyOf }: ConditionCall): void => {
     const isMet = (when === 'always' || when === 'never') && value === (when === 'always');
     const call = { countsUnhealthy: true };
@@ -128,7 +131,7 @@ function functionProbe(
   };
 }
 
-/** A Promise, an empty array and a count are all truthy, so they would hold by accident. */
+/** Rejects other results: a Promise, an empty array and a count are truthy, and would hold by accident. */
 function requireBoolean(result: unknown): boolean {
   if (typeof result === 'boolean') return result;
   if (!discardIfPromise(result)) {

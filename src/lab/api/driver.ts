@@ -1,5 +1,6 @@
-// Runs operations for the lab object, whose methods are synchronous: it advances the world until an operation
-// ends, within the limits of the run.
+// Makes the methods of the lab object (`Lab`, the API of test scripts) synchronous. An operation that takes
+// virtual time is a fiber: a generator that yields whenever it waits. The driver advances the simulated world
+// until the fiber ends, and throws `ScenarioFailure` if the run reaches its limit of time or events first.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { formatDuration } from '../../simulation/model/duration.ts';
@@ -13,11 +14,11 @@ import type { ScenarioRecorder } from '../session/plan/scenario-recorder.ts';
 import type { Session } from '../session/session.ts';
 import { waitingTexts } from '../session/waiting.ts';
 
-/** What a lab object needs of the place in which it is used. */
+/** Settings and hooks from the creator of a lab object, such as the scenario runner or the server. */
 export interface LabContext {
-  /** Default: none. */
+  /** The limits of virtual time and events. Default: none. */
   readonly limits?: Limits;
-  /** Adds what the methods do to the session's plan. */
+  /** Records the method calls in the session's plan, the timed list of commands that repeats the run. */
   readonly recorder?: ScenarioRecorder;
   /**
    * Reads a file of the user for a docker command. Default: there are none.
@@ -26,9 +27,9 @@ export interface LabContext {
   readonly readFile?: (path: string) => string;
   /** The working directory of docker commands. Default: `/lab`. */
   readonly cwd?: string | undefined;
-  /** The line of the scenario that is being run. */
+  /** Returns the source location of the scenario line that runs the command `words`, if it is known. */
   readonly locate?: (words: readonly string[]) => string | undefined;
-  /** Wraps each call that changes the world. It may refuse the call. */
+  /** Wraps each call that changes the world. It may throw to reject the call. */
   readonly around?: <R>(action: () => R, takesTime: boolean) => R;
 }
 
@@ -36,7 +37,7 @@ export class Driver implements Caller {
   readonly session: Session;
   readonly context: LabContext;
   readonly #limits: Limits;
-  /** The `lab` command that the running call stands for. */
+  /** Set during `recordAs`: the `lab` command that is equivalent to the current method call. */
   #sender: Sender | undefined;
 
   constructor(session: Session, context: LabContext) {
@@ -49,7 +50,7 @@ export class Driver implements Caller {
 
   /** Calls an operation that takes no virtual time. */
   call<A extends readonly unknown[], R>(operation: (session: Session, ...args: A) => R, ...args: A): R {
-    const result = this.#around(() => this.#signed(() => operation(this.session, ...args)), false);
+    const result = this.#around(() => this.#withSender(() => operation(this.session, ...args)), false);
     this.checkLimits();
     return result;
   }
@@ -61,7 +62,8 @@ export class Driver implements Caller {
   }
 
   /**
-   * @param wake as in `Fibers.drive`
+   * Advances the world until the fiber ends, and returns its result.
+   * @param wake a virtual time at which the fiber's wait is polled even if no event is due
    * @param timeout in microseconds
    */
   drive<R>(fiber: Fiber<R>, wake?: number, timeout = Number.POSITIVE_INFINITY): R {
@@ -72,11 +74,11 @@ export class Driver implements Caller {
     } catch (error) {
       if (!(error instanceof LimitReached)) throw error;
       this.checkLimits();
-      throw this.#stopped(`the command has not ended within its timeout of ${formatDuration(timeout)}`);
+      throw this.#limitFailure(`the command has not ended within its timeout of ${formatDuration(timeout)}`);
     }
   }
 
-  #stopped(reason: string, remedy = ''): ScenarioFailure {
+  #limitFailure(reason: string, remedy = ''): ScenarioFailure {
     const waits = waitingTexts(this.session);
     const text = waits.length > 0 ? [`${reason}.`, ...waits].join(' ') : reason + remedy;
     return new ScenarioFailure(`at ${formatTime(this.session.swarm.world.now)}: ${text}`);
@@ -105,21 +107,21 @@ export class Driver implements Caller {
   checkLimits(): void {
     const { now, handled } = this.session.swarm.world;
     if (now >= this.#limits.time)
-      throw this.#stopped('stopped at the virtual time limit', '; to run longer, raise limits.time');
+      throw this.#limitFailure('stopped at the virtual time limit', '; to run longer, raise limits.time');
     if (handled >= this.#limits.events)
-      throw this.#stopped(
+      throw this.#limitFailure(
         `stopped at the limit of ${this.#limits.events} events`,
         '; to run longer, raise limits.events',
       );
   }
 
-  /** A command of the scenario, at the line that is being run. */
+  /** Describes a command for explanations: its arguments, and the scenario line that is being run. */
   senderOf(words: readonly string[]): Sender {
     const location = this.context.locate?.(words);
     return { words, ...(location !== undefined && { location }) };
   }
 
-  /** Calls an action, which the plan of the run has as the `lab` command with these arguments. */
+  /** Calls `action`, and records it in the session's plan as the command `lab WORDS...`. */
   recordAs<R>(words: readonly string[], action: () => R): R {
     const { recorder } = this.context;
     this.#sender = this.senderOf(['lab', ...words]);
@@ -130,7 +132,7 @@ export class Driver implements Caller {
     }
   }
 
-  #signed<R>(action: () => R): R {
+  #withSender<R>(action: () => R): R {
     return this.#sender === undefined ? action() : this.session.swarm.world.sentBy(this.#sender, action);
   }
 

@@ -44,7 +44,7 @@ export class Lab extends LabAssertions {
   readonly #traffic: Traffic[] = [];
 
   /**
-   * A property that is stated from outside a workload. Its condition gets a lab object of its own.
+   * Converts a property that is declared outside a workload. Its condition gets a separate lab object.
    * @internal
    */
   static propertyOf(property: LabProperty): CustomProperty {
@@ -167,7 +167,7 @@ export class Lab extends LabAssertions {
     this.driver.context.recorder?.image(name, script, where.on);
   }
 
-  /** Describes the program of a service, whatever image it runs. What `image` says takes precedence. */
+  /** Describes the program of a service, whatever image it runs. Settings of `lab.image` take precedence. */
   program(service: string, script: ProgramScript): void {
     this.driver.call(defineProgram, service, script);
     this.driver.context.recorder?.program(service, script);

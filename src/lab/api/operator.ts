@@ -26,7 +26,7 @@ export interface LineOptions {
   readonly stdin?: string;
   /** Its environment, such as the variables of a stack file. Default: empty. */
   readonly env?: Readonly<Record<string, string>>;
-  /** The virtual time after which the call throws, with what the command waits for, such as `5m`. Default: none. */
+  /** In virtual time, such as `5m`. The call then throws, naming what it waited for. Default: none. */
   readonly timeout?: string;
 }
 
@@ -108,7 +108,7 @@ export class Operator {
     },
     /** `docker service update --detach NAME ...`. Omitted options keep their values. */
     update: (name: string, changes: Omit<ServiceOptions, 'mode' | 'networks'>): void => {
-      // No compiler checks JavaScript.
+      // Widen the type: a caller in plain JavaScript can still pass `mode` or `networks`.
       const given: ServiceOptions = changes;
       const before = this.#clients.swarm.state()?.findByName('service', name)?.spec ?? emptyServiceSpec;
       const flags = serviceFlags('service.update', given, before);
@@ -127,8 +127,8 @@ export class Operator {
       try {
         this.#run(['service', 'scale', '--detach', `${name}=${replicas}`]);
       } catch (error) {
-        // Docker prefixes the daemon's error with the service name. Released programs expect it without the
-        // prefix.
+        // Remove the service name that Docker puts before the daemon's error. Scripts written for released
+        // versions expect the message without it.
         const prefix = `${name}: Error response from daemon: `;
         if (!(error instanceof Rejection && error.message.startsWith(prefix))) throw error;
         throw new Rejection(error.message.slice(name.length + 2));

@@ -1,4 +1,5 @@
-// Explains a subject of a session: by the record of its world, and by the commands that still wait in it.
+// Implements `lab explain`. It explains a subject, such as a task, a node or a service, from the recorded
+// history of the run, and adds what the running commands are waiting for.
 
 import { type Catalogue, english } from '../explain/catalogue/english.ts';
 import { explainIn } from '../explain/explain.ts';
@@ -7,7 +8,10 @@ import { RunRecord } from '../explain/record.ts';
 import type { Session } from '../session/session.ts';
 import { waitingTexts } from '../session/waiting.ts';
 
-/** @throws ScenarioFailure if the run has no such subject */
+/**
+ * @param subject if empty, the service that the first waiting command waits for, if there is such a command
+ * @throws ScenarioFailure if the run has no such subject
+ */
 export function explainSession(
   session: Session,
   subject: string,

@@ -79,7 +79,7 @@ function* join(
   yield {
     until: () => {
       answer ??= swarm.answerTo(command);
-      // The managers learn its name only when its agent registers.
+      // Wait for the node's hostname in the store: the managers learn it only when the agent registers.
       const isKnown = () =>
         swarm
           .state()

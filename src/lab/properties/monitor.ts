@@ -1,4 +1,7 @@
-// The state machine of one property: it follows the value of the condition over virtual time.
+// The state machine of one property, such as `always web responds within 30s`. It follows the value of the
+// condition over virtual time. An *outage* is a period in which the property is not met, and the *limit*
+// (`within`) is how long an outage may last. During *start-up*, while the service is first starting, no limit
+// applies.
 
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { formatTime } from '../base/time.ts';
@@ -28,9 +31,9 @@ export interface MonitorState {
   outage?: Outage;
   wasMet: boolean;
   isStartupOver: boolean;
-  /** What has ended its start-up. */
+  /** The event that ended the start-up, as text that completes "its limit counts from". */
   limitCountsFrom?: string;
-  /** Its services had run before it was stated, so it gets no time to start. */
+  /** The property's services had run before it was declared, so it gets no start-up time. */
   isStatedLate?: boolean;
   /** The service whose crash has undone a recovery from the latest outage. */
   crashing?: string | undefined;
@@ -42,24 +45,24 @@ export interface MonitorState {
 
 /** A property is *met* while its condition is true; for `never`, while it is not. */
 export class Monitor {
-  /** The monitor adds what it observes. */
+  /** The monitor records its observations here. */
   readonly result: PropertyResult;
   readonly probe: Probe;
   readonly #world: SwarmWorld;
   readonly #onFailure: (failure: Omit<PropertyFailure, 'subject'>) => void;
   readonly state: MonitorState;
-  /** As `Properties.grace`. */
+  /** How long an outage may exceed its limit, in microseconds (`Properties.grace`). */
   readonly #grace: number;
   readonly #history: ServiceHistory | undefined;
   readonly #inputs: ProbeInputs | undefined;
   /** The version of the probe's inputs and the number of faults at the last evaluation. */
   #seenVersion = -1;
   #seenStruck = -1;
-  /** When a fault first came before the property was ever met. */
+  /** The time of the first fault that was injected before the property was ever met. */
   #firstFaultAt: number | undefined;
   /** Kept up to date, because it is read after every event. */
   #deadline = Number.POSITIVE_INFINITY;
-  /** Called when it starts or stops, its property becomes met or unmet, or its deadline moves. */
+  /** Called when the monitor starts or stops, the property becomes met or unmet, or the deadline moves. */
   onChange: () => void = () => {};
 
   constructor(
@@ -100,13 +103,13 @@ export class Monitor {
     return this.state.metSince;
   }
 
-  /** Whether it is met only since so recently that the next turn of a crash loop would continue its outage. */
+  /** Whether the recovery from a crash loop is so recent that another crash would continue the outage. */
   get mayRelapse(): boolean {
     const { crashing, metSince } = this.state;
     return crashing !== undefined && metSince !== undefined && this.#world.now - metSince < quietPeriod;
   }
 
-  /** Whether the run says anything in favour of the property. */
+  /** Whether the run has produced any evidence that the property holds. */
   get hasEvidence(): boolean {
     return this.result.operator === 'never' ? this.state.wasEvaluated : this.state.wasMet;
   }
@@ -129,7 +132,7 @@ export class Monitor {
     return !this.state.wasMet && this.#world.now >= (this.state.startedAt ?? 0) + this.result.within;
   }
 
-  /** Whether its service may still be starting, during which no limit counts. */
+  /** Whether the property's service may still be starting. No limit applies during that time. */
   get isStarting(): boolean {
     return (
       this.isActive && !this.state.isStartupOver && (this.result.operator === 'never' || !this.state.wasMet)
@@ -149,7 +152,10 @@ export class Monitor {
     this.#updateDeadline();
   }
 
-  /** For a condition in TypeScript, which may be about something that is created later, so that no limit can count. */
+  /**
+   * Records a fault during start-up, for the `late-start` caveat. It is for conditions in TypeScript, whose
+   * start-up a fault cannot end, because they may refer to something that is created later.
+   */
   noteFaultInStartup(): void {
     if (this.isActive && !this.state.wasMet) this.#firstFaultAt ??= this.#world.now;
   }
@@ -174,7 +180,8 @@ export class Monitor {
     this.state.isStatedLate = limitsOutages(this.result) && this.#history?.isPastStartup() === true;
     if (this.state.isStatedLate) this.probe.endStartup?.();
     this.sample();
-    // A request is on its way. Any other condition that cannot be read yet is about something still to be created.
+    // An unreadable condition refers to something that is not created yet, so it keeps its start-up time. The
+    // exception is a condition that sends requests: its first request is still in flight.
     this.state.isStatedLate &&= this.state.wasEvaluated || this.probe.measurement !== undefined;
   }
 
@@ -212,7 +219,8 @@ export class Monitor {
     this.#seenStruck = this.#world.struck;
     try {
       if (this.#world.now > this.deadline) this.#extendLimit();
-      // A probe that has waited for the start-up could not be read while the fault was applied.
+      // Allow one evaluation past the deadline: a probe that was waiting for the start-up could not be read
+      // while the fault was applied.
       const isFirstLook = this.state.isStartupOver && !this.state.wasEvaluated;
       if (this.#world.now > this.deadline && !(isFirstLook && isTrue(this.probe)))
         this.#violate(this.deadline);
@@ -234,7 +242,10 @@ export class Monitor {
     }
   }
 
-  /** With a limit, `never` allows its condition for a while, and a part of it all the more. */
+  /**
+   * Adds a caveat if the condition of a `never` property is partly true. With a limit, even the whole
+   * condition may be true for a while, so no caveat is needed.
+   */
   #noteTruePart(): void {
     const { operator, within, text } = this.result;
     const part = operator === 'never' && within === 0 ? this.probe.truePart?.() : undefined;
@@ -269,7 +280,10 @@ export class Monitor {
     } else this.#relapse(metSince);
   }
 
-  /** A recovery does not count if it soon ends with the crash of a new container. The outage before it then goes on. */
+  /**
+   * Handles a property that becomes unmet again. If it was met for less than `quietPeriod` and a new
+   * container has just crashed, the recovery does not count and the previous outage continues.
+   */
   #relapse(metSince: number): void {
     const { now } = this.#world;
     const { outage } = this.state;

@@ -1,5 +1,6 @@
-// An `always` property has no limit until it is first true, because its service has to start. This ends that
-// allowance once nothing is starting any more.
+// Ends the start-up period of `always` properties. Their `within` limit does not apply until the condition is
+// first true, because the service has to start. Once the swarm has converged and stopped changing, nothing is
+// starting any more, so the limit of a property that is still false counts from then on.
 
 import { Quiescence } from '../observe/quiescence.ts';
 import type { PropertyHost } from './host.ts';
@@ -7,7 +8,7 @@ import type { StatedProperty } from './properties.ts';
 
 export class Startups {
   readonly #host: PropertyHost;
-  /** Only while a property waits in a converged swarm. */
+  /** Detects that the swarm has stopped changing. Set only while a property waits in a converged swarm. */
   #quiescence: Quiescence | undefined;
 
   constructor(host: PropertyHost) {
@@ -26,7 +27,10 @@ export class Startups {
   }
 }
 
-/** A condition that cannot be read, or that names something unknown, is about something yet to be created. */
+/**
+ * Whether an `always` property is still waiting to become true for the first time. Excludes a condition that
+ * was never readable or that names something unknown, because its subject may be created later.
+ */
 function isWaiting({ monitor, unknownSubject }: StatedProperty): boolean {
   const isFalse = monitor.result.operator === 'always' && monitor.isStarting && monitor.state.wasEvaluated;
   return isFalse && unknownSubject() === undefined;

@@ -1,5 +1,7 @@
-// The commands that are running in a session. Each signs the inputs that it gives the world, so that an explanation can
-// quote it, and says what it waits for.
+// Tracks the commands that are running in a session, for `lab explain` and for timeout errors. A command is a
+// fiber: a generator that yields whenever it waits. Each input that it gives the simulated world is tagged
+// with its `Sender` (arguments and script line), so that an explanation can quote the command. The tracker
+// also records which service a docker command is waiting for.
 
 import type { AwaitedService } from '../../simulation/docker/process.ts';
 import type { Fiber, Wait } from '../../simulation/engine/fiber.ts';
@@ -10,13 +12,14 @@ import type { Session } from './session.ts';
 interface RunningCommand {
   readonly sender: Sender;
   awaited?: AwaitedService;
-  /** When a limit has stopped it. */
+  /** The virtual time at which the command was cancelled during a wait, for example by a time limit. */
   stoppedAt?: number;
 }
 
 export class RunningCommands {
   readonly #session: Session;
-  readonly #all = new Set<RunningCommand>();
+  /** The commands that have waited for a service. A cancelled command stays until the next command starts. */
+  readonly #waiters = new Set<RunningCommand>();
   /** The innermost command whose fiber is running. */
   #current: RunningCommand | undefined;
 
@@ -31,13 +34,14 @@ export class RunningCommands {
     return this.#current?.sender;
   }
 
+  /** Wraps a fiber, so that each of its steps runs as a part of the command that `sender` describes. */
   run<R>(sender: Sender, fiber: Fiber<R>): Fiber<R> {
-    for (const other of this.#all) if (other.stoppedAt !== undefined) this.#all.delete(other);
+    for (const other of this.#waiters) if (other.stoppedAt !== undefined) this.#waiters.delete(other);
     this.onStart(sender);
     return this.#steps({ sender }, fiber);
   }
 
-  /** Makes a fiber that the current command starts a part of that command. */
+  /** Wraps a fiber that the current command starts, so that its steps belong to that command too. */
   within<R>(fiber: Fiber<R>): Fiber<R> {
     return this.#current === undefined ? fiber : this.#steps(this.#current, fiber);
   }
@@ -54,9 +58,9 @@ export class RunningCommands {
         isSuspended = false;
       }
     } finally {
-      // The report of the limit still has to name it.
+      // Keep a cancelled command, because the error about the limit still has to name it.
       if (isSuspended) command.stoppedAt = this.#session.swarm.world.now;
-      else this.#all.delete(command);
+      else this.#waiters.delete(command);
       steps.return?.();
     }
   }
@@ -65,7 +69,7 @@ export class RunningCommands {
   readonly onWait = (awaited: AwaitedService): void => {
     if (this.#current === undefined) return;
     this.#current.awaited = awaited;
-    this.#all.add(this.#current);
+    this.#waiters.add(this.#current);
   };
 
   readonly onRemark = (remark: Remark): void => {
@@ -74,10 +78,10 @@ export class RunningCommands {
       sender.remarks = [...(sender.remarks ?? []), { ...remark, at: this.#session.swarm.world.now }];
   };
 
-  /** The commands that wait for a service, or were stopped at this moment while they did. */
+  /** The commands that wait for a service, including commands that were cancelled in that wait just now. */
   get waiting(): readonly WaitingCommand[] {
     const { now } = this.#session.swarm.world;
-    return [...this.#all].flatMap(({ sender, awaited, stoppedAt = now }) =>
+    return [...this.#waiters].flatMap(({ sender, awaited, stoppedAt = now }) =>
       awaited !== undefined && stoppedAt === now ? { sender, ...awaited } : [],
     );
   }

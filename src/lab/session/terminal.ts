@@ -33,7 +33,7 @@ export interface Terminal {
    */
   readonly writeFile: (path: string, text: string, kind?: 'plan' | 'session') => void;
   readonly env: ReadonlyMap<string, string>;
-  /** The machine that it is logged in to. Default: the first one. */
+  /** The machine that the terminal is logged in to. Default: the first machine. */
   readonly machine?: string;
   readonly cwd: string;
   /** Ctrl-C was pressed since the command began. */
@@ -49,13 +49,13 @@ export interface Terminal {
   readonly rejectWrite?: (refused: string) => void;
   /** The line of the script that runs the command. */
   readonly place?: Place | undefined;
-  /** Has the shell note whether the command's exit status is tested. Absent where there is no shell. */
+  /** Asks the shell to record whether the script tests the command's exit status. Absent without a shell. */
   readonly followStatus?: (cause: StatusCause) => void;
   /** Runs a shell command line as a condition, stopping at `deadline`. Absent where there is no shell. */
   readonly attempt?: (line: string, deadline: number) => Fiber<Attempt>;
 }
 
-/** Lists something that a command does not simulate, with its line. @returns the message for the user */
+/** Records a feature that a command does not simulate, with its line. @returns the message for the user */
 export function omit(session: Session, { place }: Terminal, omission: Omission): string {
   session.notSimulated.addCommand(omission, place);
   return omissionText(omission);

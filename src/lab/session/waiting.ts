@@ -1,4 +1,5 @@
-// Says what the running commands of a session wait for.
+// Describes why commands such as `docker service update` are still waiting for a service to converge. The
+// text appears in `lab explain`, and in the error for a timeout or a run limit.
 
 import { type Catalogue, english } from '../explain/catalogue/english.ts';
 import { render } from '../explain/catalogue/message.ts';
@@ -6,7 +7,10 @@ import { waitText } from '../explain/cause-text.ts';
 import { causeOf } from '../observe/cause/cause-of.ts';
 import type { Session } from './session.ts';
 
-/** A sentence for each command. @param service only those that wait for this one */
+/**
+ * Returns one sentence for each waiting command.
+ * @param service unless empty, selects the commands that wait for this service
+ */
 export function waitingTexts(
   { commands, swarm }: Session,
   catalogue: Catalogue = english,

@@ -41,12 +41,12 @@ export interface ContainerFile {
 }
 
 /**
- * The files that commands have written: by `/` or the target of a cluster volume, then by relative path. The key
- * `attributes` holds `Layout.attributes`.
+ * The files that commands have written, keyed by `/` or the target of a cluster volume, and then by relative
+ * path. The key `attributes` holds `Layout.attributes`.
  */
 export type Layer = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
-/** Plain data. */
+/** A container of the daemon, as plain data. */
 export interface Container extends ContainerRun {
   /** Its key among the daemon's containers: its task's ID, or its own ID if it is standalone. */
   readonly key: string;
@@ -72,7 +72,10 @@ export interface Container extends ContainerRun {
   layer: Layer | undefined;
   /** The networks that it is connected to. */
   networks: readonly ContainerNetwork[];
-  /** Whether other nodes may know it: it is a task's and not only on `bridge`, or has had an attachment. */
+  /**
+   * Whether other nodes may know the container: its task has a network other than `bridge`, or it has had a
+   * network attachment.
+   */
   networked: boolean;
   /**
    * Its host number on `bridge` or `docker_gwbridge`; undefined on `host` and `none`, and before it is
@@ -151,16 +154,16 @@ export interface ContainerRun {
   killAt: number | undefined;
   /** How many requests the program has accepted. */
   served?: number | undefined;
-  /** Undefined while the CPU time follows from the start alone. */
+  /** Undefined while the CPU time can be calculated from the start of the run alone. */
   cpu?: CpuMeter | undefined;
-  /** Only the container of a task can be a proxy, and that runs once. */
+  /** Never reset: only a task's container can be a proxy, and such a container runs only once. */
   proxy?: ProxyState;
 }
 
 /**
  * A container that is created but not started.
  * @param taskId empty for a standalone container
- * @param hasFiles whether it gets configs or secrets
+ * @param fileTargets the targets of its configs and secrets
  */
 export function createContainer(
   context: AgentContext,
@@ -235,7 +238,10 @@ export function argvOf({ config, image }: Pick<Container, 'config' | 'image'>): 
   return [...image.entrypoint, ...(config.cmd.length > 0 ? config.cmd : image.cmd)];
 }
 
-/** The command line that Docker shows. That of an unknown image is its name in brackets, as `ps` shows what it cannot read. */
+/**
+ * The command line that Docker shows. If the command is unknown, it is the image's name in brackets, as `ps`
+ * shows a command line that it cannot read.
+ */
 export function shownArgvOf({ config, image }: Pick<Container, 'config' | 'image'>): readonly string[] {
   const argv = argvOf({ config, image: withServerCommand(image) });
   return argv.length > 0 ? argv : [`[${repositoryOf(config.image).replace(/.*\//, '')}]`];

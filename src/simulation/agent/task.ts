@@ -92,7 +92,7 @@ export function recoverTask(
     return;
   }
   const { state: at } = task.status;
-  // Of a task that had ended, only the lines and the files that it wrote are still needed.
+  // A task that had ended needs a container only for its log lines and the files that it wrote.
   const isEmpty = lines.length === 0 && !saved.has(taskContainerKey(task.id, 'layer'));
   if (task.spec.attachment !== undefined || at < TaskState.Ready || (isTerminal(at) && isEmpty)) return;
   const ran = at === TaskState.Running || isTerminal(at);

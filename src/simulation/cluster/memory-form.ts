@@ -1,4 +1,7 @@
-// Written by `npm run forms`.
+// `npm run forms` updates the constant in this file.
 
-/** Hash of the schema of the programs' volatile state. Saved state with another hash is rebuilt (docs/dev/determinism.md). */
+/**
+ * A hash of the schema of the volatile (in-memory) state of the simulated machines. When a session that was
+ * saved with an incompatible schema is loaded, their programs are restarted (docs/dev/determinism.md).
+ */
 export const memoryForm = 'a25367e2f170';

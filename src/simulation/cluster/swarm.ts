@@ -40,7 +40,7 @@ export interface SavedSwarm {
   readonly lastCommand: number;
 }
 
-/** By a schema of volatile state, the earlier ones that it only adds to, and whose state therefore still fits. */
+/** Maps a `memoryForm` hash to the earlier schemas that it only adds to, whose saved state still loads. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
     'a25367e2f170',
@@ -217,7 +217,7 @@ export class Swarm extends NodeCommands {
 
   /** Adds a machine, running and in no swarm. */
   addMachine(machine: MachineShape): void {
-    // The first machines come with the registry, before any image has a script.
+    // The first machines are added together with the registry, before any image has a script.
     const isFirst = this.world.hostCount === 0;
     const config: NodeConfig = {
       role: 'node',
@@ -263,7 +263,7 @@ export class Swarm extends NodeCommands {
     this.#apply({ kind: 'configure', host, config: { ...config, addr } });
   }
 
-  /** From now on, the present machines lose every race in joining an overlay. */
+  /** Makes the existing machines lose every later race in joining an overlay (network/bulk-sync.ts). */
   slowJoins(): void {
     for (const { name: host } of this.shapes) {
       const config = this.world.configOf(host);

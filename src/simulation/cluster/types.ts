@@ -1,4 +1,5 @@
-// The types of a swarm's world: its hosts' config, volatile state, messages, disk records and notes.
+// The types of a swarm's simulated world: its hosts' config, volatile state, messages, disk records and
+// notes. A note is a report to watchers, and never affects the simulation.
 
 import type { AgentNote, AgentRecord, AgentState, AgentTimer } from '../agent/agent.ts';
 import type { CopiedEntry, CopyRequest } from '../agent/archive.ts';
@@ -55,7 +56,7 @@ export interface NodeConfig {
   readonly images: ImageBehaviours;
   /** The host of the registry. */
   readonly registry: string;
-  /** How long it is off in a reboot, in microseconds. Absent if nobody has said. */
+  /** How long the machine is off in a reboot, in microseconds. Default: `bootTime` in daemon/shutdown.ts. */
   readonly bootTime?: number;
   /** Set if it loses every race in joining an overlay (agent/network/bulk-sync.ts). */
   readonly slowJoins?: true;
@@ -81,11 +82,11 @@ export interface Identity {
   readonly role: NodeRole;
   /** The advertise address, `ip:port`. Absent: the machine's own address. */
   readonly advertised?: string;
-  /** Of its certificate. Absent in sessions of earlier releases: it never expires. */
+  /** The validity of the node's certificate. Absent in sessions of earlier releases: it never expires. */
   readonly validity?: Validity;
 }
 
-/** The period in which a certificate is valid. Its issuer's clock sets it, and each node checks it by its own. */
+/** A certificate's validity period. The issuer's clock sets it, and each node checks it by its own clock. */
 export interface Validity {
   readonly from: number;
   readonly until: number;
@@ -119,7 +120,7 @@ export interface Certificate extends Identity {
   readonly managers: readonly string[];
 }
 
-/** A request for a new certificate: in time (R-R236), or for the node's new role (R-R128, R-R134). */
+/** A request for a new certificate: before expiry (R-R236), or for the node's new role (R-R128, R-R134). */
 export interface Renewal {
   readonly wanted: NodeRole;
   /** How many requests were sent. */
@@ -324,8 +325,7 @@ export type ContainerCommand =
       readonly grace?: number;
       readonly restart?: true;
     }
-  /** `docker rm`. */
-  /** `volumes`: with its anonymous volumes. */
+  /** `docker rm`. With `volumes`, it also removes the container's anonymous volumes. */
   | { readonly kind: 'node.remove-container'; readonly taskId: string; readonly volumes?: true }
   /** `docker exec`. Its output and its end are notes. */
   | { readonly kind: 'node.exec'; readonly taskId: string; readonly exec: ExecSpec }

@@ -9,7 +9,7 @@ import type { Remark } from '../sim/event.ts';
 import type { TarMember } from '../text/tar-format.ts';
 
 export interface DockerHost {
-  /** The client's own. Default: `defaultRelease`. */
+  /** The release of the docker client. Default: `defaultRelease`. */
   readonly release?: Release;
   /** The default engine, used unless a flag, the environment or a context selects another. */
   readonly endpoint: Endpoint;
@@ -39,17 +39,17 @@ export interface DockerHost {
   readonly env: ReadonlyMap<string, string>;
   /** An absolute path. */
   readonly cwd: string;
-  /** A folder that has another name on the user's computer. */
+  /** The simulated path of the user's folder, whose real name is different. */
   readonly renamedFolder?: string;
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
-  /** Receives what a command is asked for and does not simulate, wherever its errors go. */
+  /** Receives each requested feature that a command does not simulate, even if stderr is redirected. */
   readonly onOmission?: (omission: Omission) => void;
   /** Receives the service for whose convergence a command waits. */
   readonly onWait?: (awaited: AwaitedService) => void;
-  /** Receives why a command fails, and what it leaves out of a stack file. */
+  /** Receives the error of a failed command, and warnings about ignored parts of a stack file. */
   readonly onRemark?: (remark: Remark) => void;
-  /** Receives the `depends_on` of each service of a deployed stack, which no engine sees. All names are full ones. */
+  /** Receives the `depends_on` of each deployed service, which no engine sees, by full service names. */
   readonly onDependsOn?: (service: string, others: readonly string[]) => void;
   /** The terminal width. Absent if stdout is not a terminal. */
   readonly columns?: () => number;

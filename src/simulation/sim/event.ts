@@ -90,16 +90,19 @@ export type Input<T extends WorldTypes> =
   | { readonly kind: 'fault'; readonly fault: Intervention<T> }
   | { readonly kind: 'command'; readonly host: string; readonly body: T['body'] };
 
-/** The command that has given an input, as the user wrote it. It has no effect on the run. */
+/** The user command that caused an input, as it was written. It has no effect on the run. */
 export interface Sender {
   readonly words: readonly string[];
   /** Its line in a script or scenario, such as `deploy.sh: line 3`. Absent if it was typed. */
   readonly location?: string;
-  /** What has not gone as it was written. It grows while the command runs. */
+  /** The errors, warnings and skipped settings of the command so far, each with its virtual time. */
   remarks?: readonly (Remark & { readonly at: number })[];
 }
 
-/** An `error` and a `warning` have the client's text. The real client skips an `existing network` without a word. */
+/**
+ * An `error` or a `warning` has the docker client's text. `existing network` lists settings of a stack file
+ * that were not applied because the network exists, which the real client does not report.
+ */
 export type Remark =
   | { readonly kind: 'error' | 'warning'; readonly text: string }
   | { readonly kind: 'existing network'; readonly network: string; readonly settings: readonly string[] };

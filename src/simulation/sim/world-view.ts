@@ -1,3 +1,5 @@
+// The read-only queries of a `World` (world.ts) about its hosts, disks, links and firewalls.
+
 import type { Program } from './context.ts';
 import { type Disk, type DiskContent, diskContent } from './disk.ts';
 import type { WorldTypes } from './event.ts';
@@ -108,7 +110,7 @@ export class WorldView<T extends WorldTypes> {
     return this.hostOf(host).firewall ?? disabledFirewall;
   }
 
-  /** Whether `firewall` would admit a connection to a port of `host`, as `isClosed` takes them. */
+  /** Whether `firewall` would admit a connection to `host`. `port` and `from` are as in `isClosed`. */
   admits(firewall: Firewall, host: string, port: string, from?: string): boolean {
     if (!firewall.enabled) return true;
     const address = (name: string): string => this.program.addressOf?.(this.configOf(name)) ?? '';

@@ -107,7 +107,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
     return this.#handled;
   }
 
-  /** How many interventions have been applied since the world was created or loaded. A fork counts on. */
+  /** How many interventions were applied since the world was created or loaded. A fork inherits the count. */
   get struck(): number {
     return this.#faultsApplied;
   }
@@ -156,7 +156,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
     this.#context.watched = true;
   }
 
-  /** Calls an action, and records the sender with each input that it gives. */
+  /** Calls `action`, and records `sender` in the journal with each input that `action` injects. */
   sentBy<R>(sender: Sender, action: () => R): R {
     const outer = this.#sender;
     this.#sender = sender;

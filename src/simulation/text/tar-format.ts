@@ -23,7 +23,7 @@ export function padTo(bytes: string, size: number): string {
   return bytes.padEnd(Math.ceil(bytes.length / size) * size, '\0');
 }
 
-/** Of a header, whose own checksum field counts as blanks. */
+/** The checksum of a header. Its own checksum field counts as blanks. */
 function checksum(header: string): number {
   return [...`${header.slice(0, 148)}        ${header.slice(156)}`].reduce(
     (sum, byte) => sum + byte.charCodeAt(0),
@@ -112,7 +112,7 @@ export function* unpackTar(archive: string): Generator<TarMember> {
   }
 }
 
-/** Rewrites the arguments of the old style. In `tar czf FILE`, the values follow the word of letters in the same order. */
+/** Converts old-style arguments to options: `czf FILE` becomes `-c -z -f FILE`. Values keep their order. */
 export function withDashes([first = '', ...rest]: readonly string[]): readonly string[] {
   if (first.startsWith('-')) return [first, ...rest];
   const options = [...first].flatMap((letter) => [

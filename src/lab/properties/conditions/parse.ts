@@ -183,7 +183,7 @@ export function parseWithin(place: string, text: unknown): number {
   return within;
 }
 
-/** An empty argument is usually an unset variable. Dropping it would check another condition. */
+/** Rejects an empty argument, which is usually an unset variable. Dropping it would change the condition. */
 function joinArguments(args: readonly string[]): string {
   const text = args.join(' ').trim();
   if (text === '') throw new ScenarioFailure(`a condition is missing: write one such as ${examples}`);
@@ -209,7 +209,7 @@ function splitProperty(text: string): PropertyParts {
   return { operator: operators.get(word.toLowerCase()), rest, within };
 }
 
-/** A condition about requests may end with their route, and may name a port after its service. */
+/** Parses a condition. For requests it also handles URLs, `SERVICE:PORT`, `via`, `from` and `if routed`. */
 function parseWords(words: readonly string[]): Condition {
   if (words.slice(-2).join(' ') === 'if routed') {
     const known = parseWords(words.slice(0, -2));

@@ -1,4 +1,5 @@
-// A probe evaluates a condition against the world of a session.
+// A probe evaluates one condition, such as `web.running >= 2`, against the simulated world of a session.
+// Property monitors, `lab wait` and `lab expect` use probes. Most optional methods supply text for reports.
 
 import type { Outage, PropertyCaveat } from '../result.ts';
 import type { Operator } from './condition.ts';
@@ -10,54 +11,57 @@ import type { StartupState } from './running.ts';
 /** What a probe is for: a property, which watches the whole run, or `lab wait` and `lab expect`. */
 export type ProbeUse = Operator | 'command';
 
-/** What a probe remembers, as plain data. A probe that is created with it continues in a copy of the world. */
+/** The saved state of a probe, as plain data. It lets a new probe continue in a copy of the world. */
 export type ProbeState = RespondsState | SuccessState | MarkerState | ProgramDataState | StartupState;
 
 export interface Probe {
-  /** Absent if it depends only on the world as it is. */
+  /** Absent if the condition depends only on the current state of the world. */
   readonly state?: ProbeState | undefined;
-  /** Absent if any event may change its value. */
+  /** Absent if any event may change the value of the condition. */
   readonly inputs?: ProbeInputs | undefined;
-  /** Called after every event that may change it, so it is cheap. Only valid while `unavailable` gives no reason. */
+  /**
+   * The value of the condition, valid only while `unavailable` returns undefined. It must be cheap, because
+   * it is called after every event that may change the value.
+   */
   readonly holds: () => boolean;
-  /** What is observed now, in words. */
+  /** Describes the current state, for reports. */
   readonly found: () => string;
-  /** What `lab explain` should be asked about now, if the condition itself does not name it. */
+  /** The subject to pass to `lab explain` now, if the condition does not name that subject itself. */
   readonly subject?: () => string | undefined;
   /** For a condition in TypeScript: the names that it reads. */
   readonly reads?: () => readonly string[];
-  /** The service at which its last failed request broke. */
+  /** The service at which the last failed request of the probe failed. */
   readonly brokenAt?: () => string | undefined;
   /** Why the condition cannot be evaluated now, for example while no manager runs. It is then not true. */
   readonly unavailable?: () => string | undefined;
-  /** Why its value now is no evidence either way. A property that would fail now is not tested. */
+  /** Why the current value proves nothing. A property that would fail now is reported as `not tested`. */
   readonly untested?: () => string | undefined;
-  /** While it is false: the part of it that is true all the same, which its negation lets pass. */
+  /** While the condition is false: describes a part of it that is true, which `never` does not catch. */
   readonly truePart?: () => string | undefined;
-  /** Why it cannot become true, whatever happens to the machines. */
+  /** Why the condition cannot become true, whatever happens to the machines. */
   readonly impossible?: () => string | undefined;
-  /** Why it will not become true unless a user steps in. */
+  /** Why the condition will not become true unless a user intervenes. */
   readonly stuck?: () => string | undefined;
-  /** Whether nothing but time keeps it from becoming true. */
+  /** Whether the condition only needs more time to become true. */
   readonly isOnItsWay?: () => boolean;
-  /** What keeps it false, if that says more than `found`. */
+  /** What keeps the condition false, if that is more informative than `found`. */
   readonly blocker?: () => string | undefined;
-  /** Why it has not held although it is true, if the run ends now. */
+  /** Why the property is violated if the run ends now, although the condition is true. */
   readonly unconfirmed?: () => string | undefined;
-  /** What its value has taken for granted so far. */
+  /** An assumption on which the values so far depend. */
   readonly assumes?: () => string | undefined;
-  /** What its values so far leave out. */
+  /** Caveats for the report: what the values so far do not cover. */
   readonly caveats?: () => readonly PropertyCaveat[];
-  /** Stops making allowance for a service that has yet to start. */
+  /** Ends the grace period for a service that has not started yet. */
   readonly endStartup?: () => void;
   /** For a condition that is measured by sending requests. The probe sends them from its creation on. */
   readonly measurement?: Measurement;
 }
 
-/** Apart from faults, all that can change `holds` and `unavailable`. A monitor sleeps through other events. */
+/** Everything but faults that can change `holds` and `unavailable`. A monitor skips all other events. */
 export interface ProbeInputs {
   readonly source: ChangeSource;
-  /** The last virtual time at which it need not be read, in microseconds. */
+  /** Up to this virtual time, in microseconds, the passing of time alone does not change the probe. */
   sleepsUntil: number;
 }
 
@@ -76,7 +80,7 @@ export interface Measurement {
   readonly incomplete: () => string | undefined;
   /** Whether the value shows the effect of the last fault, and no recent failure puts it in doubt. */
   readonly isCurrent: () => boolean;
-  /** When some requests failed, also while the condition was true. The list grows. */
+  /** The periods in which requests failed, even if the condition stayed true. The probe appends to it. */
   readonly disruptions?: readonly Outage[];
   readonly stop: () => void;
 }

@@ -1,4 +1,5 @@
-// Injects and repairs the faults of a test beside its workload, and records them as a schedule that repeats the run.
+// Injects and repairs the faults of a test while its workload (the test's script or scenario) runs, or after
+// the workload has ended. It records the faults as a schedule that reproduces the run.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
@@ -46,8 +47,8 @@ export interface PlannedFault extends Omit<ScheduledFault, 'targets'> {
 }
 
 /**
- * The source of a given schedule. Its targets may be selectors (`selectMachines`).
- * @param mayMiss a fault that changes nothing is no problem
+ * A fault source that plays a fixed schedule. Its targets may be selectors (`selectMachines`).
+ * @param mayMiss whether to accept a fault that changes nothing, instead of throwing `ScenarioFailure`
  */
 export function fromSchedule(
   { faults, leaders, requestFaults = [], slowJoinsAt, until = 0 }: FaultSchedule,
@@ -95,14 +96,14 @@ function plannedFault(fault: ScheduledFault, swarm: Swarm): PlannedFault {
 
 /** How long a torn write waits for the next write of its machine. */
 const writeTimeout = 30 * second;
-/** How long the repair of a drain is tried again, which needs a leader, and a machine may take to come back. */
+/** How long to retry the repair of a drain, which needs a leader, and to wait for a machine to return. */
 const repairTimeout = 5 * minute;
 
 /** What an injector has done so far, as plain data. */
 export interface SavedInjector {
   readonly beganAt: number;
   readonly schedule: FaultSchedule;
-  /** Their positions in the journal. */
+  /** The positions of the injector's inputs in the world's journal. */
   readonly inputs: readonly number[];
 }
 
@@ -110,30 +111,36 @@ export class FaultInjector {
   readonly #session: Session;
   readonly #source: FaultSource | undefined;
   readonly ownChanges: OwnChanges;
-  /** The source and each fault. They share one fiber of the session, so their order among its others is fixed. */
+  /**
+   * The fibers of the source and of each fault. They all run inside `#runner`, so their order relative to the
+   * other fibers of the session is fixed.
+   */
   #fibers: Fibers | undefined;
-  /** That fiber of the session. */
+  /** The one fiber of the session that runs `#fibers`. */
   #runner: FiberHandle<void> | undefined;
   #injected: ScheduledFault[] = [];
   #leaders: LeaderChange[] = [];
   #active: readonly ScheduledFault[] = [];
-  /** When each fault that ends by itself has done so; Infinity until then. */
+  /** When each self-repairing fault ended, in microseconds since faults began; Infinity while it lasts. */
   readonly #returns = new WeakMap<ScheduledFault, number>();
   #until: number | undefined;
   #slowJoinsAt: number | undefined;
   #resumesAt: number | undefined;
-  /** The terminal on which a plan of the run has the faults: one that the workload does not keep busy. */
+  /** The machine on whose terminal the run's plan types the fault commands. The workload leaves it free. */
   #terminal = '';
   /** When faults began, in microseconds of virtual time. */
   beganAt: number | undefined;
-  /** Whether they began by `lab faults begin`, and not at the end of the workload. */
+  /** Whether faults began with `lab faults begin`, and not at the end of the workload. */
   isDuringWorkload = false;
   /** Whether the workload has called `lab faults begin`, also in a run without a source. */
   isRequested = false;
   isWorkloadOver = false;
   /** Whether the user has chosen each fault and its time. */
   isGivenSchedule = false;
-  /** The faults since the last assertion, or since the end of a workload that has none, while no property applied. */
+  /**
+   * The faults that were injected while no property was in force, since the last assertion or, if there was
+   * none, since the end of the workload.
+   */
   #unasserted: ScheduledFault[] = [];
   #hasAssertions = false;
 
@@ -199,7 +206,7 @@ export class FaultInjector {
     return this.#source !== undefined;
   }
 
-  /** Whether an injected fault had a machine off or cut off at a virtual time, or until just before. */
+  /** Whether an injected fault had the machine off or cut off at `at`, or up to `reactionTime` before. */
   madeUnreachable(machine: string, at: number): boolean {
     const time = at - (this.beganAt ?? at);
     return this.#injected.some((fault) => {
@@ -237,7 +244,7 @@ export class FaultInjector {
     return copyPlain({ beganAt, schedule, inputs: this.ownChanges.injectedPositions });
   }
 
-  /** In a copy of the world in which it was saved, faults continue with that time and schedule when they begin. */
+  /** Restores saved state in a copy of the world. When faults begin, they continue its clock and schedule. */
   restore({ beganAt, schedule: { faults, leaders = [], slowJoinsAt }, inputs }: SavedInjector): void {
     [this.#resumesAt, this.#injected, this.#leaders] = [beganAt, [...faults], [...leaders]];
     this.#slowJoinsAt = slowJoinsAt;
@@ -254,14 +261,17 @@ export class FaultInjector {
     this.#runner = this.#session.fibers.start(fibers.asFiber());
   }
 
-  /** For a workload that decides its faults itself, as it goes. @param faults makes the fiber once faults have begun */
+  /**
+   * Starts faults that the workload chooses itself while it runs.
+   * @param faults creates their fiber; called after faults have begun
+   */
   inject(faults: () => Fiber<void>): void {
     if (this.#fibers === undefined) this.#open();
     this.#start(faults());
     this.#wake();
   }
 
-  /** A violation ends the faults of a source. A workload that decides its faults itself goes on. */
+  /** Whether a violation has ended the faults of the source. Faults that the workload chooses continue. */
   get #isOver(): boolean {
     return this.#source !== undefined && this.#session.properties.endsRun;
   }
@@ -277,7 +287,7 @@ export class FaultInjector {
   #wake(): void {
     if (this.#fibers === undefined) return;
     this.#fibers.poll();
-    // The session has to learn the new deadlines.
+    // Restart the runner, so that the session sees the new deadlines.
     this.#runner?.cancel();
     this.#runner = this.#session.fibers.start(this.#fibers.asFiber());
   }
@@ -373,7 +383,7 @@ export class FaultInjector {
     const isWriting = () => wanted.targets.some((name) => swarm.world.isWriting(name));
     if (kind === 'torn-write' && !isWriting()) {
       yield* sleepUntil(swarm.world.now + writeTimeout, isWriting);
-      // A replay wakes at a time, not at an event.
+      // Wait 1 µs more, because a replay can only wake at a time, not at an event.
       yield* sleepUntil(swarm.world.now + 1);
     }
     if (this.#isOver) return undefined;

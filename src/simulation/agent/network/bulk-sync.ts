@@ -1,8 +1,12 @@
-// A node that joins an overlay syncs with each peer on it, and waits up to 30 s for the reply. Its tasks on that
-// overlay wait too (moby: libnetwork/networkdb/cluster.go, `bulkSyncNode`). Two races lose a reply (R-N26, R-N27).
+// A node that joins an overlay syncs with each peer on it, and waits up to 30 s for the reply. Its tasks on
+// that overlay wait too (moby: libnetwork/networkdb/cluster.go, `bulkSyncNode`). Two races can lose a reply:
+// - `new name`: a restarted engine has a new gossip name, and a peer that has not heard it yet does not reply
+//   (R-N26).
+// - `collision`: the node joins two overlays at once, and one sync with a common peer overwrites the other
+//   (R-N27). The overlays of the competing joins are called *rivals* here.
 //
-// The node's view of its peers decides whether there is a race, and the recorded odds decide who wins. The syncs are
-// not sent as messages, so one that is answered takes no time.
+// The node's view of its peers decides whether there is a race, and measured odds decide whether the reply is
+// lost. The syncs are not sent as messages, so an answered sync takes no time.
 
 import { millisecond, second } from '../../model/duration.ts';
 import { hasChange } from '../../model/engine-versions.ts';
@@ -16,14 +20,14 @@ import { beginInitialSync } from './initial-sync.ts';
 import { type JoinRace, recordOf } from './state.ts';
 
 export const bulkSyncTimeout = 30 * second;
-/** How often a task looks whether its node has learned of its peers. */
+/** How often a task checks whether its node has learned of its peers. */
 const pollInterval = 10 * millisecond;
 /** No peer has a container on an overlay that is younger than this. */
 const newOverlayAge = second;
 
 /**
- * Joins those overlays of a task that no other task on the node uses. Call it whenever the task is prepared.
- * @returns how long the task has to wait before it asks again, in microseconds; 0 if it can go on
+ * Joins the task's overlays that no other task on the node uses. Call it whenever the task is prepared.
+ * @returns how long the task has to wait before the next call, in microseconds; 0 if it can continue
  */
 export function joinOverlays(context: AgentContext, state: AgentState, local: LocalTask): number {
   const overlays = overlaysOf(state, local.task);
@@ -41,7 +45,7 @@ export function joinOverlays(context: AgentContext, state: AgentState, local: Lo
     const hasNewName = announcedAt !== undefined && join.at - announcedAt < newNameTime;
     const isOld = (id: string) =>
       context.now() - (network.known.get(id)?.meta.createdAt ?? 0) > newOverlayAge;
-    // A real node has known its peers since its engine started.
+    // Learn the peers first, because a real node has known them since its engine started.
     if ((hasNewName || rivals.length > 0) && network.members.size === 0 && join.overlays.some(isOld))
       beginInitialSync(context, state);
     if ((hasNewName || rivals.length > 0) && network.introduction !== undefined) return pollInterval;
@@ -65,7 +69,10 @@ export function delayOf({ isLost, isLostAgain }: JoinRace): number {
   return isLost ? (isLostAgain ? 2 : 1) * bulkSyncTimeout : 0;
 }
 
-/** Two joins that a third has overwritten give up together, and can collide again at their next peer. */
+/**
+ * Picks the race that delays a join most. With several rivals a join can lose twice: two joins that a third
+ * has overwritten time out together, and can collide again at their next peer.
+ */
 function worstOf(races: readonly JoinRace[], rivals: number): JoinRace | undefined {
   const [first, ...others] = races.filter(({ isLost }) => isLost);
   if (first === undefined) return races[0];
@@ -73,7 +80,7 @@ function worstOf(races: readonly JoinRace[], rivals: number): JoinRace | undefin
   return isLostAgain ? { ...first, isLostAgain } : first;
 }
 
-/** A node joins ingress with the swarm, and not for a task. */
+/** The IDs of a task's overlays, except ingress, which a node joins when it joins the swarm. */
 function overlaysOf({ network }: AgentState, { networks }: Task): readonly string[] {
   return networks.flatMap(({ networkId, addresses }) =>
     addresses.length > 0 && network.known.get(networkId)?.spec.ingress !== true ? networkId : [],
@@ -91,7 +98,7 @@ function isJoined(state: AgentState, id: string): boolean {
   return false;
 }
 
-/** The overlays that earlier tasks of the same moment join. One task joins its own one after the other. */
+/** The overlays that earlier tasks join at the same moment. A task joins its own overlays one at a time. */
 function rivalsOf(context: AgentContext, state: AgentState, local: LocalTask): readonly string[] {
   if (hasChange(context.description().engineVersion, 'syncCollision')) return [];
   const tasks = [...state.tasks.values()];
@@ -116,7 +123,7 @@ function racesOf(
   const peers = network.liveMembers.filter((host) => isOn(host, id));
   const common = { at: context.now(), overlay: network.known.get(id)?.spec.name ?? id };
   const races: JoinRace[] = [];
-  // The engine has told the managers its name itself.
+  // Only a worker can miss the new name, because the engine sends it to the managers directly.
   const worker = peers.find((host) => !remotes.has(host));
   if (hasNewName && worker !== undefined && network.newName !== undefined) {
     network.newName.isUnheard ??= loses(unheardNameOdds);

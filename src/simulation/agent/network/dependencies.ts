@@ -1,4 +1,14 @@
-// The services that a program needs: it calls them before it starts listening, and again for every request that it serves.
+// Simulates the calls that a container's program makes to the services that it depends on, so that the outage
+// of a database also breaks its clients. `behaviour.needs.services` lists these dependencies, one `Need`
+// each. The program calls them in order: at startup, before it listens, and again for every request that it
+// serves. A failure at startup makes the program exit or retry. A failure during a request gives HTTP 500.
+//
+// A dependency is a *group* if other services can stand in for it (`others`), or if several containers must
+// respond (`atLeast`), as in a quorum. The *members* of a group are called concurrently.
+//
+// For example, `api` needs `db`, and 2 of the 3 tasks of `etcd`. For a request it calls `db`, and after a
+// successful response all three etcd tasks. At the second success it cancels the remaining call and processes
+// the request. At the second failure a quorum is impossible, so it fails the request without further waiting.
 
 import { hostsOfNeed, type Need, type NeededHost } from '../../model/images/needs.ts';
 import { type Answer, unloggedRequest } from '../../model/networking/traffic.ts';
@@ -22,15 +32,18 @@ export function callDependenciesAtStart(context: AgentContext, state: AgentState
 export function callDependenciesForRequest(context: AgentContext, state: AgentState, key: string): void {
   const serving = state.network.serving.get(key);
   const container = serving && state.containers.get(serving.taskId);
-  // The container has ended, and its requests with it.
+  // Nothing to do if the container has ended, because its requests ended with it.
   if (serving === undefined || container === undefined) return;
+  // Skip the dependencies at the maximum call depth, so that a dependency cycle ends.
   if (isTooDeep(serving)) startProcessing(context, state, key);
   else callDependency(context, state, container, 0, key);
 }
 
 /**
- * Calls the dependency at index `place`, or finishes if there are no more. Its members are called at once.
- * @param key the request that the call is for; undefined at startup
+ * Calls the dependency at index `place` of `needs.services`. After the last dependency, the program starts
+ * listening, or processes the request. `noteHop` records each step, so that the report of a failed request
+ * can name the service at which it failed.
+ * @param key the request's key in `network.serving`; undefined at startup
  */
 function callDependency(
   context: AgentContext,
@@ -47,18 +60,19 @@ function callDependency(
     else startProcessing(context, state, key);
     return;
   }
-  const { atLeast: missing = 1 } = need;
-  if (missing === 0) {
+  const { atLeast: required = 1 } = need;
+  // An optional dependency is not called.
+  if (required === 0) {
     callDependency(context, state, container, place + 1, key);
     return;
   }
-  const isGroup = missing > 1 || need.others !== undefined;
+  const isGroup = required > 1 || need.others !== undefined;
   noteHop(context, served?.http, {
     from: ownerOf(container),
     service: need.name,
     problem: isGroup ? 'too few members' : 'no answer',
   });
-  // The hops behind one member of a group do not decide the request.
+  // Do not trace the calls to a group: a failure behind one member does not decide the request's outcome.
   const trace = isGroup ? undefined : served?.http?.trace;
   const query = {
     taskId: container.key,
@@ -67,30 +81,35 @@ function callDependency(
     probe: served?.probe,
     sentAt: context.now(),
     ...(trace && { http: { ...unloggedRequest, trace } }),
-    ...(isGroup && { group: { id: nextQueryId(context, state, served), missing } }),
+    ...(isGroup && { group: { id: nextQueryId(context, state, served), missing: required } }),
   };
-  const sent = membersOf(state, container, need).flatMap(({ name: to, port }) => {
+  const sentIds = membersOf(state, container, need).flatMap(({ name: to, port }) => {
     const id = nextQueryId(context, state, served);
     return sendQuery(context, state, id, { ...query, to, port }) ? id : [];
   });
-  if (sent.length >= missing) return;
-  for (const id of sent) takeQuery(context, state, id);
+  if (sentIds.length >= required) return;
+  // Too few calls could be sent, for example because a name did not resolve. Cancel them and fail at once.
+  for (const id of sentIds) takeQuery(context, state, id);
   dependencyFailed(context, state, query);
 }
 
-/** Where several must answer, each container counts. */
+/** The hosts to call for a dependency: its service names or, if `atLeast` exceeds 1, one address per task. */
 export function membersOf(state: AgentState, container: Container, need: Need): readonly NeededHost[] {
   if ((need.atLeast ?? 1) === 1) return hostsOfNeed(need);
-  const member = state.tasks.get(container.taskId)?.task ?? container;
+  const caller = state.tasks.get(container.taskId)?.task ?? container;
   return hostsOfNeed(need).flatMap(({ name, port }) =>
-    (resolveName(state, member, `tasks.${name}`)?.addresses ?? []).map((address) => ({
+    (resolveName(state, caller, `tasks.${name}`)?.addresses ?? []).map((address) => ({
       name: address,
       port,
     })),
   );
 }
 
-/** @param answer undefined if the call has timed out */
+/**
+ * Handles the result of one call. A response with a status below 400 is a success. The program moves on to
+ * the next dependency once enough calls have succeeded, and fails once too few calls remain for that.
+ * @param answer undefined if the call has timed out
+ */
 export function dependencyAnswered(
   context: AgentContext,
   state: AgentState,
@@ -101,18 +120,19 @@ export function dependencyAnswered(
   const container = state.containers.get(taskId);
   if (container?.phase !== 'running') return;
   const pending = state.network.queries?.pending;
-  const open = group && pending ? [...pending].filter(([, each]) => each.group?.id === group.id) : [];
+  const inFlight = group && pending ? [...pending].filter(([, call]) => call.group?.id === group.id) : [];
   const missing = (group?.missing ?? 1) - Number(answer?.kind === 'response' && answer.status < 400);
-  if (group !== undefined && missing > 0 && open.length >= missing) {
-    for (const [id, each] of open) pending?.set(id, { ...each, group: { id: group.id, missing } });
+  if (group !== undefined && missing > 0 && inFlight.length >= missing) {
+    // The outcome is still open. Each call in flight carries the number of successes that are missing.
+    for (const [id, call] of inFlight) pending?.set(id, { ...call, group: { id: group.id, missing } });
     return;
   }
-  for (const [id] of open) takeQuery(context, state, id);
+  for (const [id] of inFlight) takeQuery(context, state, id);
   if (missing === 0) callDependency(context, state, container, place + 1, key);
   else dependencyFailed(context, state, query);
 }
 
-/** Handles a failed call to a dependency. */
+/** Fails the request, or at startup makes the program exit or retry (`needs.without`). */
 function dependencyFailed(
   context: AgentContext,
   state: AgentState,

@@ -207,8 +207,8 @@ export function handleGossip(
 }
 
 /**
- * A restarted node that refutes a claim about its earlier run has announced itself, and so must fetch the state of its
- * peers. A real node fetches it when its engine starts (memberlist: `Join`; NetworkDB: `JoinNetwork`).
+ * Fetches the state of the peers if this restarted node has announced itself by refuting a claim about its
+ * earlier run. A real node fetches it when its engine starts (memberlist: `Join`; NetworkDB: `JoinNetwork`).
  */
 function joinIfRefuted(context: AgentContext, state: AgentState): void {
   if (state.network.members.has(context.host)) join(context, state);

@@ -1,5 +1,7 @@
-// A proxy's own health checks: it asks each backend at an interval, and sends no requests to one that did not answer
-// (traefik: pkg/healthcheck). What a path answers is not known, so any response passes.
+// The health checks that a reverse proxy runs on its backends (traefik: pkg/healthcheck), as opposed to
+// Docker's container health checks. The proxy sends a request to each backend at an interval, and routes no
+// traffic to a backend that failed its last check. The simulator does not know which status the checked path
+// would return, so any response passes.
 
 import type { Answer } from '../../model/networking/traffic.ts';
 import type { ProxyBackend, ProxyRoute } from '../../model/proxy/table.ts';
@@ -14,8 +16,8 @@ import type { ProxyState } from './state.ts';
 export const unavailable = 503;
 
 /**
- * A new backend counts as healthy until its first check has failed.
- * @param isLate whether the first check comes after a whole interval
+ * Starts checking the backends that are new in the routes. A backend counts as healthy until a check fails.
+ * @param isLate whether the first check comes after a whole interval, instead of at once
  */
 export function startHealthChecks(
   context: AgentContext,
@@ -48,7 +50,7 @@ function scheduleCheck(
   proxy.checkTimers.set(to, context.later(delay, { kind: 'agent.network', what: 'check', taskId, to }));
 }
 
-/** Checks one backend. The checks of a backend end when no route has it any more. */
+/** Checks the backend at address `to` and schedules its next check, unless no route checks it any more. */
 export function checkBackend(context: AgentContext, state: AgentState, taskId: string, to: string): void {
   const container = state.containers.get(taskId);
   if (container?.phase !== 'running' || container.proxy === undefined) return;

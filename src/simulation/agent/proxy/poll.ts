@@ -1,4 +1,5 @@
-// A proxy asks a manager for the services and their tasks, and keeps the routes that follow until its next poll (R-N23).
+// A reverse proxy such as Traefik polls a manager for the services and their tasks, and builds its routes
+// from the reply. It keeps those routes until its next poll (R-N23).
 
 import type { ControlReply, RecordTables } from '../../model/calls.ts';
 import { second } from '../../model/duration.ts';
@@ -17,7 +18,7 @@ import { resolveFor, resolveUpstreams } from './upstreams.ts';
 
 /** The daemon's timeout for a request that needs a manager (R-R207). */
 const pollTimeout = 20 * second;
-/** Swarm's default. */
+/** Swarm's default restart delay, used between the lookups of `lookUpOnce`. */
 const restartDelay = 5 * second;
 /** How soon a proxy that watches events notices one. */
 const eventDelay = second / 2;
@@ -58,7 +59,10 @@ function withoutBackends(routes: readonly ProxyRoute[]): readonly ProxyRoute[] {
   return routes.map(({ status: _, ...route }) => ({ ...route, backends: [] }));
 }
 
-/** nginx exits if a name does not resolve at its start. Here it keeps running, and serves nothing until all names do. */
+/**
+ * Resolves the upstreams of a proxy that does so only at startup. Real nginx exits if a name does not
+ * resolve. The simulated proxy keeps running and retries, and serves nothing until all names resolve.
+ */
 function lookUpOnce(context: AgentContext, state: AgentState, container: Container): void {
   const proxy = proxyStateOf(container);
   const routes = resolveUpstreams(state, container, fixedRoutes(container));
@@ -67,7 +71,7 @@ function lookUpOnce(context: AgentContext, state: AgentState, container: Contain
   else proxy.routes = routes;
 }
 
-/** A proxy has one timer: for its next poll, for its next look at the events, or for the timeout of a poll. */
+/** Handles the proxy's only timer: for its next poll, its next check for events, or a poll's timeout. */
 export function handlePollTimer(context: AgentContext, state: AgentState, key: string): void {
   const container = state.containers.get(key);
   if (container?.phase !== 'running') return;
@@ -107,7 +111,7 @@ export function isApiRefused(api: string | undefined, engineVersion: string): bo
   return api !== undefined && (api === 'none' || isOlder(api, releaseOf(engineVersion).api.oldest));
 }
 
-/** The machine whose engine it asks: its own, or that of a socket proxy. Undefined if that cannot answer. */
+/** The machine whose engine the proxy polls: its own, or a socket proxy's. Undefined if none can answer. */
 function engineOf(context: AgentContext, state: AgentState, container: Container): string | undefined {
   const apiHost = proxyStateOf(container).settings?.apiHost;
   if (apiHost === undefined) return context.runsManager() ? context.host : undefined;

@@ -1,4 +1,6 @@
-// A proxy passes a request to a backend from its last poll, and turns a failure into a status.
+// A reverse proxy forwards a request to a backend that it knows from its last poll, and turns a failure into
+// an HTTP status. A *probe* is a request with which a condition measures a service
+// (model/networking/probe.ts).
 
 import { minute, second } from '../../model/duration.ts';
 import { randomDuration } from '../../model/images/image-behaviour.ts';
@@ -20,17 +22,24 @@ import { forwardingOf, withCurrentAddresses } from './upstreams.ts';
 
 const badGateway = 502;
 const closesConnection = 444;
-/** That of nginx, for a proxy without a row. It also ends the wait for a backend that has accepted the connection. */
+/**
+ * nginx's timeout and status. They apply to a proxy whose product is unknown, and to the wait for a backend
+ * that has accepted the connection.
+ */
 const longWait = { timeout: minute, status: 504 };
 /** The kernel gives up on an address of its network after three unanswered ARP requests. */
 const arpTimeout = 3 * second;
-/** It asks only once its entry has expired: after 15 to 45 s without an answer, and 8 s of probes (arp(7)). */
+/**
+ * The kernel sends them only after its ARP entry has expired, which takes 15 to 45 s without an answer and
+ * then 8 s of probes (arp(7)).
+ */
 const neighbourTime = { min: 23 * second, spread: 30 * second };
-/** The last SYN within a timeout of 30 s, since Linux 6.5. */
+/** When the last SYN within a timeout of 30 s is sent, since Linux 6.5. */
 const lastRetransmission = 19 * second;
 
 /**
- * @param previous the last call for this request, if that has allowed it or is to be repeated
+ * Forwards a request to its next authorization service or backend, or fails it if there is none.
+ * @param previous the proxy's last call for this request: a successful authorization, or an attempt to retry
  * @returns false if the container answers the request itself
  */
 export function passToBackend(
@@ -83,7 +92,7 @@ export function passToBackend(
   return true;
 }
 
-/** Where a request breaks that no backend can take, and its status. Without one, the connection is closed. */
+/** The hop and the status of a request that no backend can take. No status means: close the connection. */
 function withoutBackend(
   state: AgentState,
   proxy: Container,
@@ -120,7 +129,7 @@ export function routeFor(
   return isOwn ? 'own' : route;
 }
 
-/** A probe moves no round robin on. */
+/** Picks a healthy backend. A probe picks by its own number, so that it does not advance the round robin. */
 function chooseBackend(
   context: AgentContext,
   state: AgentState,
@@ -153,7 +162,10 @@ function nextBackend(
   return backends[turn % backends.length];
 }
 
-/** How a connection ends that is not accepted: as a timeout or, once the kernel has forgotten the address, as "no route to host". */
+/**
+ * The timeout and status for a connection that the backend does not accept. It ends at the dial timeout, or
+ * earlier with "no route to host" once the kernel has dropped the ARP entry of the address.
+ */
 function dialOf(
   context: AgentContext,
   state: AgentState,
@@ -170,7 +182,7 @@ function dialOf(
     : { timeout, status };
 }
 
-/** What is to blame if the backend does not answer. */
+/** The cause to report if the backend does not answer. */
 function problemOf(
   state: AgentState,
   proxy: Container,
@@ -218,6 +230,7 @@ function noteFailure(context: AgentContext, state: AgentState, { taskId, to }: Q
 function callsAgain({ purpose, probe }: Query, answer: Answer | undefined): boolean {
   if (purpose === 'authorize') return answer?.kind === 'response' && answer.status < 300;
   if (purpose !== 'attempt') return false;
-  // A probe stands for the visitors of a busy site, whose connections to a lost task hang for the whole timeout.
+  // Do not retry a probe that has timed out. It represents the clients of a busy site, whose connections to a
+  // lost task hang for the whole timeout.
   return answer === undefined ? probe === undefined : answer.kind === 'refused';
 }

@@ -9,12 +9,12 @@ import { isVirtualIp } from '../network/balancers.ts';
 import { type Resolution, resolveName } from '../network/names.ts';
 import type { AgentState } from '../state.ts';
 
-/** Only its task tells which of its networks is ingress, where no name resolves. */
+/** Resolves a name through the proxy's task, as only the task identifies ingress, where no name resolves. */
 export function resolveFor(state: AgentState, proxy: Container, name: string): Resolution | undefined {
   return resolveName(state, state.tasks.get(proxy.taskId)?.task ?? proxy, name);
 }
 
-/** The routes with addresses in place of those names. Undefined if one does not resolve. */
+/** Replaces the names in `resolvesOnce` by their addresses. Undefined if a name does not resolve. */
 export function resolveUpstreams(
   state: AgentState,
   proxy: Container,
@@ -32,7 +32,7 @@ export function resolveUpstreams(
   return resolved;
 }
 
-/** The row of the proxy's product. A proxy that a script has given only routes goes by its image. */
+/** How the proxy forwards requests. If its script gives only routes, its image decides. */
 export function forwardingOf(state: AgentState, proxy: Container): Forwarding | undefined {
   const { product, server } = proxy.behaviour.proxy ?? {};
   if (product !== undefined) return products[product];

@@ -31,7 +31,7 @@ import type { NodeConfig, NodeMemory, SwarmTypes } from '../types.ts';
 export interface StopRequest {
   /** Whether the daemon, or its machine, starts again. */
   readonly restart: boolean;
-  /** It was sent a signal behind the back of systemd, which therefore restarts it only after `RestartSec`. */
+  /** Set if the daemon got a signal that systemd did not send. It restarts only after `RestartSec`. */
   readonly signal?: 'TERM' | 'KILL';
   /** The whole machine shuts down. */
   readonly machine?: true;
@@ -39,9 +39,12 @@ export interface StopRequest {
 
 /** A shutdown in progress. */
 export interface Shutdown {
-  /** Whether it drops its tasks, waits for its containers, exits, or waits for the successor of a killed daemon. */
+  /** The daemon drops its tasks, waits for its containers, exits, or was killed and awaits its successor. */
   phase: 'tasks' | 'containers' | 'exit' | 'successor';
-  /** When an orderly shutdown in a swarm began, by this host's clock. Any other ends with its containers. */
+  /**
+   * When an orderly shutdown in a swarm began, by this host's clock. Absent for any other shutdown, which
+   * ends as soon as the containers have stopped.
+   */
   beganAt?: number;
   /** When it stops waiting, by this host's clock. */
   deadline: number;
@@ -56,7 +59,7 @@ const stopTimeout = 90 * second;
 /** `RestartSec` (moby: contrib/init/systemd/docker.service). */
 const restartDelay = 2 * second;
 const pollInterval = 100 * millisecond;
-/** How long a machine is off in a reboot, as a small server is, unless it has a time of its own. */
+/** The default time that a machine is off during a reboot, typical of a small server. */
 export const bootTime = 30 * second;
 
 export function beginShutdown(
@@ -68,7 +71,7 @@ export function beginShutdown(
   const isFirst = memory.shutdown === undefined;
   const shutdown = memory.shutdown ?? { phase: 'tasks', deadline: context.now() + stopTimeout, restart };
   memory.shutdown = shutdown;
-  // Neither a signal nor `systemctl` undoes a decision that ranks above it.
+  // On whether to restart, a machine shutdown overrides `systemctl`, and a signal overrides neither.
   if (machine || (signal === undefined && !shutdown.machine)) shutdown.restart = restart;
   if (machine) shutdown.machine = true;
   if (signal === 'KILL' || (signal !== undefined && isFirst)) shutdown.signal = signal;

@@ -57,7 +57,7 @@ export function beginJoin(
     deleteSwarmState(context, memory);
     return;
   }
-  // Without a token, the node asks all the same, and the manager refuses.
+  // An empty token is sent anyway, and the manager rejects it.
   if (token !== '' && parseJoinToken(token) === undefined) {
     answerError(context, command, { code: 'InvalidArgument', message: 'invalid join token' });
     return;

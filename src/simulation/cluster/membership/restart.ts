@@ -1,6 +1,9 @@
-// Docker's loop that restarts a failed swarm node (R-R154). A manager that cannot start ends its whole node, agent
-// included. The containers keep running, but the leader gets no heartbeats until the node starts again. The delay
-// doubles with each failure, so a promoted worker behind a firewall is listed as Down from about its eighth failure on.
+// Docker's loop that restarts a failed swarm node, which is the manager and the agent inside the daemon
+// (R-R154). A manager that cannot start stops the agent too. The containers keep running, but the leader gets
+// no heartbeats until the restart. The delay starts at 200 ms and doubles with each failure, up to 30 s.
+//
+// For example, a promoted worker behind a firewall fails to join the Raft group again and again. From about
+// its eighth failure on (a delay of 25.6 s), it is silent for long enough to be listed as Down.
 
 import { closeSession, connect, watchDescription } from '../../agent/session.ts';
 import { millisecond, second } from '../../model/duration.ts';
@@ -43,7 +46,7 @@ export function restartAgent(context: NodeContext, config: NodeConfig, memory: N
   return true;
 }
 
-/** Call it when the node's manager has started, or the node has become a worker. */
+/** Clears the error. Call it when the node's manager has started, or the node has become a worker. */
 export function clearFailure({ failure }: NodeMemory): void {
   if (failure !== undefined) failure.error = '';
 }

@@ -1,4 +1,5 @@
-// Tools that read text from files or standard input. `text/` has what they do with it.
+// Container tools that read text from files or standard input, such as `cat` and `grep`. The text processing
+// itself is in `text/`.
 
 import { second } from '../../model/duration.ts';
 import { assert } from '../../sim/assert.ts';
@@ -19,18 +20,18 @@ import { endlessRead, type System, type Unit, waitForInput } from '../system.ts'
 import { tarPlan } from './tar.ts';
 import { optionsOf, type Tool } from './tool.ts';
 
-/** A filter for one command line. Only its `Filter` outlives a step. */
+/** How a tool processes its input. A plan is rebuilt for each step, so lasting state goes in the `Filter`. */
 interface Plan {
   /** None, or `-`, stands for standard input. */
   readonly files: readonly string[];
-  /** How much it takes at a time. */
+  /** How much input `take` gets at a time. */
   readonly unit: Unit;
   /** The start of the message for a file that cannot be read; undefined for no message. */
   readonly describe?: (name: string) => string | undefined;
   readonly begin?: (name: string) => void;
   /** Handles a part of a file. Unless the unit is `all`, the last part is empty. */
   readonly take: (text: string, name: string, input: Pipe) => void;
-  /** Whether it needs no more of the file. */
+  /** Whether the tool needs no more of the file. */
   readonly isDone?: () => boolean;
   readonly end?: (name: string) => void;
   /** @param exitCode 1 if a file could not be read */
@@ -118,7 +119,7 @@ export function stepFollow(system: System, follow: Follow): Step {
   return { kind: 'wait', until: isShared ? system.host.now() + second : undefined };
 }
 
-/** `lines` counts the bytes that it has read, and `matches` those that it has written. */
+/** `progress.lines` counts the bytes read, and `progress.matches` the bytes written. */
 const dd: Planner = (system, args, progress) => {
   const copy = parseCopy(args);
   const { from = '-', to = '/dev/stdout', skip, count } = copy;
@@ -188,7 +189,7 @@ const grep: Planner = (system, args, progress) => {
     },
     isDone: () => search.isDone(progress),
     end: (name) => {
-      // The real response may well have matched.
+      // The input is a placeholder for a response that is not simulated, and the real one might match.
       if (progress.matches === 0 && name === '-' && system.proc.streams.stdin.isStandIn) {
         throw new NotSimulated('the content of a response');
       }
@@ -304,7 +305,7 @@ export function stepFilter(system: System, filter: Filter): Step {
   let isOpen = filter.file !== undefined || openNext(system, filter, files, plan);
   while (isOpen) {
     const [name = '-', input = system.proc.streams.stdin] = [files[filter.file ?? 0], filter.input];
-    // Only the end of a pipe could stop it, so it need not generate 16 MB first.
+    // Fail at once instead of generating 16 MB first: only a closing pipe could end this read of a device.
     if (input.device && !plan.isDone && system.proc.streams.stdout.kind !== 'pipe') throw endlessRead();
     const text = isDone() ? '' : system.read(unit, input);
     if (text === undefined) return waitForInput;

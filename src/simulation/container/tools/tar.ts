@@ -1,4 +1,5 @@
-// `tar`, with which the content of a volume is usually copied.
+// The `tar` command inside a simulated container, which is the usual way to copy the content of a volume. It
+// creates, lists and extracts archives, with or without gzip. text/tar-format.ts has the file format.
 
 import { standardEpoch } from '../../text/calendar.ts';
 import { ToolFailure, unsupported } from '../../text/failure.ts';
@@ -12,7 +13,10 @@ import type { System } from '../system.ts';
 import { makeFolders } from './file-tools.ts';
 import { optionsOf } from './tool.ts';
 
-/** The archive to read, which is `/dev/null` for `-c`, and what happens when all of it has arrived. */
+/**
+ * Parses the arguments into a `Plan` for filters.ts, which reads all of `files` and passes the text to
+ * `take`. `tar -c` needs no input, so it reads `/dev/null`.
+ */
 export function tarPlan(
   system: System,
   args: readonly string[],
@@ -40,7 +44,7 @@ function create(system: System, options: Options, base: string, file: string): v
     const member = { ...entry, name: name.replace(/^\/+/, ''), time: standardEpoch + files.layout.startedAt };
     if (entry.kind === 'file') return [{ ...member, content: system.readFile(path) }];
     const prefix = name.replace(/\/*$/, '/');
-    const below = files.list(path).flatMap((each) => membersOf(prefix + each));
+    const below = files.list(path).flatMap((child) => membersOf(prefix + child));
     return [{ ...member, name: prefix.replace(/^\/+/, ''), content: '' }, ...below];
   };
   if (options.operands.length === 0) throw new ToolFailure('empty archive');

@@ -211,7 +211,10 @@ function* createNetworks({ stack, version, config, client, host }: Deployment): 
   }
 }
 
-/** By their keys in a stack file. The engine adds options and subnets of its own, which are no difference. */
+/**
+ * The stack file keys of the settings in which an existing network differs from the wanted one. Options and
+ * subnets that the engine has added itself do not count.
+ */
 function differingSettings(old: Network, wanted: NetworkCreateRequest): readonly string[] {
   const subnets = old.IPAM?.Config?.map(({ Subnet }) => Subnet) ?? [];
   const differs = {

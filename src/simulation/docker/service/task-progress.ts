@@ -23,7 +23,7 @@ export interface ProgressReport {
   readonly progress: TaskProgress;
   readonly messages: readonly ProgressMessage[];
   readonly converged: boolean;
-  /** For a global service: the nodes that are down, and still count. */
+  /** For a global service: the nodes that are down, but whose tasks still count towards the total. */
   readonly lostNodes?: readonly string[];
 }
 

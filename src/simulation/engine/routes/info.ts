@@ -1,4 +1,4 @@
-// `GET /info`: the engine's properties and its role in the swarm (R-R217).
+// The routes `/_ping`, `/version` and `/info`: the engine's properties and its role in the swarm (R-R217).
 
 import { advertisedAddress, advertisedIp } from '../../cluster/membership/address.ts';
 import { awaitsRestart } from '../../cluster/membership/restart.ts';

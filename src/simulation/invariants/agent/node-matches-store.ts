@@ -1,6 +1,15 @@
-// A node whose session has no message in flight has exactly what the store implies: its tasks with their
-// desired states, the secrets, configs and volumes of those tasks, its addresses, and the list of managers
-// (R-R163, R-R175 to R-R178). In turn, the store has all that the node knows about its tasks (R-R181 to R-R183).
+// An invariant, which is a self-check of the simulator: the agent of each node and the leader's store (the
+// swarm's replicated state) agree. A node is compared only while its dispatcher session is idle, which means
+// that no assignment or status report is in flight. There are two directions:
+// - The agent has exactly what the store assigns to the node: its tasks with their desired states, the
+//   secrets, configs and volumes of those tasks, its addresses, and the list of managers (R-R163, R-R175 to
+//   R-R178).
+// - The store catches up with the state of each task on the node (R-R181 to R-R183).
+//
+// Each difference becomes a `Work` item with a deadline (progress/backlog.ts), and the invariant is violated
+// when the deadline passes. For example, if the store assigns web.1 to worker1 and the idle agent lacks that
+// task, the first comparison fails. If the agent has web.1 `running` while the store has `starting`, the
+// dispatcher first gets time to write its batch of reports.
 
 import type { AgentState } from '../../agent/state.ts';
 import { csiFails, csiTime } from '../../model/csi.ts';
@@ -15,7 +24,7 @@ import { formatList, haveSameKeys, type Keyed } from '../harness/key-sets.ts';
 import { Backlog, immediately, type Work, within } from '../progress/backlog.ts';
 import { tasksOccupying } from '../scheduling/assigned-tasks.ts';
 
-/** The dispatcher collects reports for this long before it writes them (R-R183). */
+/** The dispatcher collects status reports for this long before it writes them to the store (R-R183). */
 const batchInterval = 100 * millisecond;
 
 export const nodeMatchesStore: Invariant = {
@@ -23,15 +32,18 @@ export const nodeMatchesStore: Invariant = {
   name: 'a connected node has exactly the tasks, secrets, configs, volumes, addresses and managers that the store implies, and the store has its reports',
   watch(assert, { world }) {
     /** The terms with an attempted leadership transfer, during which reports are dropped (R-R34). */
-    const transfers = new Set<number>();
+    const transferTerms = new Set<number>();
     return {
       only: { manager: ['transferTarget'] },
       manager({ now }) {
-        if (now.transferTarget !== NONE) transfers.add(now.term);
+        if (now.transferTarget !== NONE) transferTerms.add(now.term);
       },
       leadership({ state, manager, fullyObserved, components: { dispatcher } }) {
-        /** The node's agent, if both ends of its session agree that nothing is in flight. */
-        function agentAtRest(nodeId: string): AgentState | undefined {
+        /**
+         * The node's agent if its session is idle: the agent has received all that the dispatcher has sent,
+         * the dispatcher has no unsent changes, and no report is in flight. Otherwise undefined.
+         */
+        function idleAgentOf(nodeId: string): AgentState | undefined {
           const session = dispatcher.nodes.get(nodeId)?.session;
           const host = session?.route[0];
           if (session?.stream === undefined || session.stream.timer !== undefined || host === undefined)
@@ -40,47 +52,49 @@ export const nodeMatchesStore: Invariant = {
           const agent = memory?.role === 'node' ? memory.agent : undefined;
           if (agent?.session.phase !== 'open' || agent.shuttingDown || world.isPaused(host)) return undefined;
           const { call, sequence, assignments, report } = agent.session;
-          const isSame =
+          const isInSync =
             call === session.call &&
             sequence === session.sequence &&
             assignments.call === session.stream.call;
-          return isSame && assignments.position > 0 && report === undefined ? agent : undefined;
+          return isInSync && assignments.position > 0 && report === undefined ? agent : undefined;
         }
 
-        function findWork(node: Node): Work | undefined {
-          const agent = agentAtRest(node.id);
+        function findDifference(node: Node): Work | undefined {
+          const agent = idleAgentOf(node.id);
           if (agent === undefined) return undefined;
           const managers = new Set([...manager.members.values()].map(({ host }) => host));
           const difference =
             findWrongTask(state, node, agent) ??
-            findWrongFiles(state, node, agent) ??
-            compare(
+            findWrongSecretsOrConfigs(state, node, agent) ??
+            compareKeys(
               'addresses on',
               agent.network.addresses,
               new Set(node.attachments.map(({ networkId }) => networkId)),
             ) ??
-            compare('the managers', agent.remotes, managers) ??
+            compareKeys('the managers', agent.remotes, managers) ??
             (equalData(agent.description, node.description)
               ? undefined
               : 'a description that the store lacks');
           if (difference !== undefined) return immediately(`node ${node.id} has ${difference}`);
-          const mayLoseReports = !fullyObserved || transfers.has(manager.raft.term);
+          // Skip the checks that depend on reports if one may have been lost: before this invariant began to
+          // watch the leader, or in a leadership transfer.
+          const mayLoseReports = !fullyObserved || transferTerms.has(manager.raft.term);
           return mayLoseReports
             ? undefined
-            : (findReport(state, node, agent) ?? findVolumeWork(state, node, agent));
+            : (findUnstoredStatus(state, node, agent) ?? findPendingVolume(state, node, agent));
         }
 
-        const nodes = new Backlog(state, 'node', [{ node: [findWork] }]);
+        const backlog = new Backlog(state, 'node', [{ node: [findDifference] }]);
         return {
           // A node can diverge without any change of the store, so each heartbeat triggers a comparison too.
           served(call) {
-            if (call.method === 'dispatcher.heartbeat') nodes.add(call.nodeId);
+            if (call.method === 'dispatcher.heartbeat') backlog.add(call.nodeId);
           },
           settled(changed) {
-            for (const id of changed.nodes) nodes.add(id);
+            for (const id of changed.nodes) backlog.add(id);
           },
           idle() {
-            const overdue = nodes.tick();
+            const overdue = backlog.tick();
             assert(overdue === undefined, () => `${overdue?.what}`);
           },
         };
@@ -89,7 +103,8 @@ export const nodeMatchesStore: Invariant = {
   },
 };
 
-function compare(what: string, actual: Keyed, expected: Keyed): string | undefined {
+/** Describes how two sets of keys differ, as text that follows "node X has"; undefined if they are equal. */
+function compareKeys(what: string, actual: Keyed, expected: Keyed): string | undefined {
   if (haveSameKeys(actual, expected)) return undefined;
   return `${what} ${formatList(actual.keys())}, not ${formatList(expected.keys())}`;
 }
@@ -106,7 +121,7 @@ function findWrongTask(state: Reader, node: Node, { tasks }: AgentState): string
       return `the desired state ${taskStateName(desiredState)} for task ${task.id}, not ${taskStateName(task.desiredState)}`;
   }
   if (assigned === tasks.size) return undefined;
-  return compare(
+  return compareKeys(
     'the tasks',
     tasks,
     new Set(
@@ -118,7 +133,7 @@ function findWrongTask(state: Reader, node: Node, { tasks }: AgentState): string
   );
 }
 
-function findWrongFiles(state: Reader, node: Node, agent: AgentState): string | undefined {
+function findWrongSecretsOrConfigs(state: Reader, node: Node, agent: AgentState): string | undefined {
   const expected = { secret: new Set<string>(), config: new Set<string>() };
   for (const { spec } of tasksOccupying(state, node.id)) {
     for (const { id } of spec.container.secrets) expected.secret.add(id);
@@ -129,18 +144,20 @@ function findWrongFiles(state: Reader, node: Node, agent: AgentState): string | 
     ['config', agent.configs],
   ] as const) {
     for (const id of expected[kind]) {
-      // A file that was removed while a task still used it stays on the nodes that have it.
+      // A secret or config that was removed while a task still used it stays on the nodes that have it. A
+      // secret that a driver provides is never sent.
       const file = state.get(kind, id);
       if (file === undefined ? !files.has(id) : file.spec.driver !== undefined) expected[kind].delete(id);
     }
   }
   return (
-    compare('the secrets', agent.secrets, expected.secret) ??
-    compare('the configs', agent.configs, expected.config)
+    compareKeys('the secrets', agent.secrets, expected.secret) ??
+    compareKeys('the configs', agent.configs, expected.config)
   );
 }
 
-function findReport(state: Reader, node: Node, { tasks }: AgentState): Work | undefined {
+/** Finds a task whose state on the node is ahead of its state in the store. */
+function findUnstoredStatus(state: Reader, node: Node, { tasks }: AgentState): Work | undefined {
   for (const { id, status } of state.tasksOfNode(node.id)) {
     const local = tasks.get(id)?.task.status.state;
     if (local !== undefined && local > status.state)
@@ -152,8 +169,11 @@ function findReport(state: Reader, node: Node, { tasks }: AgentState): Work | un
   return undefined;
 }
 
-/** A node stages the volumes that are published to it, and unstages and reports all others. */
-function findVolumeWork(state: Reader, node: Node, agent: AgentState): Work | undefined {
+/**
+ * Finds a cluster volume that the node has yet to stage or unstage. A node must stage the volumes that are
+ * published to it, and unstage and report all others. Operations that are scripted to fail are exempt.
+ */
+function findPendingVolume(state: Reader, node: Node, agent: AgentState): Work | undefined {
   for (const { id, publish, spec } of state.list('volume')) {
     const published = publish.find(({ nodeId }) => nodeId === node.id)?.state;
     const phase = agent.volumes.get(id)?.phase;
@@ -165,7 +185,7 @@ function findVolumeWork(state: Reader, node: Node, agent: AgentState): Work | un
       continue;
     const operation = published === 'published' ? 'stage' : 'unstage';
     if (csiFails(spec, operation)) continue;
-    // The node's clock may be slower than the leader's.
+    // Allow ten times the duration, because the node's clock may be slower than the leader's.
     return within(10 * csiTime(spec, operation), `node ${node.id} does not ${operation} volume ${spec.name}`);
   }
   return undefined;

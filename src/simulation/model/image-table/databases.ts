@@ -257,7 +257,7 @@ export const databases: Rows = {
     builds: {
       'library/couchdb': {
         volumes: ['/opt/couchdb/data'],
-        // Its administrator is in its settings, and not in its data.
+        // CouchDB stores its administrator in its settings, not in its data, so it always needs this.
         requires: 'COUCHDB_PASSWORD',
         requiresAlways: true,
         variants: [[/^[12]\b/, { requires: undefined }]],

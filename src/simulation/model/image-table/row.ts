@@ -1,6 +1,7 @@
-// The columns of the table of well-known images. A row is a kind of program, from any publisher. Its `builds` are
-// single repositories, as their Dockerfiles describe them. Patterns for options are tested on the command and the
-// variables of a container, joined by spaces.
+// The columns of the table of well-known images. A row (`ImageKind`) describes a kind of program, such as
+// PostgreSQL, from any publisher. Its `builds` describe single repositories, based on their Dockerfiles. The
+// *options* of a container are its command and its environment variables, joined by spaces. Patterns such as
+// `clusteredWith` are tested on that string.
 
 import { second } from '../duration.ts';
 import type { ProductName } from '../proxy/types.ts';
@@ -17,7 +18,7 @@ export type BaseImage = 'alpine' | 'old-alpine' | 'busybox';
 
 /** Settings with which a server exits at its start. */
 export interface RefusalRule {
-  /** `also in a file`: it exits only if `NAME_FILE` is set too. */
+  /** `also in a file`: the server exits only if `NAME_FILE` is set too. */
   readonly reason:
     | 'removed'
     | 'version 1'
@@ -27,19 +28,19 @@ export interface RefusalRule {
     | 'old data directory';
   /** Space-separated, and one is enough: `NAME`, `NAME=VALUE`, `--flag`, or the target of a mount. */
   readonly settings: string;
-  /** A variable with which it accepts them. */
+  /** A variable that makes the server accept the settings. */
   readonly unless?: string;
   /** Default: all. An image without a tag has `latest`. */
   readonly tags?: RegExp;
-  /** It accepts them if it has data from an earlier run. */
+  /** The server accepts the settings if it has data from an earlier run. */
   readonly isOnlyWithoutData?: true;
 }
 
-/** What holds for one repository. */
+/** The facts about the images of one repository. */
 export interface Build {
   readonly entrypoint?: readonly string[];
   readonly cmd?: readonly string[];
-  /** The command is a shell or an interpreter, and is simulated. That of a server is only shown. */
+  /** The command is a shell or an interpreter, and is simulated. A server's command is only displayed. */
   readonly runsCommand?: boolean;
   readonly contents?: BaseImage;
   /** The TCP ports of `EXPOSE`. */
@@ -54,19 +55,19 @@ export interface Build {
   readonly repositories?: string;
   /** Space-separated variables. Without data from an earlier run, it exits unless one of them is set. */
   readonly requires?: string | undefined;
-  /** It needs one of them even with such data. */
+  /** The server needs one of the variables in `requires` even if it has data. */
   readonly requiresAlways?: true;
   readonly refuses?: readonly RefusalRule[];
-  /** Replaces that of its row. */
+  /** Overrides `persistsWith` of the row. */
   readonly persistsWith?: RegExp;
   /**
    * What can test its port in a health check. `bash or nc` is for an image with a Debian variant, which has bash,
    * and an Alpine variant, which has nc.
    */
   readonly healthTool?: 'bash' | 'nc' | 'bash or nc' | undefined;
-  /** A better test than that of a port. `{port}` is filled in. */
+  /** A health check command that is better than a port test. `{port}` is filled in. */
   readonly healthCommand?: string;
-  /** What differs for some tags. The first match wins. */
+  /** Overrides for some tags. The first match wins. */
   readonly variants?: readonly (readonly [tag: RegExp, build: Build])[];
 }
 
@@ -81,15 +82,18 @@ export interface ImageKind {
    * publishers match only by their name.
    */
   readonly sources: readonly [string, ...string[]];
-  /** From the slowest third of the observed times. No source states it. Default: that of an unknown image. */
+  /**
+   * The time until the program responds, taken from the slowest third of the observed times. No source states
+   * it. Default: the time of an unknown image.
+   */
   readonly respondsAfter?: string;
   readonly stopsIn?: string;
 
   /** The data directories. Empty for a stateless image, absent if they vary. */
   readonly data?: readonly string[];
   /**
-   * The directory of its SQLite database, or of a similar one in a file. Only that needs a single writer, and its
-   * other mounts may hold data too.
+   * The directory of the program's SQLite or similar embedded database. Only this directory needs a single
+   * writer. Other mounts may hold data too.
    */
   readonly embeddedDatabase?: string;
   /** The options with which it uses a database server instead. A value may be the stand-in for a variable. */
@@ -104,11 +108,11 @@ export interface ImageKind {
   readonly dataWith?: readonly [option: RegExp, data: readonly string[]];
   /** The options with which it uses a database or an object store, or only forwards. Its mounts may still matter. */
   readonly statelessWith?: RegExp;
-  /** The options with which it needs no volume, although only one of it may run. */
+  /** The options with which the program needs no volume, although only one replica may run. */
   readonly storedElsewhereWith?: RegExp;
   /** The options that make a cache or an in-memory broker keep its data. */
   readonly persistsWith?: RegExp;
-  /** It keeps its data under its hostname, unless this option names it. */
+  /** The program stores its data under its hostname, unless this option gives it a fixed name. */
   readonly namedByHostUnless?: RegExp;
   /** No settings file can move its data directory. */
   readonly hasFixedData?: true;
@@ -144,7 +148,7 @@ export interface ImageKind {
   readonly tools?: string;
   /** The same for tools that do their work and exit. */
   readonly oneOffTools?: string;
-  /** It is only a client of other servers if its options match the first and not the second. */
+  /** The program is only a client of other servers if its options match `options` and not `unless`. */
   readonly clientWith?: readonly [options: RegExp, unless?: RegExp];
   /** It uses the swarm's API, which only a manager's socket serves, with these options. */
   readonly needsManager?: { readonly when: RegExp; readonly unless: RegExp };
@@ -163,13 +167,13 @@ export interface ImageKind {
   };
   /** Another image is a build of this proxy if its options match, or if its name does and it mounts the Docker socket. */
   readonly customBuild?: { readonly options: RegExp; readonly name: RegExp };
-  /** Its row among the simulated proxies, by a pattern for the tag. The first match wins. */
+  /** The simulated proxy (proxy/products.ts), by a pattern for the tag. The first match wins. */
   readonly products?: readonly (readonly [tag: RegExp, product: ProductName])[];
   /** The tags that insist on one version of the Engine API. */
   readonly fixedApi?: { readonly tags: RegExp; readonly version: string };
   /** A mount at such a path may replace its options. */
   readonly settingsFile?: RegExp;
-  /** Its clients answer without it: it monitors, administers, notifies, converts documents or only caches. */
+  /** Its clients work without it: it monitors, administers, notifies, converts documents or only caches. */
   readonly isOptional?: true;
 
   /** By the path of the repository, such as `library/nginx`. */
@@ -196,7 +200,7 @@ export function bitnami(name: string): readonly [RegExp, readonly string[]] {
 
 /**
  * @param command a string for the shell form
- * @param settings in seconds. One that is absent has docker's default.
+ * @param settings durations are in seconds. An absent setting has docker's default.
  */
 export function healthCheck(
   command: string | readonly string[],

@@ -1,4 +1,6 @@
-// The proxies that are simulated, one row for each product. docs/reference/addresses.md names their sources.
+// How each simulated reverse proxy behaves. `products` lists the proxies that poll the swarm and build their
+// routes from labels, such as Traefik. `servers` lists the proxies that take their routes from files, such as
+// nginx. docs/reference/addresses.md names the sources of these values.
 
 import { second } from '../duration.ts';
 import type { Labels } from '../spec.ts';
@@ -10,14 +12,14 @@ import { traefikExposure } from './traefik-labels.ts';
 import { otherVersionExposure } from './traefik-versions.ts';
 import type { Correction, Exposure, ProductName, ProxyInput, ProxySettings, ServerName } from './types.ts';
 
-/** How a proxy passes requests on. */
+/** How a proxy forwards requests to its backends. */
 export interface Forwarding {
   readonly balancing: 'in turn' | 'random';
-  /** For how many microseconds it tries to connect, and its status afterwards. */
+  /** The connect timeout in microseconds, and the HTTP status that the proxy returns when it expires. */
   readonly dial: { readonly timeout: number; readonly status: number };
-  /** For how many microseconds it avoids an address that has failed, if the upstream has others. */
+  /** How long the proxy avoids a failed address if the upstream has other addresses, in microseconds. */
   readonly failTimeout?: number;
-  /** It looks a name up for each connection, and tries the next address if one refuses (Go: net.Dialer). */
+  /** Each connection resolves the name, and tries the next address if one refuses (Go: net.Dialer). */
   readonly triesEachAddress?: true;
 }
 
@@ -32,23 +34,24 @@ export const servers: Readonly<Record<ServerName, Forwarding>> = {
 /** A proxy that reads labels. */
 export interface Product extends Forwarding {
   readonly settings: (input: ProxyInput) => ProxySettings;
+  /** Parses a service's labels into the routes that they ask for; undefined if they ask for none. */
   readonly exposure: (settings: ProxySettings, service: string, labels: Labels) => Exposure | undefined;
   readonly corrections?: (settings: ProxySettings, labels: Labels) => readonly Correction[];
-  /** It also reads the labels of the containers on its own machine. */
+  /** Whether the proxy also reads the labels of the containers on its own machine. */
   readonly readsContainers: boolean;
-  /** It also polls when a service or a container on its machine changes. */
+  /** Whether the proxy also polls when a service, or a container on its machine, changes. */
   readonly watchesEvents: boolean;
-  /** A failed poll leaves its routes as they are, and is repeated with a backoff. Otherwise it removes them. */
+  /** If true, a failed poll keeps the routes and is retried with a backoff. If false, it removes them. */
   readonly keepsRoutes: boolean;
-  /** The networks of a task that it uses if none is named: one at random, or those that the proxy is on. */
+  /** Which networks of a task the proxy uses if none is named: one at random, or all that it is on too. */
   readonly defaultNetwork: 'random' | 'shared';
   /** The status for a service without a running task. Absent: such a service has no route. */
   readonly noBackend?: number;
-  /** The status without a route. Absent: the connection is closed, as in a failed TLS handshake. */
+  /** The status if no route matches. Absent: the connection is closed, as in a failed TLS handshake. */
   readonly noRoute?: number;
-  /** It first checks a backend after a whole interval, and forgets all results when its routes change. */
+  /** The first health check comes after a whole interval, and a change of the routes discards all results. */
   readonly checksLate?: true;
-  /** No recording shows how long its requests fail. */
+  /** How long its requests fail is an estimate, because no recording of the real proxy shows it. */
   readonly hasEstimatedTimes?: true;
 }
 

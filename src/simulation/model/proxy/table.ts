@@ -1,4 +1,7 @@
-// The routing table that a proxy builds from one poll of the swarm, and the route that a request takes in it.
+// Builds the routing table of a reverse proxy from one poll of the swarm, and finds the route for a request.
+// The labels of a service are parsed into an `Exposure` (types.ts), which has *routers* and *pools*. A router
+// matches hosts and paths and names a pool, and a pool is a list of backends (a "service" in Traefik). A
+// *fixed* route does not come from labels, but for example from the proxy's settings files.
 
 import type { RecordTables } from '../calls.ts';
 import { anyHost } from '../networking/web-address.ts';
@@ -13,32 +16,32 @@ export interface ProxyBackend {
   /** An IP address, or the name of the service. */
   readonly to: string;
   readonly port: number;
-  /** Whether it is the address of one task. */
+  /** Whether `to` is the address of one task, as opposed to a virtual IP or a name. */
   readonly isTask: boolean;
   /** Whether the proxy is on the network of that address. The ingress network does not count. */
   readonly isReachable: boolean;
   readonly check?: BackendCheck;
 }
 
-/** What selects a route. */
+/** The criteria by which a request selects a route. */
 export interface RouteRule extends Pick<Router, 'matches' | 'priority'>, Pick<FixedRoute, 'redirectsTo'> {
-  /** In the proxy's container. Absent: all. */
+  /** The ports of the proxy's container on which the rule applies. Absent: all. */
   readonly ports?: readonly number[];
 }
 
 export interface ProxyRoute extends RouteRule, Pick<FixedRoute, 'status' | 'connectTimeout'> {
   readonly name: string;
-  /** The service that defines it. */
+  /** The service that defines the route. */
   readonly service: string;
   /** Absent if the proxy answers itself. */
   readonly backends?: readonly ProxyBackend[];
-  /** The services that have to allow each request first. */
+  /** The services that must authorize each request before it is forwarded. */
   readonly authServices?: readonly string[];
   /** How many backends a request may try. Default: 1. */
   readonly attempts?: number;
 }
 
-/** A proxy that polls. */
+/** The proxy for which a routing table is built. */
 export interface Poller {
   readonly product: Product;
   readonly settings: ProxySettings;
@@ -49,20 +52,29 @@ export interface Poller {
 }
 
 /**
- * The networks of a service that the proxy chooses from, by name.
- * @param own the proxy's networks, without ingress
+ * The names of the networks from which the proxy chooses to reach a service.
+ * @param attached the service's networks
+ * @param proxyNetworks the proxy's networks, without ingress
  */
 export function candidateNetworks(
   { defaultNetwork }: Product,
   { networks: named }: Exposure,
   attached: readonly string[],
-  own: readonly string[],
+  proxyNetworks: readonly string[],
 ): readonly string[] {
   const chosen = attached.filter((name) => named.includes(name));
   if (defaultNetwork === 'random') return chosen.length > 0 ? chosen : attached;
-  return named.length > 0 ? chosen : attached.filter((name) => own.includes(name));
+  return named.length > 0 ? chosen : attached.filter((name) => proxyNetworks.includes(name));
 }
 
+/**
+ * Builds the routes that the labels of the polled services define. It first collects the routers and pools of
+ * all services by name, and then makes one route for each router name.
+ *
+ * For example, `blue` (2 running tasks) and `green` (1) both define the router `shop` with the pool `shop`.
+ * If the two definitions are equal, there is one route with 3 backends. If they differ, there is no route. A
+ * router that refers to an undefined middleware gets no route either.
+ */
 export function buildRoutes(poller: Poller, tables: RecordTables): readonly ProxyRoute[] {
   const { product, settings, nodeId } = poller;
   const backendsOf = backendFinder(poller, tables);
@@ -82,10 +94,10 @@ export function buildRoutes(poller: Poller, tables: RecordTables): readonly Prox
     if (exposure === undefined || exposure.mistake !== undefined) return;
     const backends = backendsOf(service, exposure, tasks);
     for (const { name, ...options } of exposure.pools)
-      for (const each of backends) append(pools, name, { ...each, ...options });
+      for (const backend of backends) append(pools, name, { ...backend, ...options });
     if (backends.length === 0 && product.noBackend === undefined) return;
     definitions.add(service.spec.name, exposure);
-    // Traefik drops such a router before it looks for others of its name.
+    // Traefik drops a router that could mean several pools before it compares routers of the same name.
     for (const router of exposure.routers.filter(({ mistake }) => mistake?.kind !== 'several services'))
       append(routers, router.name, { router, service: service.spec.name });
   };
@@ -111,40 +123,46 @@ export function buildRoutes(poller: Poller, tables: RecordTables): readonly Prox
   });
 }
 
+/** Returns a function that lists the backends of a service: its virtual IP, or the addresses of `tasks`. */
 function backendFinder(
   { product, networkIds, random }: Poller,
   { network: networks = [] }: RecordTables,
 ): (service: Service, exposure: Exposure, tasks: readonly Task[]) => readonly Omit<ProxyBackend, 'port'>[] {
   const names = new Map(networks.map(({ id, spec }) => [id, spec.name]));
-  const own = networks
+  const proxyNetworks = networks
     .filter(({ id, spec }) => networkIds.includes(id) && !spec.ingress)
     .map(({ spec }) => spec.name);
   return ({ spec, endpoint }, exposure, tasks) => {
-    const members = exposure.usesVirtualIp
+    const targets = exposure.usesVirtualIp
       ? [endpoint?.virtualIps ?? []]
       : tasks.map((task) =>
           task.networks.map(({ networkId, addresses: [addr = ''] }) => ({ networkId, addr })),
         );
-    return members.flatMap((attachments) => {
+    return targets.flatMap((attachments) => {
       const addresses = new Map(
         attachments
           .filter(({ addr }) => addr !== '')
           .map(({ networkId, addr }) => [names.get(networkId) ?? '', addr.replace(/\/.*/, '')]),
       );
-      const all = candidateNetworks(product, exposure, [...addresses.keys()], own);
+      const candidates = candidateNetworks(product, exposure, [...addresses.keys()], proxyNetworks);
       const chosen =
-        product.defaultNetwork === 'random' && all.length > 1 ? [firstOfGoMap(all, random)] : all;
+        product.defaultNetwork === 'random' && candidates.length > 1
+          ? [firstOfGoMap(candidates, random)]
+          : candidates;
       return chosen.map((name = '') => ({
         service: spec.name,
         to: addresses.get(name) ?? '',
         isTask: !exposure.usesVirtualIp,
-        isReachable: own.includes(name),
+        isReachable: proxyNetworks.includes(name),
       }));
     });
   };
 }
 
-/** Go starts to iterate over a small map at one of its eight slots, so the first entry is the likeliest. */
+/**
+ * The first key of an iteration over a Go map. Go starts at a random one of the eight slots of a small map,
+ * and wraps around from an empty slot, so the first entry is the most likely.
+ */
 function firstOfGoMap(keys: readonly string[], random: Poller['random']): string | undefined {
   return keys[random(Math.max(8, keys.length))] ?? keys[0];
 }
@@ -155,12 +173,12 @@ function append<T>(lists: Map<string, T[]>, key: string, item: T): void {
   else list.push(item);
 }
 
-/** A simulated container listens on every port. */
+/** A backend that is addressed by service name. Any port works, as a simulated container listens on all. */
 export function byName(service: string): ProxyBackend {
   return { service, to: service, port: 80, isTask: false, isReachable: true };
 }
 
-/** Clients are taken to follow the redirection of an entry point. */
+/** A router's rule. It includes entry points that redirect to the router's, as clients follow redirects. */
 export function ruleOf({ matches, priority, entryPoints }: Router, settings: ProxySettings): RouteRule {
   const redirecting = settings.entryPoints.filter(({ redirectsTo }) =>
     entryPoints.some(({ name, port }) => redirectsTo === name || redirectsTo === `:${port}`),
@@ -168,7 +186,7 @@ export function ruleOf({ matches, priority, entryPoints }: Router, settings: Pro
   return { matches, priority, ports: [...entryPoints, ...redirecting].map(({ port }) => port) };
 }
 
-/** A route without an order takes precedence over all others, including those from labels. */
+/** The rule of a fixed route. A route without `order` outranks all others, including routes from labels. */
 export function fixedRule(route: Omit<FixedRoute, 'service'>): RouteRule {
   const { address, order, port, isExact, pattern, isCaseless, redirectsTo } = route;
   const { host, path } = address;
@@ -195,7 +213,7 @@ export function fixedRoute(route: FixedRoute, proxy: string): ProxyRoute {
 }
 
 /**
- * Clients are taken to follow one redirection to another port.
+ * Finds the route for a request, following at most one redirect to another port, as a client would.
  * @param port in the proxy's container; undefined if it is not known
  */
 export function findRoute<R extends RouteRule>(
@@ -210,6 +228,7 @@ export function findRoute<R extends RouteRule>(
     : (bestRoute(routes, host, path, first.redirectsTo) ?? first);
 }
 
+/** The matching route with the highest priority, and the first such route on a tie. */
 export function bestRoute<R extends RouteRule>(
   routes: readonly R[],
   host: string,
@@ -228,7 +247,7 @@ export function bestRoute<R extends RouteRule>(
   return best;
 }
 
-/** @param path may have a query */
+/** Whether a request matches. @param path may include a query string */
 export function fits(match: Match, host: string, path: string): boolean {
   return fitsHost(match.host, host) && fitsPath(match, path);
 }
@@ -241,7 +260,7 @@ export type PathMatch = Omit<Match, 'host'>;
 
 export function fitsPath({ path: wanted, isPrefix, pattern, isCaseless }: PathMatch, path: string): boolean {
   const [plain = ''] = path.split('?');
-  const [one, other] = isCaseless ? [plain.toLowerCase(), wanted.toLowerCase()] : [plain, wanted];
-  if (isPrefix ? !one.startsWith(other) : one !== other) return false;
+  const [actual, expected] = isCaseless ? [plain.toLowerCase(), wanted.toLowerCase()] : [plain, wanted];
+  if (isPrefix ? !actual.startsWith(expected) : actual !== expected) return false;
   return pattern === undefined || new RegExp(pattern, isCaseless ? 'i' : '').test(plain);
 }

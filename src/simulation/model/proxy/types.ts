@@ -1,4 +1,5 @@
-// What a reverse proxy reads from its own options and from the labels of services. All of it is plain data.
+// What a reverse proxy reads from its own options and from the labels of services, as plain data. Entry
+// points, routers and middlewares are as in Traefik. A *pool* is a list of backends (a "service" in Traefik).
 
 import type { WebAddress } from '../networking/web-address.ts';
 
@@ -16,7 +17,10 @@ export type ProductName = (typeof productNames)[number];
 export const serverNames = ['nginx', 'caddy'] as const;
 export type ServerName = (typeof serverNames)[number];
 
-/** A route that a proxy is told of, such as one from its settings files. Without the options, it takes a prefix on any port. */
+/**
+ * A route that does not come from labels, but for example from the proxy's settings files. By default it
+ * matches a path prefix on any port.
+ */
 export interface FixedRoute extends Pick<Match, 'pattern' | 'isCaseless'> {
   readonly address: WebAddress;
   /** The proxy answers itself if this is its own service. */
@@ -34,13 +38,13 @@ export interface FixedRoute extends Pick<Match, 'pattern' | 'isCaseless'> {
   readonly connectTimeout?: number;
   /** Its address is not one of the sites of the swarm. */
   readonly isHidden?: true;
-  /** The real proxy may route its requests otherwise. */
+  /** The real proxy may route these requests differently. */
   readonly isUnknown?: true;
 }
 
 /** The part of a service's program that makes it a proxy. */
 export interface ProxyProgram {
-  /** Absent if it reads no labels. */
+  /** Absent if the proxy reads no labels. */
   readonly product?: ProductName;
   readonly server?: ServerName;
   readonly routes: readonly FixedRoute[];
@@ -61,9 +65,9 @@ export interface EntryPoint {
   readonly isTls: boolean;
   /** Routes that name no entry point use it. */
   readonly isDefault: boolean;
-  /** The name of the one to which it redirects all requests. */
+  /** The entry point to which all requests are redirected: its name, or `:PORT`. */
   readonly redirectsTo?: string;
-  /** They apply to all its routers. */
+  /** The middlewares that apply to all routers of this entry point. */
   readonly middlewares?: readonly string[];
 }
 
@@ -79,23 +83,23 @@ export interface ProxySettings {
   readonly usesVirtualIps: boolean;
   /** A provider that is not simulated reads the labels of the containers on its machine. */
   readonly hasContainerProvider?: true;
-  /** It has only that provider. */
+  /** The proxy has only the container provider, and reads no service labels. */
   readonly ignoresServices?: true;
-  /** That of Traefik 3, unless a router names another. */
+  /** The default rule syntax of Traefik 3. A router may name another. */
   readonly ruleSyntax?: string;
   /** The host name of the Engine API, if that is not the local socket. */
   readonly apiHost?: string;
-  /** Why these may not be its real settings, as a clause. */
+  /** Why these may not be the proxy's real settings, as a clause: `its settings are in a file`. */
   readonly unread?: string;
-  /** A setting that is not simulated and may take routes away, as a clause. The others still apply. */
+  /** A clause about an unsimulated setting that may remove routes. The other settings still apply. */
   readonly doubt?: string;
   /** Traefik 1 gives a service without a rule a host in this domain. */
   readonly domain?: string;
-  /** It has a rule of its own for routers without one. */
+  /** The proxy has a custom default rule for routers that have no rule. */
   readonly hasDefaultRule?: true;
   /** The providers whose definitions are not known, such as `file`. Absent: any. */
   readonly unreadProviders?: readonly string[];
-  /** Those that its files define. */
+  /** The middlewares that the proxy's files define. */
   readonly middlewares?: readonly Middleware[];
   /** The TLS options and transports that its files define, such as `modern@file`. */
   readonly fileObjects?: readonly string[];
@@ -129,7 +133,7 @@ export interface RouterMistake {
     | 'no service'
     | 'conflict'
     | 'shared service';
-  /** Of the router, or of what it refers to. */
+  /** The name of the router, or of the object that it refers to. */
   readonly name: string;
 }
 
@@ -144,7 +148,7 @@ export interface Match {
 }
 
 export interface Router {
-  /** Two services that define one name differently both lose it. */
+  /** If two services define a router of this name differently, the proxy drops both definitions. */
   readonly name: string;
   /** The label with its rule. */
   readonly label: string;
@@ -152,12 +156,15 @@ export interface Router {
   readonly entryPoints: readonly EntryPoint[];
   /** The highest wins. */
   readonly priority: number;
-  /** The name of its backends; undefined if the proxy answers itself. */
+  /** The name of the router's pool; undefined if the proxy answers itself. */
   readonly pool: string | undefined;
   readonly middlewares?: readonly string[];
   /** Its requests go to the name of its service, and not to its pool. */
   readonly isByName?: true;
-  /** What is not simulated about it, as a noun. The rest is, so a request may fail, but its success shows nothing. */
+  /**
+   * The part of the router that is not simulated, as a noun phrase: `its rule`. The rest is simulated, so a
+   * request can still fail, but a successful request proves nothing.
+   */
   readonly unread?: string;
   readonly mistake?: RouterMistake;
 }

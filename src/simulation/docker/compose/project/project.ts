@@ -14,7 +14,7 @@ import { type Scope, substitute } from './variables.ts';
 
 export interface Project {
   readonly name: string;
-  /** Those that were asked for and their dependencies, sorted by name. */
+  /** The requested services and their dependencies, sorted by name. */
   readonly services: Section;
   /** The networks, volumes, secrets and configs that they use, by section. */
   readonly resources: ReadonlyMap<string, Section>;

@@ -150,7 +150,7 @@ function requireKnownKeys(mapping: Mapping, known: readonly string[]): void {
   if (unknown !== undefined) throw new CommandFailure(`additional properties '${unknown}' not allowed`);
 }
 
-/** @param heirs the services that have led to this one */
+/** Resolves the `extends` of a service. @param heirs the chain of services that extend this one */
 function extended(name: string, file: Mapping, context: FileContext, heirs: readonly string[]): Mapping {
   const label = `${name} in ${context.path}`;
   if (heirs.includes(label))
