@@ -11,7 +11,7 @@ export interface FailedCondition {
   readonly expected: SourceLine;
   /** The condition's error message, or the output that it tests. May be empty, or have several lines. */
   readonly found: string;
-  /** The same as a sentence, for a `lab expect`. */
+  /** For a `lab expect`: the content of `found` as a sentence for the learner, in each language. */
   readonly observation?: Observation | undefined;
   /** The condition is a mistake in the lesson. */
   readonly isInvalid: boolean;
@@ -29,7 +29,9 @@ export const lookAhead = 2 * minute;
 const repairDuration = 30 * second;
 /** The time between two evaluations in the future. */
 const sampleInterval = 3 * second;
-/** The same after a restart, which takes a restart delay and a start. */
+/**
+ * The time between two evaluations after the tasks were killed. A task needs its restart delay and a start.
+ */
 const restartInterval = 10 * second;
 
 export class Goal {
@@ -52,13 +54,15 @@ export class Goal {
     if (first === undefined) return undefined;
     const damage = this.#safeguard?.damage();
     const harm = damage && { expected: first, found: '', isInvalid: false, damage };
-    // A service is often stopped for a moment during its repair, so the conditions say more about that.
+    // A repair often stops a service for a moment, so report a failed condition before a stopped service.
     if (damage !== undefined && damage.kind !== 'stopped') return harm;
     this.#sandbox.refresh();
     return this.#failureNow() ?? harm ?? this.#failureLater() ?? this.#failureAtLast(first);
   }
 
-  /** Like `failure`. `grep -q` and `test` fail silently, so it finds what they were given. */
+  /**
+   * Like `failure`, but fills an empty `found` with the input of `grep -q` or `test`, which fail silently.
+   */
   describedFailure(): FailedCondition | undefined {
     const failure = this.failure();
     if (failure === undefined || failure.found !== '') return failure;
@@ -69,7 +73,7 @@ export class Goal {
       : { ...failure, found: this.#sandbox.condition(source).output.trimEnd() };
   }
 
-  /** The cause of the first condition that fails, from the copy in which it failed. It replays the run, so it is slow. */
+  /** Explains the first failing condition in the copy where it failed. Slow, as it replays the run. */
   reason(language: Language): string | undefined {
     const failure = this.failure();
     if (failure === undefined || failure.damage !== undefined) return undefined;
@@ -114,7 +118,7 @@ export class Goal {
     return undefined;
   }
 
-  /** What is wrong with a copy in which the conditions have held for long enough. */
+  /** The final checks, once the conditions have held long enough: stopped services, and the restart test. */
   #failureAtLast(expected: SourceLine): FailedCondition | undefined {
     const damage = this.#safeguard?.stoppedIn(this.#sandbox.swarm);
     if (damage !== undefined) return { expected, found: '', isInvalid: false, damage };

@@ -74,7 +74,7 @@ export interface Section {
   readonly title: readonly Inline[];
   /** What the playground shows during it. */
   readonly view: ViewName;
-  /** What it is about, and then what is drawn beside that. Without any, `view` selects the scene. */
+  /** The main subject, then the subjects drawn beside it. If empty, `view` selects the scene. */
   readonly subjects: readonly Subject[];
   /** Shown from the start. */
   readonly before: readonly Block[];
@@ -82,7 +82,7 @@ export interface Section {
   readonly until: readonly SourceLine[];
   /** `sh until restarted`: the goal must be reached again after every task has been killed. */
   readonly mustSurviveRestart: boolean;
-  /** `sh until guarded`: the goal must last, and the step must do no damage, like the repair of an exercise. */
+  /** `sh until guarded`: as in the repair of an exercise, the goal must last and no damage is allowed. */
   readonly isGuarded: boolean;
   /** Shown when the section has ended. Its commands run automatically. */
   readonly after: readonly Block[];
@@ -106,7 +106,7 @@ export interface Variable {
 export interface Step extends Section {
   /** The seed picks one. Only the first step has any. */
   readonly causes: readonly Cause[];
-  /** Each starts where this step starts. */
+  /** Alternative branches, each of which starts from the same state as this step. */
   readonly whatIfs: readonly Section[];
 }
 
@@ -153,7 +153,7 @@ export function solutionOf({ before }: Section): CommandBlock[] {
   return commandBlocks(before).filter(({ hidden }) => hidden === 'solution');
 }
 
-/** All inline text of paragraphs, lists and quotes, with that inside of emphasis and links. */
+/** All inline nodes of paragraphs, lists and quotes, including the nodes nested in emphasis and links. */
 export function inlinesIn(prose: readonly Prose[]): Inline[] {
   const flat = (inline: Inline): Inline[] => [
     inline,

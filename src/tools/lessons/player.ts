@@ -50,7 +50,7 @@ export interface PlayerState {
   /** The index of the learner's choice. */
   readonly answer?: number | 'skipped';
   readonly grade?: Grade;
-  /** What the repair of an exercise has given up. Set when it ends. */
+  /** The trade-offs of the learner's solution to an exercise. Set when the repair ends. */
   readonly prices?: readonly Price[];
 }
 
@@ -73,7 +73,7 @@ export const stepTimeout = 10 * minute;
 const hopelessWait = 30 * second;
 /** How often `wait` looks at the swarm. */
 const pollInterval = second;
-/** How often conditions are evaluated while the swarm reports no change: a container can start to respond without one. */
+/** How often conditions are evaluated in an unchanged swarm, where a container may still start to respond. */
 const idleInterval = 3 * second;
 
 export class LessonPlayer {
@@ -202,7 +202,9 @@ export class LessonPlayer {
     return isRepair(this.lesson, this.#state.position);
   }
 
-  /** Whether the cause of an exercise must not be shown: it is not solved, and its last hint is not out. */
+  /**
+   * Whether an exercise's cause stays hidden: it is unsolved, and neither last hint nor solution is shown.
+   */
   get isCauseHidden(): boolean {
     const { phase, hintsShown, showsSolution } = this.#state;
     return this.isRepair && phase === 'working' && !showsSolution && hintsShown < this.#section.hints.length;
@@ -310,7 +312,7 @@ export class LessonPlayer {
     return this.isRepair && this.isSolutionHidden ? undefined : this.goal.reason(language);
   }
 
-  /** Whether the learner's own commands reach the goal within two minutes, so that the suggested ones are not needed. */
+  /** Whether the learner's commands reach the goal within two minutes, without the suggested ones. */
   isOnItsWay(): boolean {
     return this.#hasOwnCommands && this.goal.isReachedByWaiting();
   }
@@ -331,7 +333,7 @@ export class LessonPlayer {
     return isAsWritten || this.goal.isReachedByWaiting(stepTimeout) ? stepTimeout : hopelessWait;
   }
 
-  /** Advances time until the typed commands have ended, for at most `stepTimeout`. @returns whether they have */
+  /** Advances time, by at most `stepTimeout`, until the typed commands end. @returns whether they have */
   async finishCommands(): Promise<boolean> {
     const { session, terminals, advance } = this.#host;
     await advance(session.swarm.world.now + stepTimeout, () => terminals.isBusy);
@@ -427,7 +429,10 @@ export class LessonPlayer {
     this.#state = { ...state, commandsRun: state.commandsRun + commands };
   }
 
-  /** Without a goal or a command of the learner's, a failure is the lesson's own, and must not block its step. */
+  /**
+   * The error of the last suggested block. It is ignored if the step has no goal and the learner has typed no
+   * other command: the lesson itself then causes the failure, which must not block the step.
+   */
   get #commandError(): string | undefined {
     const isAsWritten = this.#section.until.length === 0 && this.#ownCommands.length === 0;
     return this.#state.phase !== 'working' || isAsWritten ? undefined : this.#running?.error;
@@ -454,7 +459,7 @@ export class LessonPlayer {
     this.#lockExplanations();
   }
 
-  /** Whether the suggested commands, played in a world of their own, make another choice right. */
+  /** Whether the suggested commands, run in a separate world, make a different choice the right answer. */
   async #differs({ right }: Grade): Promise<boolean> {
     if (right.length !== 1) return this.#ownCommands.length > 0;
     if (this.#ownCommands.length === 0) return false;

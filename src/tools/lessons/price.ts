@@ -1,4 +1,13 @@
-// What a repair has given up to reach its goal. Unlike damage, a price does not keep the repair from counting.
+// Finds the trade-offs of a learner's solution to an exercise, so that the lesson can point them out.
+//
+// An exercise starts with a broken swarm, which the learner repairs. The lesson player takes a snapshot of
+// the swarm (a `Survey`) before the repair and another after it. `pricesOf` compares the two, and returns a
+// `Price` for each change that leaves the swarm less safe, less available or more expensive. For example, a
+// learner who gets a pending task of `db` running by removing `node.labels.disk==ssd` has solved the
+// exercise, at the price `constraint removed`: `db` may then run on a machine without an SSD.
+//
+// A price is only reported, and never fails the exercise. safeguard.ts finds the changes that do fail it,
+// such as lost data. catalogue/en/prices.ts has the sentence that the learner reads for each kind of price.
 
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import { effectiveHealthCheck } from '../../simulation/agent/health.ts';
@@ -9,6 +18,7 @@ import type { Node, Service } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { admits } from '../../simulation/sim/firewall.ts';
 
+/** One trade-off of a repair. The `…Prices` functions below define when each kind applies. */
 export type Price =
   | { readonly kind: 'autolock off' | 'single manager' }
   | {
@@ -23,7 +33,7 @@ export type Price =
       readonly service: string;
       readonly port: number;
     }
-  /** Durations in microseconds. */
+  /** The `detectionTime` of the health check before and after the repair, in microseconds. */
   | { readonly kind: 'slower check'; readonly service: string; readonly from: number; readonly to: number }
   | {
       readonly kind:
@@ -36,35 +46,38 @@ export type Price =
       readonly service: string;
     };
 
-/** What a repair is compared by. The records of the store are frozen, so it does not change with the swarm. */
+/**
+ * A snapshot of the parts of a swarm that `pricesOf` compares. Node and service records are immutable, so the
+ * snapshot needs no copies of them. While no manager runs, it has only the machines and their firewalls.
+ */
 export interface Survey {
   readonly machines: readonly string[];
-  /** The machines whose firewall drops traffic that nobody has asked for. */
+  /** The machines whose firewall blocks incoming traffic to unused ports. */
   readonly protectedMachines: readonly string[];
-  /** The members of the Raft group. */
+  /** The host names of the Raft members, including members that are down. */
   readonly managers: readonly string[];
   readonly nodes: readonly Node[];
   readonly hasAutolock: boolean;
-  readonly services: readonly RunningService[];
+  readonly services: readonly ServiceSnapshot[];
 }
 
-interface RunningService {
+interface ServiceSnapshot {
   readonly service: Service;
   /** The machine of each running container. */
   readonly machines: readonly string[];
 }
 
-/** Ports that no swarm needs. A firewall that admits one of them has been opened wide. */
+/** Arbitrary ports that no swarm uses. A firewall that admits one of them counts as wide open. */
 const unusedPorts = ['47123/tcp', '47123/udp'];
-/** An address that is reserved for documentation, so no rule names it. */
-const stranger = '203.0.113.1';
+/** The source address for testing a firewall. It is reserved for documentation, so no rule names it. */
+const outsideAddress = '203.0.113.1';
 
 export function surveyOf(swarm: Swarm): Survey {
   const state = swarm.state();
   const machines = swarm.machines.map(({ name }) => name);
   return {
     machines,
-    protectedMachines: machines.filter((machine) => isProtected(machine, swarm)),
+    protectedMachines: machines.filter((machine) => blocksUnusedPorts(machine, swarm)),
     managers: [...(swarm.managers()[0]?.[1].members.values() ?? [])].map(({ host }) => host),
     nodes: [...(state?.list('node') ?? [])],
     hasAutolock: state?.list('cluster').some(({ spec }) => spec.autoLock) === true,
@@ -77,14 +90,15 @@ export function surveyOf(swarm: Swarm): Survey {
   };
 }
 
-function isProtected(machine: string, { world }: Swarm): boolean {
+function blocksUnusedPorts(machine: string, { world }: Swarm): boolean {
   const config = world.configOf(machine);
   const address = config.role === 'node' ? config.addr : '';
-  return !unusedPorts.some((port) => admits(world.firewallOf(machine), port, stranger, address));
+  return !unusedPorts.some((port) => admits(world.firewallOf(machine), port, outsideAddress, address));
 }
 
+/** Lists the trade-offs of a repair. Services are matched by name, and added or removed ones are skipped. */
 export function pricesOf(before: Survey, after: Survey): Price[] {
-  const ofServices = after.services.flatMap((now) => {
+  const servicePrices = after.services.flatMap((now) => {
     const old = before.services.find(({ service }) => service.spec.name === now.service.spec.name);
     if (old === undefined) return [];
     return [
@@ -97,10 +111,11 @@ export function pricesOf(before: Survey, after: Survey): Price[] {
     ...machinePrices(before, after),
     ...managerPrices(before, after),
     ...nodePrices(before, after),
-    ...ofServices,
+    ...servicePrices,
   ];
 }
 
+/** Reports each new machine, and each firewall that blocked unused ports and no longer does. */
 function* machinePrices(before: Survey, after: Survey): Generator<Price> {
   for (const machine of after.machines) {
     if (!before.machines.includes(machine)) yield { kind: 'machine added', machine };
@@ -109,17 +124,25 @@ function* machinePrices(before: Survey, after: Survey): Generator<Price> {
   }
 }
 
+/**
+ * Reports that autolock was turned off, that only one of several managers is left, or that there are more.
+ */
 function* managerPrices(before: Survey, after: Survey): Generator<Price> {
   const [old, now] = [before.managers, after.managers];
   if (before.hasAutolock && !after.hasAutolock) yield { kind: 'autolock off' };
   if (old.length > 1 && now.length === 1) yield { kind: 'single manager' };
-  // Managers that replace lost ones cost nothing.
+  // Report new managers only if the total has grown. Replacing a lost manager is not a trade-off.
   if (now.length <= old.length) return;
   for (const machine of now) if (!old.includes(machine)) yield { kind: 'manager added', machine };
 }
 
+/**
+ * Reports each worker that took tasks and no longer does, because it is drained, paused, down or removed
+ * (`node given up`). Also reports each new node label that a placement constraint refers to: adding
+ * `disk=ssd` satisfies the constraint, but does not give the machine an SSD.
+ */
 function* nodePrices(before: Survey, after: Survey): Generator<Price> {
-  const wantedLabels = before.services
+  const constraintLabels = before.services
     .flatMap(({ service }) => usableConstraints(service.spec.task.placement.constraints))
     .map(({ label }) => label);
   for (const old of before.nodes) {
@@ -128,28 +151,38 @@ function* nodePrices(before: Survey, after: Survey): Generator<Price> {
     if (now === undefined && old.role === 'worker' && takesTasks(old))
       yield { kind: 'node given up', machine };
     for (const [key, value] of now?.spec.labels ?? []) {
-      if (wantedLabels.includes(key) && !old.spec.labels.some(([known]) => known === key))
+      if (constraintLabels.includes(key) && !old.spec.labels.some(([oldKey]) => oldKey === key))
         yield { kind: 'label added', machine, label: `${key}=${value}` };
     }
   }
 }
 
-function* placementPrices(before: RunningService, after: RunningService): Generator<Price> {
+/**
+ * Reports a removed constraint, replicas that were spread out and have ended up on one machine, and a lifted
+ * limit of one replica per node (`replicas may share`).
+ */
+function* placementPrices(before: ServiceSnapshot, after: ServiceSnapshot): Generator<Price> {
   const { name: service, task } = after.service.spec;
   const [old, now] = [before.service.spec.task.placement, task.placement];
-  const kept = now.constraints.map(withoutSpaces);
+  const remaining = now.constraints.map(withoutSpaces);
   for (const constraint of old.constraints.map(withoutSpaces))
-    if (!kept.includes(constraint)) yield { kind: 'constraint removed', service, constraint };
-  const [machine, other] = new Set(after.machines);
-  if (machine !== undefined && other === undefined && new Set(before.machines).size > 1)
+    if (!remaining.includes(constraint)) yield { kind: 'constraint removed', service, constraint };
+  const [machine, secondMachine] = new Set(after.machines);
+  if (machine !== undefined && secondMachine === undefined && new Set(before.machines).size > 1)
     yield { kind: 'single machine', service, machine };
   if (old.maxReplicas === 1 && now.maxReplicas !== 1) yield { kind: 'replicas may share', service };
+  // Without a constraint, the next task may start on a machine that lacks the volume's data. This is reported
+  // even if the service had no constraint before the repair either.
   const hasLocalVolume = task.container.mounts.some(
     ({ type, options }) => type === 'volume' && options.length === 0,
   );
   if (hasLocalVolume && now.constraints.length === 0) yield { kind: 'may leave its data', service };
 }
 
+/**
+ * Reports fewer replicas, removed reservations, an update order that is no longer `start-first`, a slower
+ * health check, and an image without a digest if the old spec or its rollback spec had one.
+ */
 function* specPrices({ spec: old, previousSpec = old }: Service, now: ServiceSpec): Generator<Price> {
   const service = now.name;
   if (
@@ -158,7 +191,7 @@ function* specPrices({ spec: old, previousSpec = old }: Service, now: ServiceSpe
     now.mode.replicas < old.mode.replicas
   )
     yield { kind: 'fewer replicas', service };
-  if (reserves(old) && !reserves(now)) yield { kind: 'reservation removed', service };
+  if (hasReservations(old) && !hasReservations(now)) yield { kind: 'reservation removed', service };
   if (old.update?.order === 'start-first' && now.update?.order !== 'start-first')
     yield { kind: 'stop first', service };
   if ([old, previousSpec].some(hasDigest) && !hasDigest(now)) yield { kind: 'no digest', service };
@@ -166,11 +199,14 @@ function* specPrices({ spec: old, previousSpec = old }: Service, now: ServiceSpe
   if (from !== undefined && to !== undefined && to > from) yield { kind: 'slower check', service, from, to };
 }
 
+/**
+ * Reports each newly published port, and each port that has switched between host mode and the routing mesh.
+ */
 function* portPrices(old: ServiceSpec, now: ServiceSpec): Generator<Price> {
   for (const { targetPort: port, publishMode } of now.endpoint?.ports ?? []) {
-    const known = old.endpoint?.ports.find(({ targetPort }) => targetPort === port);
-    if (known === undefined) yield { kind: 'port published', service: now.name, port };
-    else if (known.publishMode !== publishMode)
+    const oldPort = old.endpoint?.ports.find(({ targetPort }) => targetPort === port);
+    if (oldPort === undefined) yield { kind: 'port published', service: now.name, port };
+    else if (oldPort.publishMode !== publishMode)
       yield { kind: publishMode === 'host' ? 'host port' : 'mesh port', service: now.name, port };
   }
 }
@@ -187,7 +223,7 @@ function withoutSpaces(text: string): string {
   return text.replaceAll(' ', '');
 }
 
-function reserves({ task: { reservations } }: ServiceSpec): boolean {
+function hasReservations({ task: { reservations } }: ServiceSpec): boolean {
   return reservations.memoryBytes > 0 || reservations.nanoCpus > 0;
 }
 
@@ -195,7 +231,7 @@ function hasDigest({ task }: ServiceSpec): boolean {
   return tryParseImage(task.container.image)?.digest !== undefined;
 }
 
-/** How long the service's health check takes to give up a program that has stopped answering. */
+/** Microseconds until the service's health check marks a dead program unhealthy: interval × retries. */
 function detectionTime({ task }: ServiceSpec): number | undefined {
   const check = effectiveHealthCheck(task.container.healthCheck, undefined);
   return check && check.interval * check.retries;

@@ -18,7 +18,7 @@ export interface LessonProgress {
   readonly tasks?: Readonly<Record<string, TaskResult>>;
 }
 
-/** `skipped`: with the lesson's own solution. */
+/** `skipped`: the learner revealed the lesson's solution. */
 type TaskResult = 'solved' | 'skipped';
 
 export interface Progress {
@@ -105,7 +105,7 @@ export function openTest({ tests }: Progress): FinalTest | undefined {
   return last !== undefined && nextItem(last) !== undefined ? last : undefined;
 }
 
-/** Each attempt has other items. */
+/** The seed of the next final test. It changes with each attempt, so that the items differ. */
 export function nextTestSeed({ tests }: Progress): string {
   const last = tests.at(-1);
   return last === undefined ? '1' : nextSeed(last.seed);

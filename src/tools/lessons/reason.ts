@@ -1,4 +1,5 @@
-// Why a condition of a goal fails, as far as `lab explain` knows.
+// Tells a learner why a step of a lesson is not done yet. The goal of a step is a list of shell commands
+// (conditions) that must succeed. This file picks the subject of a failed condition, and asks `lab explain`.
 
 import { chinese } from '../../lab/explain/catalogue/chinese.ts';
 import { english } from '../../lab/explain/catalogue/english.ts';
@@ -12,8 +13,9 @@ import type { Language } from './lesson.ts';
 import type { CommandResult } from './sandbox.ts';
 
 /**
- * Explains the last request of the condition, or else a service that its commands have named and that is not well.
- * @param swarm the copy in which the condition has just run
+ * Explains the last request that the condition sent. If it sent none, explains a lost quorum, or an unhealthy
+ * service that its commands name directly or through a machine. Undefined if there is nothing to explain.
+ * @param swarm the copy of the learner's swarm in which the condition has just run
  */
 export function reasonFor(
   { words, hasRequested }: CommandResult,
@@ -28,8 +30,8 @@ export function reasonFor(
   const record = RunRecord.of(swarm.world);
   const catalogue = { en: english, zh: chinese }[language];
   const request = hasRequested ? requestsOf(record).at(-1) : undefined;
-  const ofRequest = request && (hasFailed(record, request) ? 'request' : 'request route');
-  const subject = ofRequest ?? (cause?.kind === 'no quorum' ? 'leader' : cause?.service.spec.name);
+  const requestSubject = request && (hasFailed(record, request) ? 'request' : 'request route');
+  const subject = requestSubject ?? (cause?.kind === 'no quorum' ? 'leader' : cause?.service.spec.name);
   if (subject === undefined) return undefined;
   const { line, chain } = explainIn(record, subject, catalogue);
   return catalogue.sentences([line, chain.at(-1)?.sentence ?? '']);

@@ -36,7 +36,10 @@ const conditionTimeout = 30 * second;
 const scriptTimeout = 30 * minute;
 /** Stops busy loops. */
 const maxCommands = 200_000;
-/** Commands that post inputs to the world, but that a condition needs to send requests, to look at files and to try a command. */
+/**
+ * Commands that a condition may run although they change the world. Conditions need them to send requests, to
+ * read files and to try a command in a container.
+ */
 const probes: ReadonlyMap<string, RegExp> = new Map([
   ['lab', /^(?:volume|load) /],
   ['docker', /^(?:container )?(?:exec|run --rm) /],
@@ -56,9 +59,11 @@ export class Sandbox {
   });
   /** The learner's login shell, whose files the commands see. */
   readonly #loginShell: Shell | undefined;
-  /** As the setup has left them. The learner cannot redefine them. */
+  /** The shell functions that the lesson's setup defined. The learner cannot redefine them. */
   readonly #functions: Shell['functions'];
-  /** Set if the learner's own functions and variables are not used. */
+  /**
+   * In an exercise: the variables as the setup left them. The learner's variables and functions are ignored.
+   */
   readonly #sealedVariables: Shell['variables'] | undefined;
 
   /** Create it when the setup has run. @param isSealed for an exercise */
@@ -69,7 +74,7 @@ export class Sandbox {
     this.#sealedVariables = isSealed ? loginShell?.variables.copy() : undefined;
   }
 
-  /** Discards the copy, and copies the learner's world as it is now, or as it was at the virtual time `at`. */
+  /** Takes a new copy of the learner's world, as it is now or as it was at the virtual time `at`. */
   refresh(at?: number): void {
     const { swarm } = this.#original;
     this.#session.copy(this.#original, at === undefined ? swarm : swarm.at(replayUntil(swarm.world, at)));
@@ -136,7 +141,7 @@ export class Sandbox {
     return { ...this.#system, filesOf: this.#loginShell?.system.filesOf ?? this.#system.filesOf };
   }
 
-  /** The first manager that runs, or else the first machine. It does not depend on where the learner is logged in. */
+  /** The first running manager, or else the first machine, wherever the learner is logged in. */
   get #host(): string {
     const { swarm } = this.#session;
     const managers = new Set(swarm.managers().map(([name]) => name));

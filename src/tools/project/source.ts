@@ -1,4 +1,5 @@
-// The one way from a user's file to a test: a workload, a project, or a workload that starts from a project.
+// Turns a user's file into a test, for every command. The source of a test is a workload (a script, scenario
+// or recording), a project of stack files, or a workload that starts from a deployed project.
 
 import { asUsageError, UsageError } from '../../lab/base/failure.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
@@ -20,7 +21,7 @@ export type SourceSpec =
   | { readonly workload: WorkloadSpec; readonly project?: undefined; readonly engine?: string | undefined }
   | { readonly project: Project; readonly workload?: WorkloadSpec };
 
-/** The flags with which it was read, for a command that reads it again. */
+/** The command-line options with which a source was read, for a command that reads it again. */
 export function optionsOf(spec: {
   readonly project?: Project | undefined;
   readonly engine?: string | undefined;
@@ -86,7 +87,7 @@ export function readSource(
 
 const onlyScripts = 'only a script takes --stand-in, --arg and --fresh: remove them';
 
-/** @throws UsageError if one is invalid */
+/** @throws UsageError if a stand-in is invalid, or if the workload has script options but is not a script */
 function withScriptOptions(workload: WorkloadSpec, { standIn, arg, fresh }: SourceOptions): WorkloadSpec {
   if ((standIn ?? arg ?? fresh) === undefined) return workload;
   if (workload.kind !== 'script') throw new UsageError(onlyScripts);

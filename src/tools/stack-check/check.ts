@@ -1,4 +1,4 @@
-// Checks a stack or a running swarm: runs the trials, applies the user's acceptances, and assembles the result.
+// Checks a stack or a running swarm: runs the trials, applies the user's `accept:`, and builds the result.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { listOf } from '../../lab/base/wording.ts';
@@ -41,7 +41,7 @@ export interface CheckSettings extends Partial<Settings>, TrialOptions {
 const defaults = { ...noSettings, seed: '1', failOn: 'warning' } as const;
 
 /**
- * @param stacks one stack, or several in the order of their deployment; none for the services that run in `cluster`
+ * @param stacks one stack, or several in deployment order; none for the services that run in `cluster`
  * @throws ScenarioFailure with docker's message if docker rejects a file, and if there is no service
  */
 export async function checkStack(
@@ -72,7 +72,7 @@ export async function checkStack(
       ...larger,
       images: workingImages(settings, findings, services),
     };
-    // The judges get the user's settings, so that a repair confirms no guess.
+    // Evaluate with the user's original settings, so that a value set by the repair does not count as stated.
     return await trialsOn(projectOf(fixed, repaired), settings);
   };
   return {
@@ -159,7 +159,7 @@ async function resultOf(
   };
 }
 
-/** Adds the verdicts of the trials that a finding prevents. */
+/** If a finding has blocked some trials, runs them again on a repaired stack and adds their verdicts. */
 async function withHiddenVerdicts(trials: Trials, repair: Repair): Promise<Trials> {
   const blocking = trials.findings.filter(({ name }) => findingRecords[name].blocksTrials);
   const isPrevented = trials.tried === 0 || trials.cells.some(({ isBlocked }) => isBlocked);

@@ -1,11 +1,11 @@
-// Renders the texts of a stack check in a language. Names, commands, YAML and Docker's errors stay as they are.
+// Translates the texts of a stack check. Names, commands, YAML and Docker's errors stay as they are.
 
 import { render } from '../../lab/explain/catalogue/message.ts';
 import type { Catalogue } from './catalogue/english.ts';
 import type { FindingWithFix, Fix } from './fixes/fixed-result.ts';
 import type { Cell, StackCaveat, StackResult } from './result.ts';
 
-/** The same finding, with or without a fix, in the language of `catalogue`. `try` identifies its trial, and stays. */
+/** Translates a finding and its fix, if any. `try` identifies the trial, so it stays in English. */
 export function localizeFinding(finding: FindingWithFix, catalogue: Catalogue): FindingWithFix {
   const { messages, fix, holdsMessage, adviceMessage, sameCause } = finding;
   const guesses = finding.guesses.map((guess) => ({ ...guess, text: render(guess.message, catalogue) }));

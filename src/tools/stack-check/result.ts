@@ -1,5 +1,6 @@
 // The result of a stack check. The headline, the table, the exit code, JSON and JUnit all derive from its
-// cells. Field names are keys of the `--json` output, unless `report/json.ts` renames them. Times are in virtual seconds.
+// cells, each of which is the outcome for one service in one kind of trial. Field names are keys of the
+// `--json` output, unless `report/json.ts` renames them. Times are in virtual seconds.
 
 import type { Harm } from '../../lab/observe/harm.ts';
 import type { Assumption, ImageAssumption } from '../project/assumptions.ts';
@@ -74,11 +75,11 @@ export interface Cell extends Measurements {
   /** Empty for the swarm itself: its quorum, and the user's properties. */
   readonly service: string;
   readonly group: TrialGroup;
-  /** `not applicable`: the trial asks nothing of this service, as a machine failure of a job. */
+  /** `not applicable`: the trial tests nothing about this service, such as a machine failure for a job. */
   readonly verdict: Verdict | 'not applicable';
   /** The findings that violate it, including accepted ones. */
   readonly findings: readonly FindingName[];
-  /** That of the worst of them that is not accepted. */
+  /** The severity of the worst finding that is not accepted. */
   readonly severity?: Severity;
   /** Why it was not tested, or does not apply. */
   readonly reason?: string;
@@ -108,11 +109,11 @@ export interface Measurements {
   readonly update?: 'completed' | 'paused' | 'rolled back' | 'never ended';
 }
 
-/** `caveat` fails for every finding too. */
+/** `caveat` is the strictest level: every finding fails the check, and so does an open caveat. */
 export type FailOn = Severity | 'caveat';
 
 export interface StackResult {
-  /** The name of the stack, or those of all. */
+  /** The name of the stack, or the names of all stacks. */
   readonly stack: string;
   /** The user has not given the name of the stack. */
   readonly isNameGuessed?: true;
@@ -140,7 +141,7 @@ export interface StackResult {
   readonly facts: readonly Fact[];
   readonly assumptions: readonly Assumption[];
   readonly assumed: readonly ImageAssumption[];
-  /** As every command has them. They include the two lists above. */
+  /** The caveats, in the form that all commands share. They include `assumptions` and `assumed`. */
   readonly caveats: readonly StackCaveat[];
   /** Descriptions of what was created for the stack: machines, networks, secrets. */
   readonly made: readonly string[];
@@ -150,7 +151,7 @@ export interface StackResult {
 export interface StackCaveat extends Caveat {
   /** Absent for what was not simulated, which is translated by its ID. */
   readonly message?: Message;
-  /** For its question. Not in the JSON. */
+  /** Used when the report asks the user to confirm the assumption. Not in the JSON. */
   readonly answer?: Assumption['answer'];
   /** What the user may deploy instead. Not in the JSON. */
   readonly alternatives?: SkippedStack['alternatives'];

@@ -62,7 +62,7 @@ export function externalsOf(
   }
   const subnets = new Map(stacks[0]?.subnets);
   const subnetOption = (name: string): string => (subnets.has(name) ? `--subnet ${subnets.get(name)} ` : '');
-  // Docker could give such a subnet to a network that is created earlier.
+  // Create networks with a fixed subnet first. Otherwise Docker could assign that subnet to another network.
   const hasSubnet = ({ kind, name }: SwarmObject): number => Number(kind === 'network' && subnets.has(name));
   missing.sort((a, b) => hasSubnet(b) - hasSubnet(a));
   return {

@@ -26,7 +26,8 @@ import { type Directories, deployLine, directoryLines, objectLines, pushLine, st
 import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
 
 /**
- * The services of a project as the managers store them, before any runs. Their programs are concluded from this.
+ * The services of a project as the managers store them, before any task runs. The simulated behaviour of each
+ * service (its program) is inferred from this description.
  * @throws StackRejection if docker rejects a stack
  */
 export async function describeServices(project: OpenProject): Promise<readonly StackService[]> {
@@ -39,8 +40,8 @@ export async function describeServices(project: OpenProject): Promise<readonly S
 }
 
 /**
- * Takes out the stacks that a manager rejects, so that the others get an answer.
- * @throws StackRejection if none is left
+ * Removes the stacks that a manager rejects, so that the other stacks can still be checked.
+ * @throws StackRejection if no stack is left
  */
 export async function withoutRejected(project: Project): Promise<Project> {
   const { skipped: before = [] } = project;
@@ -76,7 +77,7 @@ async function rejectionOf(
   project: OpenProject,
   { stack, before, error }: NonNullable<Deployment['rejected']>,
 ): Promise<StackRejection> {
-  // Each step of the search deploys them again, so it goes without the earlier stacks where it can.
+  // Each step of the search for the cause deploys again, so omit the earlier stacks where possible.
   const needed = before.filter((other) => neededFrom(stack, other) !== undefined);
   const isOwn = (await typeStacks(project, [...needed, stack])).rejected?.error === error;
   const search = searchCause(sourcesOf(stack), stack.contents, error);
@@ -88,7 +89,7 @@ async function rejectionOf(
   return new StackRejection(step.value, error, stack.unset);
 }
 
-/** A service gets no port at all while the ingress network is full. */
+/** Limits the wait for published ports, because a service gets none while the ingress network is full. */
 const allocationTimeout = second;
 
 /** `docker stack deploy` returns before the leader has published the ports of its last service. */
@@ -207,7 +208,7 @@ async function typeDeployment(
   return { session, terminals };
 }
 
-/** The plan of the session gets the lines that do the same. */
+/** Sets the simulated program of each service, and adds the equivalent commands to the session's history. */
 export function definePrograms(session: Session, services: readonly StackService[]): void {
   const { world, machines } = session.swarm;
   for (const service of services) {
@@ -217,7 +218,7 @@ export function definePrograms(session: Session, services: readonly StackService
   }
 }
 
-/** Docker writes its warnings to standard error too. */
+/** The error message without the warnings that Docker also writes to standard error. */
 function errorOf({ status, message = `exit status ${status}` }: CommandFailure): string {
   const lines = message
     .split('\n')

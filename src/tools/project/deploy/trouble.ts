@@ -1,13 +1,16 @@
-// The cause for which a service lacks tasks, as plain data that a trial can keep.
+// Summarizes why a service has fewer serving tasks than it should. The summary (`Trouble`) is plain data, so
+// the stack check can store it and report it after the simulation has moved on.
 
 import type { Loss, Obstacle } from '../../../lab/observe/cause/cause.ts';
 import { serviceCause } from '../../../lab/observe/cause/cause-of.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 
 export interface Trouble {
+  /** Why the next task does not serve, such as `no node`. */
   readonly obstacle?: Obstacle;
+  /** Why the previous task ended, such as `unhealthy`. Absent if there was none. */
   readonly loss?: Loss['kind'];
-  /** The error of the task that waits, or else of the one that has ended. Empty if neither has one. */
+  /** The error of the waiting task, or else of the previous task. Empty if neither has an error. */
   readonly error: string;
 }
 

@@ -1,5 +1,5 @@
-// Prepares the check of a stack file on an existing swarm: the file replaces the deployed services of its
-// stack.
+// Prepares the check of a stack file on a copy of the user's existing swarm. The file replaces the deployed
+// version of its stack, so that version is removed from the description of the swarm.
 
 import type { ApiObject, ClusterRequest, SwarmContent } from '../../../lab/setup/cluster.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
@@ -8,6 +8,7 @@ import { openStack, type StackFile } from './stack-file.ts';
 
 const stackLabel = 'com.docker.stack.namespace';
 
+/** Returns the file under the name of its deployed stack, and the swarm without that stack's services. */
 export function inSwarm(
   file: StackFile,
   cluster: ClusterRequest,
@@ -16,37 +17,42 @@ export function inSwarm(
   const services = content?.services ?? [];
   const keys = [...openStack(file).config.services.keys()];
   const stacks = [...new Set(services.map(stackOf))].filter((stack) => stack !== undefined);
-  const isIts = (stack: string): boolean =>
+  const hasFileService = (stack: string): boolean =>
     keys.some((key) => services.some(({ Name }) => Name === `${stack}_${key}`));
-  // The stack may be deployed under a name other than that of its file.
+  // If no deployed stack has the guessed name, use a stack that has one of the file's services.
   const stack =
-    !file.isNameGuessed || stacks.includes(file.stack) ? file.stack : (stacks.find(isIts) ?? file.stack);
-  const others = services.filter((service) => stackOf(service) !== stack);
-  const own = new Set(objectsOf(openStack({ ...file, stack })).own.map(({ name }) => name));
-  const { isNameGuessed, ...named } = file;
+    !file.isNameGuessed || stacks.includes(file.stack)
+      ? file.stack
+      : (stacks.find(hasFileService) ?? file.stack);
+  const otherServices = services.filter((service) => stackOf(service) !== stack);
+  const createdByStack = new Set(objectsOf(openStack({ ...file, stack })).own.map(({ name }) => name));
+  const { isNameGuessed, ...fileWithKnownName } = file;
   return {
-    file: { ...(stacks.includes(stack) ? named : file), stack },
+    file: { ...(stacks.includes(stack) ? fileWithKnownName : file), stack },
     cluster: {
       ...cluster,
       content: {
         ...content,
-        ...placementOf(others, content),
-        ...filesOf(others, own, content),
-        services: others,
+        ...remainingPlacement(otherServices, content),
+        ...remainingSecretsAndConfigs(otherServices, createdByStack, content),
+        services: otherServices,
       },
     },
   };
 }
 
-function placementOf(services: readonly ApiObject[], { placement }: SwarmContent = {}): SwarmContent {
+function remainingPlacement(services: readonly ApiObject[], { placement }: SwarmContent = {}): SwarmContent {
   const kept = Object.entries(placement ?? {}).filter(([name]) => services.some(({ Name }) => Name === name));
   return placement ? { placement: Object.fromEntries(kept) } : {};
 }
 
-/** Leaves out the stack's own secrets and configs, unless these services use them. Docker would refuse their new content. */
-function filesOf(
+/**
+ * The secrets and configs that stay in the swarm. Drops the ones that the stack file creates, because Docker
+ * would refuse to change their content, unless one of the remaining `services` uses them.
+ */
+function remainingSecretsAndConfigs(
   services: readonly ApiObject[],
-  own: ReadonlySet<string>,
+  createdByStack: ReadonlySet<string>,
   { secrets = [], configs = [] }: SwarmContent = {},
 ): SwarmContent {
   const containers = services
@@ -56,8 +62,8 @@ function filesOf(
     .flatMap(({ Secrets, Configs }) => [Secrets, Configs].flat())
     .flatMap((each) => (isRecord(each) ? [each.SecretName, each.ConfigName] : []));
   return {
-    secrets: secrets.filter((name) => used.includes(name) || !own.has(name)),
-    configs: configs.filter((name) => used.includes(name) || !own.has(name)),
+    secrets: secrets.filter((name) => used.includes(name) || !createdByStack.has(name)),
+    configs: configs.filter((name) => used.includes(name) || !createdByStack.has(name)),
   };
 }
 

@@ -71,7 +71,7 @@ export function isProject(file: string): boolean {
   return /^(?:"services"|'services'|services)\s*:/m.test(fileText(readFileSync(file)));
 }
 
-/** @throws ScenarioFailure if one of the options is given, for a file that is no stack file */
+/** Call it for a file that is not a stack file. @throws ScenarioFailure if a stack option is given */
 export function rejectStackOptions({ swarm, name, envFile }: StackOptions): void {
   if ((swarm ?? name ?? envFile) !== undefined)
     throw new ScenarioFailure(

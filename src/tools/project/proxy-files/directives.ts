@@ -1,5 +1,6 @@
-// Splits the files of nginx and Caddy into directives and blocks, and collects what is wrong or unclear in them.
-// A mistake does not cost the rest of the file, because the known part of a route is still tested.
+// The parser shared by the nginx and Caddy readers. It splits configuration files into directives and blocks,
+// and records two kinds of problem: errors at which the real proxy exits (`refuse`), and syntax that swarmlab
+// does not understand (`skip`). It continues after both, as the known part of a route is still tested.
 
 import { compare } from '../../../simulation/text/text.ts';
 import { type MountedTexts, notUnderstood, type Reading, type SettingsMistake, unreadFile } from './types.ts';
@@ -18,7 +19,7 @@ const syntaxes = {
     end: ';',
     token: /#.*|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[{};\n]|(?:\$\{\w+\}|\\.|[^\s{;])+/g,
   },
-  // A line goes on after a backslash, and a list of sites after a comma.
+  // A line continues after a backslash, and a list of site addresses continues after a comma.
   caddy: { end: '\n', token: /#.*|"(?:\\.|[^"\\])*"|`[^`]*`|\\\r?\n|\n|\S+/g },
 };
 
@@ -37,7 +38,7 @@ export class DirectiveReader {
     this.#texts = texts;
   }
 
-  /** The first thing that makes all routes unknown, and the first mistake at which the real proxy exits. */
+  /** The first reason why the routes are unknown, and the first error at which the real proxy exits. */
   get problems(): Pick<Reading, 'unread' | 'mistake'> {
     return {
       ...(this.#unread && { unread: this.#unread }),
@@ -45,12 +46,12 @@ export class DirectiveReader {
     };
   }
 
-  /** Makes all routes unknown. */
+  /** Records that a directive is not understood, which marks all routes of the proxy as unknown. */
   skip(directive: Directive | Pick<Directive, 'place'>): void {
     this.#unread ??= notUnderstood(directive);
   }
 
-  /** Notes a mistake. After something that was not understood, it may be none. */
+  /** Like `skip`, and also records an error, unless an earlier problem exists that could explain it. */
   refuse(kind: SettingsMistake['kind'], { place, name }: Pick<Directive, 'place' | 'name'>): void {
     if (this.#unread === undefined) this.#mistake = { kind, place, name };
     this.skip({ place });
@@ -74,9 +75,9 @@ export class DirectiveReader {
     return directives.flatMap((directive) => {
       if (directive.name !== name)
         return { ...directive, block: this.expand(directive.block, name, included) };
-      const found = this.#inclusions++ < maxSize ? included(directive.args) : undefined;
-      if (found === undefined || directive.hasBlock) this.skip(directive);
-      return this.expand(found ?? [], name, included);
+      const content = this.#inclusions++ < maxSize ? included(directive.args) : undefined;
+      if (content === undefined || directive.hasBlock) this.skip(directive);
+      return this.expand(content ?? [], name, included);
     });
   }
 
@@ -86,7 +87,7 @@ export class DirectiveReader {
     const { end, token } = syntaxes[this.#syntax];
     const isCaddy = this.#syntax === 'caddy';
     const top: Directive[] = [];
-    const open = [top];
+    const openBlocks = [top];
     const words: string[] = [];
     let [line, start] = [1, ''];
     const refuse = (): void => this.refuse('syntax', { place: `${path}:${line}`, name: '' });
@@ -95,28 +96,28 @@ export class DirectiveReader {
     const tokens = Array.from(`${text ?? ''}\n`.matchAll(token), ([word]) => word);
     for (const [index, word] of tokens.entries()) {
       if (words.length === 0) start = `${path}:${line}`;
-      const goesOn = isCaddy && open.length === 1 && words.at(-1)?.endsWith(',') === true;
-      if (word === '{' || (word === end && words.length > 0 && !goesOn)) {
+      const continuesLine = isCaddy && openBlocks.length === 1 && words.at(-1)?.endsWith(',') === true;
+      if (word === '{' || (word === end && words.length > 0 && !continuesLine)) {
         const [name = '', ...args] = words.splice(0);
         const block: Directive[] = [];
-        open.at(-1)?.push({ name, args, block, hasBlock: word === '{', place: start });
-        if (word === '{' && open.length < maxSize) open.push(block);
-        // Caddy takes some blocks on one line, and refuses others.
+        openBlocks.at(-1)?.push({ name, args, block, hasBlock: word === '{', place: start });
+        if (word === '{' && openBlocks.length < maxSize) openBlocks.push(block);
+        // Caddy accepts some one-line blocks and rejects others, so the outcome is unknown.
         if (isCaddy && word === '{' && !/^[#\n]/.test(tokens[index + 1] ?? '')) this.skip({ place: start });
       } else if (word === '}') {
         if (isCaddy && words.length > 0) this.skip({ place: start });
-        else if (words.length > 0 || open.length === 1) refuse();
+        else if (words.length > 0 || openBlocks.length === 1) refuse();
         words.length = 0;
-        if (open.length > 1) open.pop();
+        if (openBlocks.length > 1) openBlocks.pop();
       } else if (word === ';' && !isCaddy) refuse();
       else if (isCaddy && word.startsWith('<<')) this.skip({ place: start });
       else if (!/^(?:#|\\?\r?\n)/.test(word)) words.push(word.replace(/^(["'`])(.*)\1$/s, '$2'));
       line += word.split('\n').length - 1;
     }
     line = (text ?? '').trimEnd().split('\n').length;
-    // Caddy closes some blocks at the end of a file.
-    if (isCaddy && open.length > 1) this.skip({ place: `${path}:${line}` });
-    else if (words.length > 0 || open.length > 1) refuse();
+    // Caddy accepts some unclosed blocks at the end of a file, so the outcome is unknown.
+    if (isCaddy && openBlocks.length > 1) this.skip({ place: `${path}:${line}` });
+    else if (words.length > 0 || openBlocks.length > 1) refuse();
     return top;
   }
 }
@@ -125,12 +126,15 @@ export function named(directives: readonly Directive[], name: string): readonly 
   return directives.filter((each) => each.name === name);
 }
 
-/** With all that their blocks contain. */
+/** The directives, and all directives nested in their blocks. */
 export function descendants(directives: readonly Directive[]): readonly Directive[] {
   return directives.flatMap((each) => [each, ...descendants(each.block)]);
 }
 
-/** The host of `http://app:8000/x` or `app:9000`; `localhost` for the container itself. Undefined if it is computed. */
+/**
+ * The host of `http://app:8000/x` or `app:9000`, or `localhost` for the proxy's own container. Undefined if
+ * the host is computed at run time.
+ */
 export function upstreamHost(target: string): string | undefined {
   if (/^(?:\w+:\/\/)?(?:unix[:/]|127\.|:\d)/.test(target)) return 'localhost';
   return /^([\w.-]+)(?:$|[:/]|\$(?:request_)?uri)/.exec(target.replace(/^\w+:\/\/(?:[^/]*@)?/, ''))?.[1];

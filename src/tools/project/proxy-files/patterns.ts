@@ -1,16 +1,17 @@
-// Turns a regular expression of a settings file into a match for paths.
+// Converts the regular expression of an nginx location into a path match for the simulated proxy.
 
 import { isSafePattern } from '../../../lab/setup/routes.ts';
 import type { PathMatch } from '../../../simulation/model/proxy/table.ts';
 
-/** What means the same in PCRE and in JavaScript. */
+/** Matches a pattern whose escapes and groups mean the same in PCRE and in JavaScript. */
 const portable = /^(?:\\[^\dA-Za-z\s]|\\[dwsDWS]|\(\?(?:[:!=]|P?<\w+>)|\((?![?*])|[^\\(\s])*$/;
-/** Possessive quantifiers and POSIX classes are only PCRE's. */
-const foreign = /[*+?}]\+|\[:/;
+/** Possessive quantifiers and POSIX classes, which JavaScript lacks. */
+const pcreOnly = /[*+?}]\+|\[:/;
 
 /**
- * A pattern that cannot be evaluated gives a vague match: all paths that start as the pattern does.
- * @param prefix limits the match
+ * If JavaScript cannot evaluate the pattern faithfully and safely, the result has `isVague` and matches too
+ * much: every path with the pattern's literal start. For example, `^/api/(v\d)+` becomes the prefix `/api/`.
+ * @param prefix only paths with this prefix reach the pattern
  * @returns undefined if no path with that prefix can match
  */
 export function matchOfPattern(
@@ -23,7 +24,7 @@ export function matchOfPattern(
   const [shorter = '', path = ''] = [prefix, start].sort((a, b) => a.length - b.length);
   if (!path.toLowerCase().startsWith(shorter.toLowerCase())) return undefined;
   const pattern = text.replace(/\(\?P?<\w+>/g, '(');
-  const isVague = !portable.test(text) || foreign.test(text) || !isSafePattern(pattern);
+  const isVague = !portable.test(text) || pcreOnly.test(text) || !isSafePattern(pattern);
   return {
     path: isVague ? path : prefix,
     isPrefix: true,
@@ -33,7 +34,7 @@ export function matchOfPattern(
   };
 }
 
-/** Paths that a pattern of this kind often matches, to name its route in a report. */
+/** Guesses paths that the pattern may match. A report shows the route under one of these paths. */
 export function samplePaths(pattern: string): readonly string[] {
   const [, start = ''] = /^\^?\(?(\/\(?[\w/-]*)/.exec(pattern) ?? [];
   const literal = start.replace('(', '');

@@ -1,4 +1,5 @@
-// Reads the files that the proxies of a project mount, or copy into their images.
+// Finds the configuration files that each proxy of a project mounts or copies into its image, and passes them
+// to the reader for nginx, Caddy or Traefik. The project loader keeps only the result (see types.ts).
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
@@ -20,7 +21,7 @@ import { type MountedTexts, type ProxyFiles, type ReaderInput, type Reading, unr
 
 const maxBytes = 1_000_000;
 
-/** By the key of each service. */
+/** Returns an entry for each proxy with configuration files, under the service's name in the stack file. */
 export function readProxyFiles(
   mounted: MountedFiles,
   stack: OpenStack,
@@ -39,8 +40,8 @@ export function readProxyFiles(
     if (mounts.length + builtIn.length === 0) return [];
     const texts = mounts.flatMap(({ source, file, target }): readonly Entry[] => {
       if (source === '/dev/null') return [[target, '']];
-      const found = file === undefined ? [] : textsAt(mounted.tree, file.path, target, format);
-      return found.length > 0 ? found : [[target, undefined]];
+      const entries = file === undefined ? [] : textsAt(mounted.tree, file.path, target, format);
+      return entries.length > 0 ? entries : [[target, undefined]];
     });
     const copies = mounts.flatMap(({ source, file }) =>
       file?.original ? [[source, file.original] as const] : [],
@@ -48,8 +49,8 @@ export function readProxyFiles(
     const isOfficial = officialImage.test(image) && !new Map(stack.builds).has(image);
     const input = inputOf(new Map([...builtIn, ...texts]), service, isOfficial);
     const { mistake, ...files } = parse(format, input, targets, all);
-    const isCertain = isOfficial && copies.length === 0 && startsAsItsImage(service, format, targets);
-    const target = isCertain && mistake && mountWith(mistake.place, mounts);
+    const isCertain = isOfficial && copies.length === 0 && hasDefaultStartup(service, format, targets);
+    const target = isCertain && mistake && mountContaining(mistake.place, mounts);
     const refusal = target && mistake && { ...mistake, target };
     return [[key, { ...files, ...(refusal && { refusal }), ...(copies.length > 0 && { copies }) }] as const];
   });
@@ -58,16 +59,19 @@ export function readProxyFiles(
 const officialImage = /^(?:docker\.io\/)?(?:library\/)?(?:nginx|caddy|traefik)(?:[:@]|$)/;
 
 /** Whether nothing can change the files before the proxy reads them, and all its variables are known. */
-function startsAsItsImage(service: Mapping, format: Format, targets: readonly string[]): boolean {
+function hasDefaultStartup(service: Mapping, format: Format, targets: readonly string[]): boolean {
   const hasCommand = stringsAt(service, 'command').length > 0 && format !== 'traefik';
   const hasUnknownValue = pairsAt(service, 'environment').some(([, value]) => value === placeholder);
   const isScripted = targets.some((target) => target.startsWith('/docker-entrypoint'));
-  const hasOwn = ['entrypoint', 'env_file'].some((key) => stringsAt(service, key).length > 0);
-  return !hasCommand && !hasUnknownValue && !isScripted && !hasOwn;
+  const hasEntrypointOrEnvFile = ['entrypoint', 'env_file'].some((key) => stringsAt(service, key).length > 0);
+  return !hasCommand && !hasUnknownValue && !isScripted && !hasEntrypointOrEnvFile;
 }
 
-/** Undefined for a file that a template gives, because its variables may come from elsewhere. */
-function mountWith(place: string, mounts: readonly Mount[]): string | undefined {
+/**
+ * The target of the mount that contains `place`. Undefined for a file that is generated from a template: its
+ * variables may be set elsewhere, so an error in it is not certain.
+ */
+function mountContaining(place: string, mounts: readonly Mount[]): string | undefined {
   return mounts.find(({ target }) => isIn(place.replace(/:\d+$/, ''), target))?.target;
 }
 
@@ -103,7 +107,10 @@ function mountsOf(service: Mapping, { config }: OpenStack, mounted: MountedFiles
 
 type Entry = readonly [target: string, text: string | undefined];
 
-/** Those of a web server count only if they pass requests on. */
+/**
+ * The files that the Dockerfile copies into the image. Except for Traefik, they are ignored unless they
+ * forward requests. If a Dockerfile command may edit one of them, all are returned without their text.
+ */
 function builtInTexts(tree: FileTree, stack: OpenStack, image: string, format: Format): readonly Entry[] {
   const files = copiedFiles(tree, stack, image);
   const texts = files.flatMap(({ path, target }) => textsAt(tree, path, target, format));
@@ -133,7 +140,7 @@ function textsAt(
 }
 
 function inputOf(texts: MountedTexts, service: Mapping, isOfficial: boolean): ReaderInput {
-  // Two unset variables must not name one site.
+  // Give each unset variable a placeholder of its own, so that two of them do not produce the same site name.
   const env = new Map(
     pairsAt(service, 'environment').map(([name, value]) => [
       name,
@@ -159,7 +166,7 @@ function parse(
     case 'traefik':
       return readTraefik(texts, { argv, env: [...env].map((pair) => pair.join('=')) });
     case 'other':
-      return namedHosts(texts, all);
+      return mentionedServices(texts, all);
   }
 }
 
@@ -167,8 +174,11 @@ function parse(
 const hostMention =
   /:\/\/(?:[^\s/@]*@)?([\w.-]+)|(?<![\w.-])([\w.-]+):\d|(?:host|address)"?\s*[:=][ "']*([\w.-]+)(?![\w.-]*:\/)/gi;
 
-/** Only the names of services are kept, so no other word of the files can leave. */
-function namedHosts(texts: MountedTexts, all: readonly OpenStack[]): ProxyFiles {
+/**
+ * For a proxy without a reader: finds the services that its files mention as hosts. Only service names are
+ * returned, so that no secret in the files can leak.
+ */
+function mentionedServices(texts: MountedTexts, all: readonly OpenStack[]): ProxyFiles {
   const names = all.flatMap(({ stack, config }) =>
     [...config.services.keys()].flatMap((key) => [key, `${stack}_${key}`]),
   );

@@ -1,10 +1,10 @@
-// The keys of Traefik's main file, since version 2 (traefik: pkg/config/static). Traefik ignores an unknown key at the
-// top, and exits at any other.
+// The valid keys of Traefik's static configuration file, since version 2 (traefik: pkg/config/static).
+// Traefik ignores an unknown top-level key, but exits if a nested key is unknown.
 
 const provider = `allowemptyservices constraints defaultrule endpoint exposedbydefault httpclienttimeout network
   password tls usebindportip username watch`;
 
-/** The keys below each key. `*` stands for a name of the user's. The keys below any other key are not checked. */
+/** The valid children of each key. `*` is a name that the user chooses. Unlisted parents are not checked. */
 const keysByParent: Readonly<Record<string, string>> = {
   providers: `consul consulcatalog docker ecs etcd file http knative kubernetescrd kubernetesgateway kubernetesingress
     kubernetesingressnginx marathon nomad plugin precedence providersthrottleduration rancher redis rest swarm zookeeper`,
@@ -33,7 +33,7 @@ const keysByParent: Readonly<Record<string, string>> = {
 };
 
 /**
- * The first key that the table lacks, and the keys that may stand in its place.
+ * Returns the first unknown key, and the keys that are valid at its position.
  * @param settings as `KEY=VALUE`, in lower case
  */
 export function findUnknownKey(

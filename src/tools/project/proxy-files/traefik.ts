@@ -1,4 +1,5 @@
-// The settings about routes in Traefik's main file, and in those of its file provider (traefik: pkg/cli/loader_file.go).
+// Reads the routing settings from Traefik's main (static) configuration file, and from the files of its file
+// provider (traefik: pkg/cli/loader_file.go).
 
 import { parse as parseToml, TomlError } from 'smol-toml';
 import { parse as parseYaml, YAMLParseError } from 'yaml';
@@ -10,12 +11,14 @@ import { isIn } from '../services/storage.ts';
 import { findUnknownKey } from './traefik-keys.ts';
 import { isMisspelling, type MountedTexts, type Reading } from './types.ts';
 
-/** `/root/.traefik` is that of version 1, and `/root/.config` that of later versions. */
+/** Where Traefik looks for its main file. Version 1 uses `/root/.traefik`, and later ones `/root/.config`. */
 const usualPaths = ['/etc/traefik', '/root/.config', '/root/.traefik', ''].flatMap((folder) =>
   ['toml', 'yaml', 'yml'].map((extension) => `${folder}/traefik.${extension}`),
 );
 
-/** The part of a setting that the first matching pattern covers is kept. Anything else may be a secret. */
+/**
+ * Of each setting, only the text that the first matching pattern covers is kept. The rest may be a secret.
+ */
 const mainParts = [
   /^providers\.(?:docker|swarm)(?:\.(?:swarmmode|\w*refreshseconds|exposedbydefault|network|constraints|watch|endpoint))?=.*/,
   /^providers\.(?:docker|swarm)\.defaultrule/,
@@ -25,7 +28,7 @@ const mainParts = [
   /^entrypoints\.[^.]+\.http\.tls/,
   /^core\.defaultrulesyntax=.*/,
   /^unread/,
-  // Those of version 1.
+  // The settings of Traefik 1.
   /^docker(?:\.(?:swarmmode|swarmmoderefreshseconds|exposedbydefault|network|constraints|watch|endpoint|domain))?=.*/,
   /^(?:defaultentrypoints|constraints|entrypoints\.[^.]+\.redirect\.entrypoint)=.*/,
   /^(?:entrypoints\.[^.]+\.(?:tls|auth\.forward)|docker|consul|etcd|zookeeper)\b/,
@@ -99,7 +102,7 @@ function lineOf(error: unknown): number | undefined {
   return error instanceof YAMLParseError ? error.linePos?.[0].line : undefined;
 }
 
-/** As `KEY=VALUE`. Only the names of definitions keep their case. */
+/** Flattens nested settings to `a.b.c=VALUE`. Keys become lower case, except the names of definitions. */
 function flattened(value: unknown, key: string): readonly string[] {
   if (Array.isArray(value)) return [`${key}=${value.filter((item) => typeof item === 'string')}`];
   if (!isRecord(value)) return [`${key}=${value ?? true}`];

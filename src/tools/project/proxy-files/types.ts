@@ -1,4 +1,8 @@
-// What the mounted settings of a proxy say about routes. The files may hold secrets, so only this leaves the loader.
+// The types shared by the readers of proxy configuration files (nginx, Caddy, Traefik). The files may hold
+// secrets, so only the routing facts in `ProxyFiles` leave the loader.
+//
+// The readers do not model every directive. A route with a `doubt`, and every route of a proxy with `unread`,
+// is reported as unknown. Both fields hold a clause that the report prints as the reason.
 
 import { editDistance } from '../../../lab/base/validate.ts';
 import type { FixedRoute } from '../../../simulation/model/proxy/types.ts';
@@ -8,23 +12,27 @@ export interface ProxyFiles {
   readonly settings?: readonly string[];
   /** The first route that matches a request applies. */
   readonly routes?: readonly FileRoute[];
-  /** The hosts that it needs for every request, as far as is known. */
+  /** The hosts that the proxy needs for every request, as far as is known. */
   readonly hosts?: readonly string[];
-  /** The hosts that it looks up once, when it starts. It exits if one does not resolve. */
+  /** The hosts that the proxy resolves once, at startup. It exits if one of them does not resolve. */
   readonly staticHosts?: readonly string[];
-  /** The paths on the machine that are taken to be copies of files of the project. */
+  /** Mount sources on the machine, each with the project file that it is assumed to be a copy of. */
   readonly copies?: readonly (readonly [source: string, path: string])[];
-  /** Why none of its routes is certain, as a clause. It quotes no value. */
+  /** Why all routes of the proxy are uncertain. It quotes no value from the files. */
   readonly unread?: string;
-  /** Set if the real proxy certainly exits at these files. `target` is that of the mount with the mistake. */
+  /**
+   * Set if the real proxy is certain to reject these files and exit. `target` is the mount with the error.
+   */
   readonly refusal?: SettingsMistake & { readonly target: string };
 }
 
-/** Its address has the port in the container. */
+/**
+ * A route from a configuration file. The port of its address is the container port, not the published one.
+ */
 export interface FileRoute extends Omit<FixedRoute, 'service' | 'order' | 'port' | 'isUnknown'> {
-  /** Any of them can answer. Empty if the proxy does. */
+  /** The upstream hosts, any of which can answer. Empty if the proxy answers the request itself. */
   readonly hosts: readonly string[];
-  /** Why the real proxy may answer otherwise, as a clause. */
+  /** Why the real proxy may answer differently. */
   readonly doubt?: string;
 }
 
@@ -35,11 +43,13 @@ export interface SettingsMistake {
   readonly kind: 'syntax' | 'unknown' | 'misplaced' | 'arguments' | 'duplicate' | 'undefined';
   /** Such as `/etc/nginx/nginx.conf:12`. */
   readonly place: string;
-  /** Of the directive or key. Empty for a mistake of syntax. */
+  /** The name of the directive or key. Empty for a syntax error. */
   readonly name: string;
 }
 
-/** What a reader has found. Whether its mistake is certain also depends on how the proxy is started. */
+/**
+ * The result of a reader. read.ts turns `mistake` into a `refusal` if the proxy is sure to see these files.
+ */
 export interface Reading extends Omit<ProxyFiles, 'refusal' | 'copies'> {
   readonly mistake?: SettingsMistake;
 }
@@ -60,7 +70,9 @@ export function unreadFile(path: string): string {
   return `its settings in ${path} were not read`;
 }
 
-/** Only a plain word is quoted, because any other may be a secret. */
+/**
+ * The reason for a directive that is not modelled. Quotes only a plain name, as other text may be a secret.
+ */
 export function notUnderstood({
   place,
   name = '',
@@ -71,7 +83,10 @@ export function notUnderstood({
   return `${/^[a-z_]{2,30}$/.test(name) ? `${name} at ` : ''}${place} is not understood`;
 }
 
-/** Whether a name is one edit away from a known name. No real directive that the tables lack is that close. */
+/**
+ * Whether a name is one edit away from a known name. Such a name is certainly a typo, because no real
+ * directive that is missing from the tables is that close to a listed one.
+ */
 export function isMisspelling(name: string, known: Iterable<string>): boolean {
   return name.length > 4 && [...known].some((each) => editDistance(name, each) === 1);
 }

@@ -1,4 +1,5 @@
-// The addresses of a project, each with its route. Every report leads with them.
+// Lists the addresses (URLs and published ports) of a project, each with its route: the services that a
+// request to it needs. Every report starts with these addresses.
 
 import type { RouteFacts } from '../../../lab/observe/addresses.ts';
 import { formatWebAddress, isWebAddress } from '../../../simulation/model/networking/web-address.ts';
@@ -17,13 +18,13 @@ export interface ProjectAddress {
   readonly service: string;
   /** The port is in host mode, so only the machines with a task of `entry` answer. */
   readonly isHostMode?: true;
-  /** No recording of its proxy supports its times. */
+  /** The outage times are estimates, because no recording of the real proxy confirms them. */
   readonly hasEstimatedTimes?: true;
   /** All services that a request needs, in that order. */
   readonly route: readonly RouteStop[];
-  /** Those of them that the proxy needs for it: to allow a request, or for the labels of a middleware. */
+  /** The services on the route that authorize requests, or whose labels define a middleware. */
   readonly helpers?: readonly string[];
-  /** A folder of the proxy that was not read. A main file in it would replace the flags that give the route. */
+  /** An unread folder of the proxy. A main settings file in it would override the flags of this route. */
   readonly unreadFolder?: string;
   /** Set if the route cannot be followed to its end: the last known service, and why. */
   readonly unknown?: { readonly behind: string; readonly reason: string };
@@ -31,7 +32,7 @@ export interface ProjectAddress {
 
 export interface RouteStop extends Pick<StackService, 'name' | 'key' | 'fullName' | 'replicas'> {
   readonly needs: readonly ServiceNeed[];
-  /** It is a proxy with a mount for data. It gets new certificates if it loses those. */
+  /** The service is a proxy with a data mount. If it loses that data, it just gets new certificates. */
   readonly keepsCertificates?: true;
   /** The single hosts from which it mounts its data over NFS or CIFS. */
   readonly fileServers?: readonly string[];
@@ -121,7 +122,7 @@ function hasEstimatedTimes(all: readonly StackService[], entry: string): boolean
   return product !== undefined && products[product].hasEstimatedTimes === true;
 }
 
-/** The services whose data is that of the address. */
+/** The services whose data counts for the address. A proxy that only forwards requests is left out. */
 export function dataStops({ route, service }: ProjectAddress): readonly RouteStop[] {
   return route.filter(({ name, keepsCertificates }) => name === service || !keepsCertificates);
 }
@@ -131,17 +132,22 @@ function isInHostMode(all: readonly StackService[], entry: string, port: number)
   return ports.some(({ publishedPort, publishMode }) => publishedPort === port && publishMode === 'host');
 }
 
-/** Whether it is only a published port of a service that needs no other. What is measured of that service covers it. */
+/**
+ * Whether the address is just the port of a service without dependencies, so measuring the service covers it.
+ */
 export function isPlainPort({ address, service, port, route }: ProjectAddress): boolean {
   return route.length === 1 && address === `${service}:${port}`;
 }
 
-/** The end of a condition that swarmlab states about it. An unknown route fails only what the user has stated. */
+/**
+ * The suffix for a generated property of the address: ` if routed` tests only the known part of a route. Only
+ * the user's own properties are left untested by an unknown route.
+ */
 export function ifRouted({ address, unknown }: ProjectAddress): string {
   return unknown !== undefined && isWebAddress(address) ? ' if routed' : '';
 }
 
-/** The file servers without which it is down, each with the service that needs it. */
+/** The file servers that the address cannot work without, each with the service that mounts from it. */
 export function fileServersOn(
   address: ProjectAddress,
 ): readonly { readonly server: string; readonly hop: string }[] {
@@ -150,7 +156,7 @@ export function fileServersOn(
     .flatMap(({ name: hop, fileServers = [] }) => fileServers.map((server) => ({ server, hop })));
 }
 
-/** The services on its route for which no other can stand in. */
+/** The services on the route that have no alternative. */
 export function indispensable({ entry, service, route, helpers = [] }: ProjectAddress): readonly string[] {
   const needsOf = (name: string) =>
     route.find((each) => each.name === name)?.needs.filter(({ services }) => services.length === 1);

@@ -1,17 +1,17 @@
-// What a command has found out about an address, and the table in which every report shows it.
+// The result of a check for each address (availability and data loss), and the table that reports print.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { serviceCalled } from '../services/names.ts';
 import { fileServersOn, type ProjectAddress } from './addresses.ts';
 
-/** An address in one run. */
+/** What happened to one address in one run. */
 export interface Episode {
   /** It did not come back, or not in time. */
   readonly isDown: boolean;
   /** For how long requests failed. */
   readonly seconds: number;
-  /** The service at which they broke. */
+  /** The service at which the requests failed. */
   readonly hop?: string | undefined;
   /** What failed, such as a machine. */
   readonly machine?: string | undefined;
@@ -20,12 +20,12 @@ export interface Episode {
   readonly isStuck?: boolean;
 }
 
-/** The worst of some runs. Part of the JSON of the stack check. */
+/** The worst outcome of several runs. Part of the JSON of the stack check. */
 export type Availability =
   | { readonly state: 'not tested' }
-  /** Nothing keeps it down as far as its route is known. `failsFor` is only about that part. */
+  /** The known part of the route recovers. `failsFor` covers only that part. */
   | { readonly state: 'unknown'; readonly behind: string; readonly failsFor: number }
-  /** `sentNoRequests`: the time is that in which its service had no running task. `neverEnds`: the deploy is stuck. */
+  /** `sentNoRequests`: `failsFor` is the time without a running task. `neverEnds`: the deploy is stuck. */
   | {
       readonly state: 'up';
       readonly failsFor: number;
@@ -41,11 +41,13 @@ export type Availability =
 export interface Breakage {
   readonly hop: string;
   readonly with: readonly string[];
-  /** Set if swarmlab has invented those names. `label` is the label or role that the hop's constraint asks for. */
+  /**
+   * Set if swarmlab invented the machine names in `with`. `label`: the label or role that the hop requires.
+   */
   readonly machine?: { readonly label?: string };
 }
 
-/** A guess without which a cell would have a better answer, or another. */
+/** An assumption behind a table cell. If it is wrong, the cell's result is better or different. */
 export interface CellCondition<Message = unknown> {
   readonly column: 'faults' | 'deploy' | 'data';
   /** As a clause. */
@@ -58,7 +60,7 @@ export interface AddressAnswer<Message = unknown> extends ProjectAddress {
   readonly faults: Availability;
   /** When its service gets a new image. Only the stack check tries that. */
   readonly deploy?: Availability;
-  /** The services on its route that lose data. Absent if the data of none was watched, or is only at risk. */
+  /** The services on the route that lose data. Absent if no data was watched, or data is only at risk. */
   readonly dataLost?: readonly string[];
   readonly conditions?: readonly CellCondition<Message>[];
 }
@@ -131,17 +133,18 @@ function dataText({ dataLost, unknown }: AddressAnswer, catalogue: Catalogue): s
   return dataLost === undefined ? '-' : catalogue.dataKept();
 }
 
-/** A client that uses a port in host mode of the lost machine gets no answer, and has to find another machine. */
+/** Adds "on other machines" for a host-mode port, because clients of the lost machine get no answer. */
 function faultsText(answer: AddressAnswer, catalogue: Catalogue): string {
   const { faults, isHostMode, entry, service } = answer;
   const text = availabilityText(answer, faults, false, catalogue);
   if (!isHostMode || faults.state !== 'up' || faults.sentNoRequests) return text;
-  // Behind a proxy, a time is that of the service which moves.
+  // Behind a proxy, an outage is the time that the backend takes to move, so it needs no such remark.
   return entry === service || faults.failsFor === 0 ? catalogue.onOtherMachines(text) : text;
 }
 
 /**
- * The lines below the table: its file servers and shared paths, and whether a time is about a program that calls another.
+ * The notes below the table: file servers, shared paths, and a warning that a service with dependencies may
+ * take longer to recover than the table says.
  * @internal
  */
 export function tableNotes(

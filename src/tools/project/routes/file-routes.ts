@@ -1,4 +1,6 @@
-// The addresses and needs of a proxy that takes its routes from files.
+// Maps the routes in the configuration files of a proxy (see ../proxy-files) to the services of the project.
+// The result has the routes for the simulated proxy, the sites (the addresses that a report lists), and the
+// needs (the services that the proxy depends on). Traefik is handled by proxies.ts instead.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { type Site, shareNetwork, tcpPortsOf } from '../../../lab/observe/addresses.ts';
@@ -15,14 +17,14 @@ import type { ServiceNeed } from './needs.ts';
 
 export interface FileRouting {
   readonly server: ServerName | undefined;
-  /** For the simulated proxy. Services have the names of reports. */
+  /** The routes for the simulated proxy. They refer to services by `StackService.name`. */
   readonly routes: readonly FixedRoute[];
   readonly sites: readonly Site[];
-  /** For the requests that name none of its sites, such as those from another proxy. */
+  /** The proxy's dependencies for requests that are not for one of its sites, such as from another proxy. */
   readonly needs: readonly ServiceNeed[];
   /** As `lab program --resolves-once` takes them. */
   readonly resolvesOnce: readonly string[];
-  /** Why it is not known where it sends such requests, as a clause. */
+  /** Why the destination of those requests is unknown, as a clause for the report. */
   readonly unknown: string | undefined;
 }
 
@@ -34,7 +36,7 @@ interface Upstream extends FileRoute {
   readonly unknown: string | undefined;
 }
 
-/** Undefined for any other service. */
+/** Returns undefined unless the service is a long-running proxy that takes its routes from files. */
 export function fileRoutingOf(proxy: StackService, all: readonly StackService[]): FileRouting | undefined {
   const format = formatOf(proxy.image, proxy.profile);
   if (format === undefined || format === 'traefik' || !isLongRunning(proxy)) return undefined;
@@ -42,13 +44,13 @@ export function fileRoutingOf(proxy: StackService, all: readonly StackService[])
   const mounted = [...mounts, ...configs, ...secrets].find(({ target }) => mayHaveRoutes(format, target));
   const files = proxy.proxyFiles ?? { ...(mounted && { unread: unreadFile(mounted.target) }) };
   const { routes = [], hosts = [], staticHosts = [] } = files;
-  // nginx exits at a name that does not resolve. One with a dot may be a host outside the swarm.
+  // nginx exits if a name does not resolve. Skip names with a dot, which may be hosts outside the swarm.
   const missing = staticHosts.find(
     (host) => !/\.|^localhost$/.test(host) && servicesAt(host, proxy, all).length === 0,
   );
   const unread =
     files.unread ??
-    (missing && `${isForeign(missing)}, and nginx exits at a name that does not resolve`) ??
+    (missing && `${notAServiceText(missing)}, and nginx exits at a name that does not resolve`) ??
     (routes.length === 0 ? whyBuiltIn(proxy, all) : undefined);
   const upstreams = routes.map((route, index) => upstreamOf(route, index + 1, proxy, all));
   const { published, sites } = publishedRoutes(upstreams, proxy, files.refusal ? undefined : unread);
@@ -63,7 +65,7 @@ export function fileRoutingOf(proxy: StackService, all: readonly StackService[])
       ({ fullName }) => (host.startsWith('tasks.') ? 'tasks.' : '') + fullName,
     ),
   );
-  const isDeaf = routes.length > 0 && tcpPortsOf(proxy.spec).length > 0 && sites.length === 0;
+  const hasNoPublishedSite = routes.length > 0 && tcpPortsOf(proxy.spec).length > 0 && sites.length === 0;
   return {
     server: format === 'other' ? undefined : format,
     routes: sites.length === 0 ? [] : published,
@@ -77,7 +79,7 @@ export function fileRoutingOf(proxy: StackService, all: readonly StackService[])
     unknown: files.refusal
       ? undefined
       : (unread ??
-        (isDeaf ? 'its settings have no site on a published port' : undefined) ??
+        (hasNoPublishedSite ? 'its settings have no site on a published port' : undefined) ??
         needed
           .map(
             (each) =>
@@ -89,29 +91,35 @@ export function fileRoutingOf(proxy: StackService, all: readonly StackService[])
   };
 }
 
-function isForeign(host: string): string {
+function notAServiceText(host: string): string {
   return `${host} is no service on its networks`;
 }
 
-/** Requests without a site are simulated as calls to the proxy's needs, which is wrong for these routes. */
+/**
+ * A request that is not for a site is simulated as a plain call to the proxy's dependencies. Returns why that
+ * may be wrong for this route: it has a doubt, or answers with a fixed status instead of calling its hosts.
+ */
 function whyNotPassed({ hosts, doubt, status }: Upstream): string | undefined {
   if (hosts.length === 0) return status === undefined ? doubt : undefined;
   return doubt ?? (status === undefined ? undefined : `it answers with status ${status}`);
 }
 
-/** An image of one's own may have any settings. They matter if there is a service that it could call. */
+/**
+ * Returns a reason if the proxy may have routes that no file shows, as a custom image may. Such routes matter
+ * only if the proxy shares a network with a service that it could call.
+ */
 function whyBuiltIn(
   { image, profile, spec }: StackService,
   all: readonly StackService[],
 ): string | undefined {
   const isBuilt = profile.isRebuilt || profile.stated.base !== undefined;
-  const isOwn = isBuilt && (profile.kind === 'nginx' || profile.kind === 'caddy');
-  const mayPass = isOwn || isGateway(image) || spec.task.container.args.includes('reverse-proxy');
+  const isCustomServer = isBuilt && (profile.kind === 'nginx' || profile.kind === 'caddy');
+  const mayPass = isCustomServer || isGateway(image) || spec.task.container.args.includes('reverse-proxy');
   const hasNeighbour = all.some((other) => other.spec !== spec && shareNetwork(spec, other.spec));
   return mayPass && hasNeighbour ? 'its routes are in no file of the project' : undefined;
 }
 
-/** Only the requests to sites are simulated with the addresses from its start. */
+/** Returns a reason if the proxy keeps the task IPs from its startup, which is simulated only for sites. */
 function whyStale({ services }: Upstream, resolvesOnce: readonly string[]): string | undefined {
   const service = services.find((each) => keepsTaskAddresses(resolvesOnce, each));
   return service && `it keeps the addresses that the tasks of ${service.name} have at its start`;
@@ -127,17 +135,17 @@ export function keepsTaskAddresses(
   );
 }
 
-/** The service that a host name stands for, if there is one. Those of the proxy's own stack come first. */
+/** The service that a host name resolves to, as a list of at most one. The proxy's own stack is preferred. */
 function servicesAt(
   host: string,
   proxy: StackService,
   all: readonly StackService[],
 ): readonly StackService[] {
-  const others = all.filter((other) => other !== proxy).map(({ spec }) => spec);
-  const own = others.filter((spec) => stackOf(spec) === stackOf(proxy.spec));
-  const near = [...own, ...others].filter((spec) => shareNetwork(spec, proxy.spec));
-  const found = serviceAtHost(host, [...near, ...own]);
-  return all.filter(({ spec }) => spec === found);
+  const otherSpecs = all.filter((other) => other !== proxy).map(({ spec }) => spec);
+  const sameStack = otherSpecs.filter((spec) => stackOf(spec) === stackOf(proxy.spec));
+  const reachable = [...sameStack, ...otherSpecs].filter((spec) => shareNetwork(spec, proxy.spec));
+  const resolved = serviceAtHost(host, [...reachable, ...sameStack]);
+  return all.filter(({ spec }) => spec === resolved);
 }
 
 function upstreamOf(
@@ -149,18 +157,22 @@ function upstreamOf(
   const hosts = route.hosts.filter((host) => host !== 'localhost');
   const foreign = hosts.find((host) => servicesAt(host, proxy, all).length === 0);
   const services = foreign === undefined ? hosts.flatMap((host) => servicesAt(host, proxy, all)) : [];
-  // Only an image of one's own can have a second server.
+  // A route to localhost needs a second server in the container, which only a custom image can have.
   const { isRebuilt, stated } = proxy.profile;
-  const isAlone = hosts.length < route.hosts.length && !isRebuilt && stated.base === undefined;
+  const callsItself = hosts.length < route.hosts.length && !isRebuilt && stated.base === undefined;
   const unknown = foreign
-    ? isForeign(foreign)
-    : isAlone
+    ? notAServiceText(foreign)
+    : callsItself
       ? 'it passes requests to its own container'
       : undefined;
   return { ...route, order, services, unknown };
 }
 
-/** That of the root for any host, or else for the first. A site that the proxy serves itself has its needs, so it goes before. */
+/**
+ * Picks the route from which the proxy's own dependencies are taken, among the routes for `/`: the one for
+ * any host, else one that the proxy serves itself, else the first. A site that the proxy serves itself
+ * inherits these dependencies, so it must not get the backend of another site.
+ */
 function defaultUpstream(upstreams: readonly Upstream[]): readonly Upstream[] {
   const roots = upstreams.filter(
     ({ address, pattern, isHidden, hosts, status }) =>
@@ -192,16 +204,17 @@ function publishedRoutes(
       unknown: foreign,
       doubt,
       hosts,
-      address: own,
+      address: listen,
       redirectsTo,
       isHidden,
       ...route
     } = upstream;
-    const port = ports.find(({ targetPort }) => targetPort === own.port)?.publishedPort;
+    const port = ports.find(({ targetPort }) => targetPort === listen.port)?.publishedPort;
     if (port === undefined) continue;
     const [first = proxy, second] = services;
     const service = second === undefined ? first.name : proxy.name;
-    const isFollowed = redirectsTo !== own.port && ports.some(({ targetPort }) => targetPort === redirectsTo);
+    const isFollowed =
+      redirectsTo !== listen.port && ports.some(({ targetPort }) => targetPort === redirectsTo);
     const unknown = [
       unread,
       foreign,
@@ -210,13 +223,14 @@ function publishedRoutes(
       redirectsTo !== undefined && 'it redirects the request',
     ].find(Boolean);
     const takes = (path: string): boolean =>
-      bestRoute(rules, own.host, path, own.port)?.upstream === upstream;
-    const candidates = route.pattern === undefined ? [own.path, `${own.path}*`] : samplePaths(route.pattern);
+      bestRoute(rules, listen.host, path, listen.port)?.upstream === upstream;
+    const candidates =
+      route.pattern === undefined ? [listen.path, `${listen.path}*`] : samplePaths(route.pattern);
     const path = isHidden || !isWorthListing(upstream, upstreams) ? undefined : candidates.find(takes);
-    const address = { ...own, port };
-    // The rule of a pattern or a shadowed prefix is not the address that stands for it.
-    const isListed = path === own.path;
-    const common = { ...route, service, port: own.port, ...(unknown && { isUnknown: true as const }) };
+    const address = { ...listen, port };
+    // A pattern or a shadowed prefix is listed under a sample path, so the route's own address is hidden.
+    const isListed = path === listen.path;
+    const common = { ...route, service, port: listen.port, ...(unknown && { isUnknown: true as const }) };
     published.push({
       ...common,
       address,
@@ -226,19 +240,22 @@ function publishedRoutes(
     if (path === undefined) continue;
     sites.push({ address: { ...address, path }, entry: proxy.name, service, ...(unknown && { unknown }) });
   }
-  // No site takes the remaining requests, so their answer shows nothing.
-  const others = ports.map(({ publishedPort, targetPort }): FixedRoute => {
+  // Add a catch-all route for each port. It is marked unknown, so that its response proves nothing.
+  const catchAlls = ports.map(({ publishedPort, targetPort }): FixedRoute => {
     const address = { host: anyHost, path: '/', port: publishedPort, isTls: false };
     const order = upstreams.length + 1;
     return { address, service: proxy.name, order, port: targetPort, isHidden: true, isUnknown: true };
   });
-  const rootFirst = groupsOf(sites, ({ address }) => address.host).flatMap((alike) =>
-    alike.toSorted((a, b) => a.address.path.length - b.address.path.length),
+  const rootFirst = groupsOf(sites, ({ address }) => address.host).flatMap((ofHost) =>
+    ofHost.toSorted((a, b) => a.address.path.length - b.address.path.length),
   );
-  return { published: [...published, ...others], sites: rootFirst };
+  return { published: [...published, ...catchAlls], sites: rootFirst };
 }
 
-/** A route to a service is listed, and so is the root of a site that is no mere redirection or refusal. */
+/**
+ * Whether a report lists the route as a site. These are mainly the routes to upstream hosts, except a pattern
+ * that repeats another route's upstream, and the root of each site that does more than redirect or refuse.
+ */
 function isWorthListing(upstream: Upstream, all: readonly Upstream[]): boolean {
   const { address, hosts, status, pattern, isExact, doubt, order } = upstream;
   const siblings = all.filter(

@@ -13,11 +13,11 @@ import { serviceInSettings } from './setting-names.ts';
 export interface ServiceNeed extends NeedSetting {
   /** The variable or key that it was inferred from. Absent if the settings give it. */
   readonly inferredFrom?: string;
-  /** It is in settings that were not read, if it exists. */
+  /** The dependency is only suspected: an `env_file`, secret or config that was not read may name it. */
   readonly isGuess?: true;
 }
 
-/** By the name of the service. An inferred need never closes a cycle. */
+/** Returns the needs of each service, by its name. An inferred need that would close a cycle is dropped. */
 export function needsOf(
   all: readonly StackService[],
   fromFiles: (service: StackService) => readonly ServiceNeed[],
@@ -112,8 +112,9 @@ function unreadSettingsOf({ hasEnvFile, spec }: StackService): string | undefine
 }
 
 /**
- * The stores on its networks that no application names, if its unread settings may. Those are the pinned ones, and
- * for an `env_file` also the databases of its stack.
+ * Guesses the stores that a service may name in an unread `env_file`, secret or config. A candidate shares a
+ * network with the service, and no application names it. It must also be pinned or, for an `env_file`, be a
+ * database of the same stack.
  */
 function unnamedStores(
   service: StackService,
@@ -144,7 +145,7 @@ function hasToolName({ key, image }: StackService): boolean {
   return toolName.test(`${key} ${untagged(image).replace(/.*\//, '')}`);
 }
 
-/** Words in the names of images and services that only monitor, trace, back up, administer, notify, scan or send mail. */
+/** Matches images and services that only monitor, trace, back up, administer, notify, scan or send mail. */
 const toolName =
   /backup|admin|monitor|metrics|exporter|jaeger|zipkin|otel|tempo\b|sentry|statsd|logstash|smtp|mail|postfix|tracing|opentelemetry|pushgateway|apprise|ntfy|notif|clamav/;
 /** Variables that name such a service, whatever its image. */
@@ -160,7 +161,7 @@ function isOptional(
   if (rowOf(other.profile).isOptional) return true;
   if (isStore(other.profile)) return false;
   if (isTool) return true;
-  // `depends_on` may only state an order. It counts towards a store, and from a web server to what is behind it.
+  // `depends_on` may be just a start order. It is required only for a store, or for a web server's backend.
   const { kind } = profileOf(service.profile.stated.base ?? service.image);
   const isFront = service.role === 'proxy' || kind === 'nginx' || kind === 'httpd';
   return key === 'depends_on' && !isFront;

@@ -1,4 +1,5 @@
-// Finds the proxies of a project, and what each service asks of them.
+// Finds the proxies that take their routes from the labels or variables of services, as Traefik does, and
+// works out the addresses that each service gets from them.
 
 import {
   addressesOfRouter,
@@ -38,7 +39,7 @@ import { isLongRunning, labelLines, type StackService } from '../services/servic
 
 export interface ProjectProxy {
   readonly service: StackService;
-  /** Absent for a product without a row. */
+  /** Absent for a proxy that is not one of the simulated `products`. */
   readonly reads?: {
     readonly product: ProductName;
     readonly settings: ProxySettings;
@@ -50,7 +51,7 @@ export interface ProjectProxy {
   readonly socketProxy?: string | undefined;
   /** As in `ProjectAddress`. */
   readonly unreadFolder?: string | undefined;
-  /** Why it routes everything by name, as a clause. */
+  /** Why the proxy's routing is not simulated, as a clause. It then calls each service by its DNS name. */
   readonly unread?: string;
 }
 
@@ -120,7 +121,10 @@ export function proxiesOf(all: readonly StackService[]): readonly ProjectProxy[]
     });
 }
 
-/** An unknown image on a port of the web, which can list the services, has labels on them, or is named like a proxy. */
+/**
+ * Whether an unknown image on port 80 or 443 is probably a proxy. It must share a network with a service, and
+ * mount the Docker socket, have a name like a proxy's, or have its name as a label prefix on that service.
+ */
 export function looksLikeProxy(
   { image, profile, spec }: StackService,
   all: readonly StackService[],
@@ -193,7 +197,9 @@ function isLatest({ image, profile }: StackService): boolean {
   return isOfficial && !image.includes('@') && ['', 'latest'].includes(tagOf(image));
 }
 
-/** The folder for its main file, if that was not read and its flags are complete without one. */
+/**
+ * A mounted folder that may hold the main settings file but was not read, if the flags suffice without it.
+ */
 function unreadFolderOf({ spec, profile, proxyFiles }: StackService, own: ProxySettings): string | undefined {
   const { mounts, configs, secrets } = spec.task.container;
   const targets = [...mounts, ...configs, ...secrets].flatMap(({ target }) =>
@@ -225,7 +231,7 @@ function whyUnread(
   return unread ?? (isApiKnown ? undefined : 'the project does not show how it reaches a manager');
 }
 
-/** Those that labels name and the options lack. */
+/** A default entry point, and the entry points that labels refer to but the proxy's options do not define. */
 function guessedEntryPoints(
   all: readonly StackService[],
   { entryPoints }: ProxySettings,
@@ -245,7 +251,10 @@ function guessedEntryPoints(
   ];
 }
 
-/** To the first proxy that has an address for it, and preferably shares a network with it and accepts its labels. */
+/**
+ * Links a service to the first proxy that has an address for it. Only proxies on its networks count, if there
+ * are any, and a proxy that accepts its labels is preferred.
+ */
 export function linkOf(
   service: StackService,
   proxies: readonly ProjectProxy[],
@@ -325,7 +334,7 @@ function refusalOf(api: string | undefined, state: Reader): NonNullable<ProxyLin
   return api !== undefined && engines.every((each) => isApiRefused(api, each)) ? { api, engine } : undefined;
 }
 
-/** Whether a network may be one of these under the real name of a stack, or with the real value of a variable. */
+/** Whether `name` could be one of the networks in `own`, given the real stack name or variable values. */
 function mayBeOwn(name: string, own: readonly string[], stacks: readonly OpenStack[]): boolean {
   return stacks.some(
     ({ stack, isNameGuessed, unset }) =>
@@ -335,7 +344,9 @@ function mayBeOwn(name: string, own: readonly string[], stacks: readonly OpenSta
   );
 }
 
-/** The hosts and paths in the labels or variables of a proxy without a row, such as `VIRTUAL_HOST`. */
+/**
+ * For a proxy that is not simulated: the addresses in a service's labels or variables, like `VIRTUAL_HOST`.
+ */
 function plainAddresses(proxy: StackService, { spec }: StackService): ProxyLink['addresses'] {
   const { hosts, paths, unless } = rowOf(proxy.profile).routes ?? {};
   const ports = tcpPortsOf(proxy.spec);
@@ -349,7 +360,7 @@ function plainAddresses(proxy: StackService, { spec }: StackService): ProxyLink[
   });
 }
 
-/** The stand-in for an unset variable has no slash. */
+/** Pairs each host with each path. Adds the leading slash that the placeholder of an unset variable lacks. */
 function hostsWithPaths(hosts?: string, paths?: string): readonly (readonly [string, string])[] {
   if (hosts === undefined && paths === undefined) return [];
   return listIn(hosts ?? anyHost).flatMap((host) =>

@@ -1,4 +1,7 @@
-// Adds to the services of a project how requests reach them, and what they need.
+// Adds `routing` to each service of a project: how requests reach the service, and which other services it
+// needs to answer them. A site is an address, with the service that publishes its port (the entry) and the
+// service that answers. Sites come from `addresses:` in swarmlab.yml, which takes precedence, from labels
+// (proxies.ts), and from the configuration files of proxies (file-routes.ts).
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { webAddress } from '../../../lab/base/validate.ts';
@@ -27,9 +30,9 @@ export interface Routing {
   /** Set for a proxy whose labels are simulated. */
   readonly product: ProductName | undefined;
   readonly server: ServerName | undefined;
-  /** The routes from its settings files, with the names of reports. */
+  /** The routes from the service's configuration files. They refer to services by `StackService.name`. */
   readonly routes: readonly FixedRoute[];
-  /** The addresses that enter at its ports. */
+  /** The sites whose entry is this service. */
   readonly sites: readonly ProjectSite[];
   /** As in `ProxyProgram`. */
   readonly api: string | undefined;
@@ -37,15 +40,17 @@ export interface Routing {
   /** As in `ProjectProxy`. */
   readonly socketProxy: string | undefined;
   readonly unreadFolder: string | undefined;
-  /** Why it is not known where it passes the requests that name none of its sites, as a clause. */
+  /** Why it is unknown where the service sends requests that are not for one of its sites, as a clause. */
   readonly unknown: string | undefined;
 }
 
-/** With the names of reports. */
+/** A site that refers to services by `StackService.name`. */
 interface ProjectSite extends Site {
-  /** The simulated proxy is told of it, and finds it neither in labels nor among the routes of its files. */
+  /** The simulated proxy must be given this route explicitly, as it cannot derive it from labels or files. */
   readonly isFixed: boolean;
-  /** The user has named an address that a route of its files takes. */
+  /**
+   * The address is from `addresses:`, and a route in the proxy's files already leads it to the same service.
+   */
   readonly isAlias?: true;
 }
 
@@ -63,44 +68,44 @@ export function routedServices(swarm: Swarm, { settings, stacks }: OpenProject):
   );
   const fromFiles = [...files.values()].flatMap((each) => each?.sites ?? []);
   const inferred = [...labelledSites(links, all), ...fromFiles.map((site) => ({ ...site, isFixed: false }))];
-  const given = Object.entries(settings.addresses ?? {}).map(([text, name]) =>
+  const userSites = Object.entries(settings.addresses ?? {}).map(([text, name]) =>
     givenSite(text, name, all, inferred, (entry) => files.get(entry)?.routes ?? []),
   );
-  // The user's address names the host of a site that takes any.
-  const isNamed = ({ address, service }: Site): boolean =>
-    given.some(
+  // Whether an entry of `addresses:` gives a concrete host to this catch-all site.
+  const hasUserHost = ({ address, service }: Site): boolean =>
+    userSites.some(
       (each) =>
         each.service === service &&
         formatWebAddress({ ...each.address, host: anyHost }) === formatWebAddress(address),
     );
   const isByName = ({ entry, isFixed }: ProjectSite): boolean =>
     isFixed || fromFiles.some((each) => each.entry === entry);
-  const others = distinctSites(inferred).filter((site) => !(isByName(site) && isNamed(site)));
-  const sites = groupsOf([...given, ...others], ({ address }) => formatWebAddress(address));
-  const described = [...(settings.needs?.keys() ?? [])].map((name) => serviceCalled(name, all));
+  const remainingSites = distinctSites(inferred).filter((site) => !(isByName(site) && hasUserHost(site)));
+  const sites = groupsOf([...userSites, ...remainingSites], ({ address }) => formatWebAddress(address));
+  const withStatedNeeds = [...(settings.needs?.keys() ?? [])].map((name) => serviceCalled(name, all));
   return all.map((service) => {
     const proxy = proxies.find((each) => each.service === service);
-    const own = sites.flatMap(([site]) => (site.entry === service.name ? site : []));
+    const entrySites = sites.flatMap(([site]) => (site.entry === service.name ? site : []));
     const unknown =
-      files.get(service)?.unknown ?? (own.length === 0 ? whyNoSites(service, proxy, all) : undefined);
+      files.get(service)?.unknown ?? (entrySites.length === 0 ? whyNoSites(service, proxy, all) : undefined);
     const routing = {
       needs: needs.get(service.name) ?? [],
       link: links.get(service.name),
       product: proxy?.unread === undefined ? proxy?.reads?.product : undefined,
       server: files.get(service)?.server,
       routes: files.get(service)?.routes ?? [],
-      sites: own,
+      sites: entrySites,
       api: proxy?.api,
       socketProxy: proxy?.socketProxy,
       unreadFolder: proxy?.unreadFolder,
-      resolvesOnce: (own.length > 0 && files.get(service)?.resolvesOnce) || [],
-      unknown: described.includes(service) ? undefined : unknown,
+      resolvesOnce: (entrySites.length > 0 && files.get(service)?.resolvesOnce) || [],
+      unknown: withStatedNeeds.includes(service) ? undefined : unknown,
     };
     return { ...service, routing };
   });
 }
 
-/** Where two services have one address, only the site of the router that wins. */
+/** The sites that labels define. If several routers claim one address, the highest priority wins. */
 function labelledSites(
   links: ReadonlyMap<string, ProxyLink | undefined>,
   all: readonly StackService[],
@@ -132,6 +137,7 @@ function whyNoSites(
   return looksLikeProxy(service, all) ? 'it is not one of the simulated proxies' : undefined;
 }
 
+/** The site for one entry of `addresses:`, which maps the URL `text` to the service `name`. */
 function givenSite(
   text: string,
   name: string,
@@ -152,7 +158,7 @@ function givenSite(
   const port = tcpPortsOf(entry.spec).find((each) => each.publishedPort === address.port)?.targetPort;
   const { route } = findRoute(rules, address.host, address.path, port) ?? {};
   const site = { address, entry: entry.name, service: service.name };
-  // The user's statement replaces the route of a file, unless that is known and agrees.
+  // The user's entry overrides a file's route, unless that route is known and leads to the same service.
   if (rules.length > 0)
     return route?.service === service.name && !route.isUnknown
       ? { ...site, isFixed: false, isAlias: true }
@@ -169,7 +175,7 @@ function givenSite(
   return { ...labelled, ...site, isFixed: labelled === undefined };
 }
 
-/** The part of a service's program that is about requests. */
+/** The `lab program` options that make the simulated service call its dependencies and route requests. */
 export function routingScript(
   { name: entry, routing, proxyFiles }: StackService,
   all: readonly StackService[],
@@ -205,15 +211,15 @@ export function routingScript(
 }
 
 /**
- * The needs that were inferred, and the routes that are unknown.
+ * The assumptions about routing that a report lists: unknown routes, health checks and inferred needs.
  * @internal
  */
 export function routingAssumptions(services: readonly StackService[]): readonly Assumption<Message>[] {
   const unknown = addressesOf(services).flatMap(({ address, unknown }) =>
     unknown ? { address, ...unknown } : [],
   );
-  const checked = services.filter(({ routing }) => routing?.link?.labels?.exposure.hasHealthCheck);
-  const asked = services.filter(({ routing }) =>
+  const withOtherCheck = services.filter(({ routing }) => routing?.link?.labels?.exposure.hasHealthCheck);
+  const withSimulatedCheck = services.filter(({ routing }) =>
     routing?.link?.labels?.exposure.pools.some(({ check }) => check),
   );
   const needs = services.flatMap(({ name, routing }) => {
@@ -227,19 +233,19 @@ export function routingAssumptions(services: readonly StackService[]): readonly 
     (text: Message): Assumption<Message> => ({ id, about: 'route', text, isCondition: false });
   return [
     ...groupsOf(unknown, ({ behind, reason }) => [behind, reason]).map(
-      (alike): Assumption<Message> => ({
-        // The released ID, from when all such requests went to the name of a service.
+      (group): Assumption<Message> => ({
+        // The ID is public, so it stays, although not every unknown route goes to the name of a service.
         id: 'proxy-by-name',
-        subject: alike[0].behind,
+        subject: group[0].behind,
         about: 'route',
         text: msg(
           'unknownRoute',
           list(
-            alike.map(({ address }) => address),
+            group.map(({ address }) => address),
             3,
           ),
-          alike[0].behind,
-          alike[0].reason,
+          group[0].behind,
+          group[0].reason,
         ),
         isCondition: true,
       }),
@@ -257,8 +263,8 @@ export function routingAssumptions(services: readonly StackService[]): readonly 
             },
           ],
     ),
-    ...asked.map(({ name }) => guess('proxy-health-check')(msg('proxyCheckPasses', name))),
-    ...checked.map(({ name }) => guess('proxy-health-check')(msg('proxyHealthCheck', name))),
+    ...withSimulatedCheck.map(({ name }) => guess('proxy-health-check')(msg('proxyCheckPasses', name))),
+    ...withOtherCheck.map(({ name }) => guess('proxy-health-check')(msg('proxyHealthCheck', name))),
     ...groupsOf(needs, (text) => Math.floor(needs.indexOf(text) / needsInLine))
       .map((some) => msg('semicolonSeparated', some))
       .map(guess('inferred-needs')),

@@ -17,7 +17,9 @@ export interface Dependency {
   /** The name by which it is called. */
   readonly host: string;
   readonly sharesNetwork: boolean;
-  /** Set if that name also resolves to a service of another stack, or only to that. */
+  /**
+   * Set if `host` resolves to a service of another stack, in addition to the intended one or instead of it.
+   */
   readonly ambiguity?: Ambiguity;
 }
 
@@ -92,8 +94,8 @@ export function referencesOf(
 }
 
 /**
- * Each service has its key as an alias on all its networks. DNS searches a container's networks by name, internal
- * ones last, and returns all that it finds on the first (R-N11, R-N12).
+ * Each service has its key as an alias on all its networks. DNS searches a container's networks by name,
+ * internal ones last, and returns all matches on the first network that has any (R-N11, R-N12).
  * @param named the services that have this name on any network
  */
 function ambiguityOf(

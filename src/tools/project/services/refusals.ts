@@ -1,4 +1,5 @@
-// Whether a well-known image refuses to start with the settings of a service. Only what the stack file says counts.
+// Predicts whether a well-known image exits at startup because of a service's settings. Only what the stack
+// file states counts as evidence.
 
 import { isMapping, isSequence, type Mapping, printValue } from '../../../simulation/docker/compose/value.ts';
 import {
@@ -16,9 +17,9 @@ export interface Refusal {
   readonly reason: RefusalRule['reason'] | 'missing' | 'settings file';
   /** Set for a mistake in a settings file of a proxy. */
   readonly mistake?: SettingsMistake;
-  /** The settings that it has and must not have, as `lab program` takes them. */
+  /** The service's settings that the image rejects, as `lab program` takes them. */
   readonly refuses: readonly string[];
-  /** The variables that it lacks. One of them is enough. */
+  /** The variables that the service lacks. Setting one of them is enough. */
   readonly requires: readonly string[];
   /** The name of a mount. If that has data from an earlier run, the image starts. */
   readonly unlessDataIn: string | undefined;
@@ -35,7 +36,7 @@ export interface RefusalEvidence {
   readonly definitions: readonly Mapping[];
 }
 
-/** One that is certain comes first. */
+/** Why the image would exit at startup. Prefers a reason that holds whether or not a volume has data. */
 export function refusalOf(evidence: RefusalEvidence): Refusal | undefined {
   const {
     image,
@@ -60,7 +61,7 @@ export function refusalOf(evidence: RefusalEvidence): Refusal | undefined {
   return refusals.find(({ unlessDataIn }) => unlessDataIn === undefined) ?? refusals[0];
 }
 
-/** Empty beside a digest, unless the tag has a number: `latest` may have been any version. */
+/** The image's tag. With a digest, a tag without a number gives '', as `latest` may have been any version. */
 function versionOf(image: string): string {
   const tag = tagOf(image);
   if (image.includes('@')) return /\d/.test(tag) ? tag : '';
@@ -112,7 +113,10 @@ function brokenRule(rule: RefusalRule, evidence: RefusalEvidence): Refusal | und
   };
 }
 
-/** As `NAME=VALUE`. An entry that differs from the deployed one has a variable, which may be empty elsewhere. */
+/**
+ * The `environment` as written, as `NAME=VALUE`. An entry that differs from the deployed one uses
+ * interpolation, so it may be empty on the user's machine.
+ */
 function writtenVariables(definition: Mapping): readonly string[] {
   const environment = definition.get('environment');
   if (isMapping(environment))
@@ -120,7 +124,7 @@ function writtenVariables(definition: Mapping): readonly string[] {
   return isSequence(environment) ? environment.map(printValue) : [];
 }
 
-/** Undefined if the service starts, or may. */
+/** The service's refusal, unless existing data in a mount could let the image start. */
 export function certainRefusal({ refusal }: { readonly refusal: Refusal | undefined }): Refusal | undefined {
   return refusal?.unlessDataIn === undefined ? refusal : undefined;
 }

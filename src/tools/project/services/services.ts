@@ -61,7 +61,7 @@ export interface StackService extends InferredRole, ServiceNames {
   readonly storage: readonly Storage[];
   /** The services of the stack that it names. */
   readonly dependencies: readonly Dependency[];
-  /** It follows from the other members of all services, and is added by `routedServices`. */
+  /** Added later by `routedServices`, because it depends on the other fields of all services. */
   readonly routing?: Routing;
   /** The machine of each running task. */
   readonly hosts: readonly string[];
@@ -196,7 +196,7 @@ export function clusterOf<S extends Member>(service: S, all: readonly S[]): read
   return alike.filter((each) => members.has(each));
 }
 
-/** Many stacks bring their own server, under the same cluster name. So those of two stacks have to name each other. */
+/** Servers of different stacks are peers only if one names the other: many stacks reuse a cluster name. */
 function arePeers(one: Member, other: Member): boolean {
   const calls = ({ dependencies }: Member, { name }: Member): boolean =>
     dependencies.some(({ service, sharesNetwork }) => service === name && sharesNetwork);
@@ -258,7 +258,7 @@ export function hasHostPort({ spec, usesHostNetwork }: StackService): boolean {
   return usesHostNetwork || (spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'host') ?? false);
 }
 
-/** Whether clients reach any of its replicas under one name or port. A database has clients, even if no file names them. */
+/** Whether clients reach all replicas under one name or port. A database is assumed to have clients. */
 export function hasOneAddress(service: StackService): boolean {
   const { probe, profile, role } = service;
   return (probe !== undefined || (profile.isDatabase && role === 'single writer')) && !hasHostPort(service);

@@ -18,8 +18,8 @@ import { updateLine } from './update-line.ts';
 type Deployed = Pick<StackResult, 'services'>;
 
 /**
- * Each change goes to the file that has its key, or the nearest parent of it. Without stacks, only the fixes remain that
- * docker commands can make.
+ * The candidate fixes for a finding. Each change is assigned to the file that has its key, or the nearest
+ * parent of that key. Without stack files, only the fixes that docker commands can make are returned.
  */
 export function candidatesFor(
   finding: Finding,
@@ -39,8 +39,8 @@ export function candidatesFor(
 }
 
 /**
- * The files with these fixes, and the settings that change with them. A generated swarm gets the labels that the files
- * need, and keeps its size.
+ * The files with these fixes, and the settings that change with them. A generated swarm gets the labels that
+ * the files need, and keeps its size.
  */
 export function withFixesApplied(
   files: readonly StackFile[],
@@ -90,7 +90,7 @@ function candidates(
 ): readonly Fix[] {
   if (finding.name === 'no-majority') return promotions(cluster);
   const service = services.find(({ name }) => name === finding.service);
-  // A change names the service as its file does.
+  // Changes must use the service's name in its stack file.
   return service === undefined
     ? []
     : fixesFor(finding, {

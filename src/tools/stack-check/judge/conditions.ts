@@ -1,5 +1,7 @@
-// The conditions of the cells in the table of addresses. Where a guess decides a cell, the trials have tried the worse
-// case, so the cell gives that answer with the guess: `down with the db=true machine (db), if api uses db`.
+// Adds an "if …" clause (a condition) to each cell of the report's address table that depends on a guess. A
+// guess is a fact that the user's files leave open, such as whether api uses db. The cell shows the worse
+// case together with the guess: `down with the db=true machine (db), if api uses db`. The trials have usually
+// simulated that worse case. `untestedRisk` covers the guesses for which they simulate the better one.
 
 import { dataStops, indispensable } from '../../project/routes/addresses.ts';
 import type { AddressAnswer, Availability, Breakage, CellCondition } from '../../project/routes/answers.ts';
@@ -12,28 +14,30 @@ import type { Evaluation } from './judge.ts';
 import type { Surroundings } from './violation.ts';
 
 export function withConditions(
-  tried: AddressAnswer,
+  measured: AddressAnswer,
   services: readonly StackService[],
   { findings, cells }: Evaluation,
   swarm: Surroundings,
 ): AddressAnswer<Message> {
-  const doubt = tried.faults.state === 'up' ? doubtAbout(tried, services, swarm) : undefined;
-  const answer: AddressAnswer = doubt ? { ...tried, faults: { state: 'down', at: [doubt.at] } } : tried;
+  const risk = measured.faults.state === 'up' ? untestedRisk(measured, services, swarm) : undefined;
+  const answer: AddressAnswer = risk ? { ...measured, faults: { state: 'down', at: [risk.at] } } : measured;
   const { faults, deploy, dataLost = [], route, unreadFolder } = answer;
-  /** Empty unless guesses explain each of these services, because one certain cause makes the cell certain. */
+  /**
+   * A condition for each failing service. Empty if any fails for certain, as the cell is then certain too.
+   */
   const guessesFor = (
     names: readonly string[],
     explains: (finding: Finding) => boolean,
   ): readonly Message[] => {
-    const each = names.map((name) => {
+    const messages = names.map((name) => {
       const causes = findings.filter((finding) => finding.service === name && explains(finding));
-      // A pinned service is down with its machine, whether or not it needs the pin.
+      // A constraint is a certain cause: a pinned service is down with its machine, needless pin or not.
       const isCertain = causes.some(
         ({ guesses, cause }) => guesses.length === 0 || cause.includes('constraints'),
       );
       return (!isCertain && causes[0]?.guesses[0] && conditionOf(causes[0].guesses[0])) || guessedNeed(name);
     });
-    return each.includes(undefined) ? [] : each.flatMap((message) => message ?? []);
+    return messages.includes(undefined) ? [] : messages.flatMap((message) => message ?? []);
   };
   const guessedNeed = (store: string): Message | undefined => {
     const users = route.filter(({ needs }) => needs.some((need) => need.services.includes(store)));
@@ -51,8 +55,8 @@ export function withConditions(
   const byColumn: readonly (readonly [CellCondition['column'], readonly Message[]])[] = [
     [
       'faults',
-      doubt
-        ? [doubt.message]
+      risk
+        ? [risk.message]
         : guessesFor(hopsOf(faults), isOutageIn(faults.state === 'broken' ? 'deploy' : 'machine lost')),
     ],
     ['faults', isUp ? [msg('noMainFileIn', unreadFolder)] : []],
@@ -79,16 +83,17 @@ export function withConditions(
 const replicatedPath = /[/_.-](?:gluster|gfs|ceph|efs|moosefs|seaweed|juicefs)(?:fs)?\d*(?:$|[/_.-])/i;
 
 /**
- * The trials assume that several machines have a label, and that a path which looks shared outlives any machine.
- * Returns where the address breaks if one of those guesses is wrong, because no trial shows that.
+ * The trials assume that several machines have each label, and that a path which looks shared survives the
+ * loss of any machine. No trial shows the opposite case, so this returns the first service at which the
+ * address would fail if one of these guesses is wrong.
  */
-function doubtAbout(
+function untestedRisk(
   address: AddressAnswer,
   all: readonly StackService[],
   swarm: Surroundings,
 ): { readonly at: Breakage; readonly message: Message } | undefined {
   const needed = all.filter(({ name }) => indispensable(address).includes(name));
-  const doubt = (hop: string, label: string, message: Message) => ({
+  const riskAt = (hop: string, label: string, message: Message) => ({
     at: { hop, with: [], machine: { label } },
     message,
   });
@@ -100,15 +105,15 @@ function doubtAbout(
     );
     return [
       ...guessedLabels({ service, all, swarm }).map((label) =>
-        doubt(service.name, label, msg('oneLabelled', label)),
+        riskAt(service.name, label, msg('oneLabelled', label)),
       ),
-      ...paths.map(({ name }) => doubt(service.name, name, msg('servedByOne', name))),
+      ...paths.map(({ name }) => riskAt(service.name, name, msg('servedByOne', name))),
     ];
   });
   return first;
 }
 
-/** The text of a guess about a path names a machine of the simulation. */
+/** The guess as a condition. A guess about storage is reworded, as its text may name a simulated machine. */
 function conditionOf({ message, correction: { at, value } }: Guess): Message {
   return at[0] === 'storage' ? msg('onSharedStorage', at[1] ?? '', value !== 'shared') : message;
 }
@@ -117,25 +122,27 @@ function hopsOf(answer: Availability): readonly string[] {
   return answer.state === 'down' || answer.state === 'broken' ? answer.at.map(({ hop }) => hop) : [];
 }
 
-/** Marks the machines whose names swarmlab has invented, so that the cell describes them in the user's terms. */
+/** Marks the machine names that swarmlab has invented, so that the cell shows a label or role instead. */
 function withMachinesDescribed(
   { faults, route }: AddressAnswer,
   services: readonly StackService[],
 ): Availability {
   if (faults.state !== 'down') return faults;
-  const written = [
+  const namesInFiles = [
     ...services.flatMap(({ spec }) =>
       spec.task.placement.constraints.flatMap((each) => each.split(/[\s=]+/)),
     ),
     ...route.flatMap(({ fileServers = [] }) => fileServers),
   ];
-  const at = faults.at.map((each) => {
-    const isInvented = each.with.every(
-      (name) => /^(?:manager|worker)\d+$/.test(name) && !written.includes(name),
+  const at = faults.at.map((breakage) => {
+    const isInvented = breakage.with.every(
+      (name) => /^(?:manager|worker)\d+$/.test(name) && !namesInFiles.includes(name),
     );
-    const hop = services.find(({ name }) => name === each.hop);
+    const hop = services.find(({ name }) => name === breakage.hop);
     const label = hop && (labelsOf(hop)[0] ?? (isOnManagers(hop) && 'manager'));
-    return isInvented && each.with.length > 0 ? { ...each, machine: { ...(label && { label }) } } : each;
+    return isInvented && breakage.with.length > 0
+      ? { ...breakage, machine: { ...(label && { label }) } }
+      : breakage;
   });
   return { ...faults, at };
 }

@@ -1,5 +1,6 @@
-// The guesses on which a finding can rest, each with the setting that corrects it. Every function returns no
-// guess where the user's files have the answer, and the finding is then an error.
+// The guesses behind findings. A guess is a fact that the check assumes because the user's files leave it
+// open, and comes with the swarmlab.yml setting that corrects it. Each function returns an empty list if the
+// files state the fact. A finding with a guess is a warning, and a finding without one is an error.
 
 import type { NoNode } from '../../../lab/observe/cause/cause.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
@@ -64,13 +65,13 @@ export function badReleaseGuess(service: StackService): readonly Guess[] {
   );
 }
 
-/** The correction is the code of a program that the signal itself ends, as it does a JVM. */
+/** The correction, 143, is the exit code of a program that SIGTERM itself ends, such as a JVM. */
 export function cleanExitGuess(service: StackService): readonly Guess[] {
   const text = msg('exitsWithZero');
   return guess(service.profile.stated.stopCode === undefined, text, imageKey(service, 'stop_code'), 143);
 }
 
-/** A program that takes long to stop may serve meanwhile. @param interval between two polls, in microseconds */
+/** A program that stops slowly may serve meanwhile. @param interval between two polls, in microseconds */
 export function stopsServingGuess(service: StackService, interval: number): readonly Guess[] {
   const { stopsIn } = service.profile.stated;
   const { stopGracePeriod = 10 * second } = service.spec.task.container;
@@ -94,7 +95,7 @@ export function dataGuess(
   return guess(service.profile.stated.data === undefined, text, imageKey(service, 'data'), otherwise);
 }
 
-/** That the files in a mount matter, unless the image is known to keep its data there. */
+/** Guesses that the files in a mount matter, unless the image is a database or has known data directories. */
 export function keptFilesGuess(service: StackService, { target }: Storage): readonly Guess[] {
   const { data, isDatabase } = service.profile;
   return data === undefined && !isDatabase ? dataGuess(service, msg('filesMatter', target)) : [];
@@ -144,14 +145,14 @@ function needsSeveralMachines(service: StackService): boolean {
   return spec.mode.kind === 'replicated' && replicas > perMachine;
 }
 
-/** That its constraints allow more than one machine, unless another part of the stack could not run otherwise. */
+/** Guesses that the constraints allow several machines, unless some service could not run otherwise. */
 export function severalMachinesGuesses(subject: Deployed): readonly Guess[] {
   if (subject.swarm.isReal) return [];
   const guesses = severalEligibleGuesses(subject);
   return guesses.length > 0 ? guesses : secondMachineGuesses(subject);
 }
 
-/** Several stacks are one real system, which may run on one machine. A single stack is checked for any swarm. */
+/** Several stacks are one real system, which may have one machine. A single stack must suit any swarm. */
 function secondMachineGuesses({ all, swarm }: Deployed): readonly Guess[] {
   if (stackCount(all) < 2 || !isOneMachine(smallestSwarm(all, swarm.settings))) return [];
   return [...managersGuess(swarm, all.filter(isOnManagers)), ...workersGuess(swarm)];
@@ -169,7 +170,7 @@ function managersGuess(
   return guess(settings.managers === undefined, text, ['managers'], 1);
 }
 
-/** Its labels that one machine alone may have, for all that the files say. */
+/** The node labels that the service requires and that, as far as the files say, only one machine may have. */
 export function guessedLabels({
   service,
   all,
@@ -195,7 +196,10 @@ function severalEligibleGuesses({ service, all, swarm }: Deployed): readonly Gue
   ];
 }
 
-/** Announces the error that a correction to one machine would show. It is real on such a swarm, so it is not hidden. */
+/**
+ * Adds a warning to the guess if a start-first update would hang on a single machine. Correcting the guess
+ * would reveal that error, which is real on such a swarm.
+ */
 function withRiskOfOneMachine(text: Message, services: readonly StackService[]): Message {
   const stuck = services.filter(
     (each) =>
@@ -219,10 +223,7 @@ export function ingressGuess({ isReal, settings }: Subject['swarm']): readonly G
   return guess(isGuessed, msg('ingressNoLarger'), ['ingress'], largeIngress);
 }
 
-/**
- * That the user's machines have no more room than the simulated ones.
- * @param error the scheduler's
- */
+/** Guesses that the user's machines have no more room than the simulated ones. */
 export function roomGuess(
   { service, swarm }: Placed,
   finding: FindingName,

@@ -151,7 +151,7 @@ function judgeService(
     trial.group === 'deploy'
       ? memoryKillOf(service, session.swarm)
       : observed.services.get(service.name)?.memoryKill;
-  // The outage that follows would be reported once more, with a wrong cause.
+  // Report only the kill. The other judges would report the resulting outage again, with a wrong cause.
   if (kill !== undefined) return only(outOfMemory(service, kill, services));
   const trouble = failed.get(service.name);
   if (trouble !== undefined)
@@ -164,7 +164,7 @@ function judgeService(
   }
   // Without a quorum no task is replaced, so the trial says nothing about the service.
   if (lostOnlyManager(result, swarm)) {
-    // A service on other machines is judged by the loss of those.
+    // A service that runs elsewhere is judged in the trials that lose its own machines.
     const isElsewhere =
       trial.group === 'machine lost' && !service.hosts.some((host) => trial.touched.includes(host));
     return only(isElsewhere ? undefined : notApplicable(msg('onlyManagerLost')));
@@ -196,7 +196,10 @@ function lostQuorum({ trial, observed: { leaderless } }: TrialResult): boolean {
     : leaderless > maxLeaderless;
 }
 
-/** The user who states that there is one manager knows that it can be lost, unless they ask to survive that. */
+/**
+ * Whether the trial lost the only manager. A user who sets one manager expects that, so it is not a finding
+ * unless `--survive` asks for it.
+ */
 function lostOnlyManager(result: TrialResult, { managers, isReal }: Surroundings): boolean {
   const { group } = result.trial;
   return managers === 1 && !isReal && group !== 'asked for' && group !== 'power cut' && lostQuorum(result);
@@ -243,7 +246,7 @@ function judgeSwarm(result: TrialResult, swarm: Surroundings): readonly Judgemen
   return [...properties, noMajority];
 }
 
-/** One finding for each cause, with the first trial that shows it without a guess, or else the first of all. */
+/** One finding per cause. Its example is the first trial that shows it without a guess, else the first. */
 function findingsOf(service: string, trials: readonly JudgedTrial[]): readonly Finding[] {
   // A bad image and a lost leader complicate an update, so any other trial is the simpler example.
   const isCompound = ({ result: { trial } }: JudgedTrial): number => Number(/^bad|^leader/.test(trial.group));

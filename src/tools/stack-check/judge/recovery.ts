@@ -46,7 +46,10 @@ export function waitsForMachine({ service, trial, seen: { shortfall, rejection }
   return isConstrained && obstacle?.kind === 'no node' && obstacle.lacks === undefined;
 }
 
-/** It is correct to pin a service to its files, to the address of its machine, or next to the stack's data. */
+/**
+ * Finds a service that is pinned to one machine for no visible reason. Valid reasons are local files, the
+ * machine's address, and a neighbouring service's local data.
+ */
 function needlessPin({ service, all }: Subject): Violation | undefined {
   const { name, spec, storage, port, hosts, usesHostNetwork } = service;
   const isNextToData = all.some(
@@ -63,7 +66,7 @@ function needlessPin({ service, all }: Subject): Violation | undefined {
     storage.some(
       ({ scope, source }) => scope !== 'shared' && !/^\/etc\/(?:localtime|timezone)$/.test(source),
     );
-  // The real swarm may have a label on more machines.
+  // Only a pin by host name or ID is reported, because the real swarm may have a label on more machines.
   if (pin === undefined || isBound) return undefined;
   return {
     name: 'machine-tied',
@@ -140,7 +143,7 @@ function longOutage(subject: Subject): Violation | undefined {
   const { service, trial, seen } = subject;
   const { requests } = seen;
   if (requests === undefined || trial.group === 'power cut' || trial.group === 'new image') return undefined;
-  // A cluster that waits for a lost member to come back has had no say in how long the trial lasted.
+  // Skip a cluster that waits for a lost member: its outage only reflects how long the trial lasted.
   if (service.role === 'quorum member' && seen.shortfall !== undefined) return undefined;
   const lost = outageOf(subject) ?? 0;
   if (lost <= outageLimit(subject)) return undefined;

@@ -1,4 +1,4 @@
-// Words the settings with which an image refuses to start, and their remedy.
+// Builds the messages for an image that refuses to start with a service's settings: the reason and the fix.
 
 import type { Refusal } from '../../project/services/refusals.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';

@@ -1,4 +1,5 @@
-// Violations that show without any failure: a service does not come up, or its replicas do not find each other.
+// Finds the problems that the stack check sees without injecting any failure: a service never comes up, or
+// its replicas cannot discover each other. judge.ts turns each `Violation` into a finding of the report.
 
 import type { NoNode } from '../../../lab/observe/cause/cause.ts';
 import { noAttachments } from '../../../simulation/agent/task.ts';
@@ -14,6 +15,9 @@ import type { Reason, Subject, Surroundings, Violation } from './violation.ts';
 
 export const startJudges = [membersApart];
 
+/**
+ * Explains why a service did not come up. Tries the specific causes first, and else quotes the task's error.
+ */
 export function neverUp(service: StackService, trouble: Trouble, swarm: Surroundings): Violation {
   const { obstacle, loss, error } = trouble;
   const { name, spec, profile } = service;
@@ -30,7 +34,8 @@ export function neverUp(service: StackService, trouble: Trouble, swarm: Surround
     };
   const check = spec.task.container.healthCheck;
   const timeout = check && healthTimeout(check);
-  // An assumed startup time is always shorter than the timeout.
+  // The health check gives up before the program responds. This needs no guess, because a startup time that
+  // is only assumed is always shorter than the timeout.
   if (timeout !== undefined && timeout <= parseDuration(profile.respondsAfter)) {
     return {
       ...symptom,
@@ -65,11 +70,12 @@ export function neverUp(service: StackService, trouble: Trouble, swarm: Surround
   };
 }
 
+/** The path of the stack file key that keeps the scheduler from finding a node. */
 export function settingThatLimits({ lacks }: NoNode): readonly string[] {
   return lacks === 'resources' ? ['deploy', 'resources', 'reservations'] : ['deploy', 'placement'];
 }
 
-/** Undefined unless a network has no address left. */
+/** Explains a task that cannot start because a network has no free IP address. Undefined for other causes. */
 export function networkFull(
   trouble: Trouble,
   swarm: Surroundings,
@@ -84,7 +90,10 @@ export function networkFull(
     : { name: 'network-full', why, cause: ['networks'] };
 }
 
-/** Finds replicas that discover each other through `tasks.SERVICE`. DNS lists only healthy tasks. */
+/**
+ * Finds a service that has a health check and looks up its own `tasks.SERVICE` name. DNS lists only healthy
+ * tasks, so replicas that need their peers in order to become healthy never find each other.
+ */
 function membersApart({ service, trial }: Subject): Violation | undefined {
   if (trial.group !== 'deploy' || !definesHealthCheck(service)) return undefined;
   const { env, command, args } = service.spec.task.container;

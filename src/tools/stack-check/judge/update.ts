@@ -1,4 +1,4 @@
-// Violations during updates: whether a good image is rolled out without an outage, and a bad one is contained.
+// Violations during updates: whether a good image rolls out without an outage, and a bad one is contained.
 
 import { hasHealthCheck, type StackService, startsFirst } from '../../project/services/services.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
@@ -34,7 +34,9 @@ function goodUpdate(subject: Subject): Judgement {
   return { reason: msg('updateInProgress', took) };
 }
 
-/** An update that is only slow has no task that waits for a machine. */
+/**
+ * Finds an update that has stopped or is stuck. It is only slow if no task waits for a node or an address.
+ */
 function incomplete(subject: Subject): Violation | undefined {
   const { service, seen } = subject;
   const { update, shortfall, rejection } = seen;
@@ -85,8 +87,8 @@ function outage(subject: Subject): Violation | undefined {
 }
 
 /**
- * What the file lacks; undefined if the outage is tolerated. A startup time that is only assumed gives the length of
- * an outage, and is not compared with a limit.
+ * The setting that causes the outage; undefined if the outage is tolerated. If the startup time is only
+ * assumed, it determines the reported length of the outage, but is not compared with a limit.
  */
 function whyLost(subject: Subject, lost: number): Reason | undefined {
   const { service } = subject;
@@ -110,7 +112,9 @@ function whyLost(subject: Subject, lost: number): Reason | undefined {
   return reason && { ...reason, guesses: [...(reason.guesses ?? []), ...startupGuess(service)] };
 }
 
-/** Undefined if an old replica runs while the first new one starts. Only then can a health check help. */
+/**
+ * Returns a reason if an update stops all old replicas before a new one starts. No health check helps then.
+ */
 export function allStoppedFirst(service: StackService): Reason | undefined {
   const { spec, replicas } = service;
   const { parallelism = 1 } = spec.update ?? {};
@@ -162,7 +166,10 @@ function badUpdate(subject: Subject): Judgement {
   };
 }
 
-/** The releases of well-known images work. For others, the file has to ask for more than a rollback by hand. */
+/**
+ * Whether a bad release is not a finding. Releases of well-known images are assumed to work. For other
+ * images, a manual rollback is acceptable unless the user's files ask for continuity or set `releases_work`.
+ */
 function isBadReleaseTolerated(service: StackService): boolean {
   const { releasesWork, stated } = service.profile;
   return releasesWork || (!asksForContinuity(service) && stated.releasesWork === undefined);

@@ -1,4 +1,4 @@
-// Runs each trial in a copy of a deployed swarm, and judges them all.
+// Runs each trial (one failure or operation) in a copy of a deployed swarm, and evaluates the results.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { verdictText } from '../../../lab/properties/failure.ts';
@@ -33,7 +33,7 @@ export interface TrialOptions {
   readonly groups?: ReadonlySet<TrialGroup>;
   /** Called before each trial. `number` starts at 1. */
   readonly onTrial?: (name: string, number: number, of: number) => void;
-  /** Called after each trial. A repaired swarm, in which prevented trials run again, has another `setting`. */
+  /** Called after each trial. Blocked trials that run again on a repaired swarm have another `setting`. */
   readonly onResult?: (result: TrialResult, setting: TrialSetting) => void;
 }
 
@@ -41,13 +41,15 @@ export interface TrialOptions {
 export interface TrialSetting {
   readonly settled: SettledSwarm;
   readonly swarm: Surroundings;
-  /** The results may call for more. */
+  /** The trials that are known at the start. Their results may add more. */
   readonly planned: readonly Trial[];
-  /** Turns the plan of a trial into one in which no machine has a host path only for the trials. */
+  /**
+   * Rewrites the plan of a trial so that the machines lack the host paths that were added only for trials.
+   */
   readonly without: (plan: Plan) => Plan;
 }
 
-/** The findings have no place yet, and none is accepted. */
+/** The raw result: findings have no file and line yet, and `accept:` has not been applied. */
 export type Trials = Evaluation &
   WithNotSimulated &
   Pick<StackResult, 'managers' | 'workers' | 'tried' | 'comesUp' | 'services' | 'facts' | 'addresses'>;
@@ -113,7 +115,7 @@ export async function runTrials(
     if (!result.trial.isPreparation) settings.onResult?.(result, setting);
   };
   const results = (await sweep.runAll()).filter(({ trial }) => !trial.isPreparation);
-  // A part of the trials, as in the search for a fix, says nothing about `sometimes`.
+  // Evaluate `sometimes` properties only if all trials ran. The search for a fix runs only some groups.
   const { cells, findings } = evaluate(settled, settings.groups ? results : withUnmet(results), swarm);
   const down = findings.find(({ service }) => failed.has(service));
   // Imported tasks are where they really are.

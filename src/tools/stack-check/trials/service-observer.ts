@@ -1,5 +1,5 @@
-// Collects what the rules for findings need to know about one service in a trial. Outages and data are judged by the
-// probes of the project's default properties.
+// Collects what the rules for findings need to know about one service in a trial. Outages and data are judged
+// by the probes of the project's default properties.
 
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { ConvergenceCache } from '../../../lab/observe/converged.ts';

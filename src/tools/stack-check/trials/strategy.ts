@@ -1,5 +1,6 @@
-// The strategy of the stack check: each trial once, then the losses that rolling reboots have made worse, and more
-// engine restarts for the services that have survived one by chance.
+// Decides which trials the stack check runs. Each planned trial runs once. Then it crashes each machine on
+// which rolling reboots have gathered all replicas of a service, and repeats the engine restarts for services
+// that may have survived one by chance.
 
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import type { Property } from '../../../lab/properties/conditions/condition.ts';
@@ -22,7 +23,7 @@ export interface TrialResult extends RunOutcome {
 export interface TrialPlan {
   readonly base: TrialBase;
   readonly trials: readonly Trial[];
-  /** The user's own. */
+  /** The properties that the user has stated. */
   readonly properties: readonly Property[];
   readonly topology: Topology;
   /** Whether the machines are also rebooted in turn. */
@@ -30,7 +31,7 @@ export interface TrialPlan {
   readonly onTrial: (trial: Trial) => void;
 }
 
-/** A service wins the race of R-N24 in about one engine restart of five. */
+/** Extra rounds of engine restarts. A service survives the race of R-N24 in about one restart of five. */
 const furtherRestarts = 3;
 
 export class EveryTrial implements Strategy<TrialResult> {
@@ -38,7 +39,7 @@ export class EveryTrial implements Strategy<TrialResult> {
   readonly #trials = new Map<string, Trial>();
   /** The swarm after the rolling reboots. */
   #rebooted: Session | undefined;
-  /** Of the trials that continue another. */
+  /** The starting state of each trial that continues from the end of another. */
   readonly #bases = new Map<Trial, TrialBase>();
   /** The engine restarts of the next round. */
   readonly #restarts: Trial[] = [];
@@ -82,7 +83,9 @@ export class EveryTrial implements Strategy<TrialResult> {
     return { ...outcomeOf(name, checked), trial, observed };
   }
 
-  /** As in an upgrade of all engines, a service that came back meets the next restart where it now runs. */
+  /**
+   * Queues another engine restart wherever a surviving service has ended up, as in an upgrade of all engines.
+   */
   #restartAgain(trial: Trial, observed: TrialRecord, session: Session): void {
     const { base, topology } = this.#plan;
     const running = ContainerTracker.of(session.swarm);
@@ -130,7 +133,7 @@ export class EveryTrial implements Strategy<TrialResult> {
     );
   }
 
-  /** Of each machine that now has all replicas of such a service. */
+  /** Adds a crash trial for each machine that holds all replicas of a `#spread` service after the reboots. */
   #lossesAfterReboots(): readonly string[] {
     const { base } = this.#plan;
     if (this.#rebooted === undefined) return [];

@@ -1,5 +1,5 @@
-// Parses `--survive` into additional trials: `any 2 workers`, `any 1 zone`, `rack a`, `worker1 and worker2`, `isolate worker1`,
-// `registry down`. Their sets and leaders are those of a tolerance search.
+// Parses `--survive` into additional trials: `any 2 workers`, `any 1 zone`, `rack a`, `worker1 and worker2`,
+// `isolate worker1`, `registry down`. Failing machines and leaders are chosen as in a tolerance search.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { countSets, setsOf } from '../../../lab/base/subsets.ts';

@@ -23,7 +23,7 @@ export interface Trial {
   readonly touched: readonly string[];
   /** The manager that takes over before the trial begins. Default: the leader stays. */
   readonly leader?: string;
-  /** The steps that move tasks before it begins. Only its times count, and only for the addresses. */
+  /** Steps that move tasks before the trial. Such a trial only supplies outage times to the address table. */
   readonly arrangement?: Trial['steps'];
   /** It is not judged, and the later trials start from its end. */
   readonly isPreparation?: true;
@@ -33,7 +33,9 @@ export interface Trial {
   readonly judges?: readonly string[];
 }
 
-/** A command line, or faults as a step of the search's cases has them. It comes `after` seconds from the start of its step. */
+/**
+ * A command line, or faults in the syntax of `playStep`. It runs `after` seconds from the start of its step.
+ */
 export type TrialAction = (Pick<PlanLine, 'on' | 'type'> | { readonly faults: string }) & {
   readonly after?: number;
 };
@@ -114,8 +116,8 @@ function newImage(topology: Topology): Trial {
 }
 
 /**
- * An ordinary deploy, which leaves the proxies and databases alone. Trials begin just after a proxy's poll. The next
- * poll may come at just the right time, so the deploy is also tried halfway between two.
+ * An ordinary deploy, which leaves the proxies and databases alone. Trials begin just after a proxy's poll.
+ * The next poll may come at a lucky moment, so the deploy is also tried halfway between two polls.
  */
 export function releases({ services }: Topology, addresses: readonly ProjectAddress[]): readonly Trial[] {
   const answering = services.filter(
@@ -197,7 +199,7 @@ export function lost(machine: string): Trial {
   };
 }
 
-/** As in an upgrade of Docker. What matters is how each program ends, so one machine of each service is enough. */
+/** As in a Docker upgrade. Only the way each program exits matters, so one machine per service is enough. */
 export function engineRestarts(topology: Topology): readonly Trial[] {
   const chosen: string[] = [];
   for (const { hosts } of topology.services.toSorted((a, b) => a.hosts.length - b.hosts.length))

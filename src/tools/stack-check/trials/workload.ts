@@ -25,7 +25,7 @@ export interface TrialBase {
   readonly session: Session;
   /** The services to observe. */
   readonly services: readonly StackService[];
-  /** Those that the requests to single services do not cover. */
+  /** The addresses to observe, except those that the requests to single services already cover. */
   readonly addresses: readonly ProjectAddress[];
 }
 
@@ -50,7 +50,7 @@ const stepTimeout = 300 * second;
 /** The check does not wait for an update that is configured to take longer than this. */
 const maxUpdateTime = 1800 * second;
 
-/** The host paths that were supplied for the trials need this time to reach the disks, and so to outlast a power cut. */
+/** The time for the host paths added for the trials to reach the disks, so that they survive a power cut. */
 const syncTime = 50 * millisecond;
 
 /** For a task to stop and another to be scheduled, or for a proxy to poll. */

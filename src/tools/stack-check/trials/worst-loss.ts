@@ -1,5 +1,6 @@
-// The slowest loss of one machine: the leader, with a task of each service that may run there. Chance decides who
-// leads and where tasks run, so the other trials may miss it.
+// Builds the trial with the slowest recovery from the loss of one machine: the leader crashes while it runs a
+// task of every service that may run there. The other trials may miss this case, because chance decides which
+// manager leads and where tasks run.
 
 import type { ProjectAddress } from '../../project/routes/addresses.ts';
 import type { StackService } from '../../project/services/services.ts';
@@ -8,12 +9,12 @@ import { lost, named, type Topology, type Trial } from './trials.ts';
 
 export function worstLosses(topology: Topology, addresses: readonly ProjectAddress[]): readonly Trial[] {
   const { managers, services } = topology;
-  // With fewer, no other manager takes over.
+  // With fewer than three managers, no other manager can take over.
   if (managers.length < 3) return [];
   const onRoutes = services.filter(({ name }) =>
     addresses.some(({ route }) => route.some((stop) => stop.name === name)),
   );
-  // What is pinned to the lost machine would keep an address down, and hide the time of the others.
+  // Pick the manager with the fewest pinned services: they stay down, and hide the others' recovery time.
   const pinsOn = (machine: string): number =>
     onRoutes.filter(({ allowedHosts }) => allowedHosts.every((each) => each === machine)).length;
   const [leader = ''] = [topology.leader, ...managers].sort((a, b) => pinsOn(a) - pinsOn(b));
@@ -36,12 +37,12 @@ export function worstLosses(topology: Topology, addresses: readonly ProjectAddre
   ];
 }
 
-/** The delay keeps the other replicas where they are. */
+/** Moves one replica to the machine. The update delay keeps the other replicas where they are. */
 function pinLine({ fullName }: StackService, machine: string): string {
   return `docker service update -d --update-parallelism 1 --update-delay 1h --constraint-add node.hostname==${machine} ${fullName}`;
 }
 
-/** Swarm leaves a task alone whose machine satisfies the new constraints. */
+/** Removes the pin. The moved task stays, because its machine still satisfies the constraints. */
 function unpinLine({ fullName }: StackService, machine: string): string {
   return `docker service update -d --update-delay 0s --constraint-rm node.hostname==${machine} ${fullName}`;
 }

@@ -11,12 +11,14 @@ import { below, folderOf, type ProjectFolder } from '../folder.ts';
 export class FolderCopy {
   /** The absolute path of the copy. Scripts often take the name of a stack from it. */
   readonly root: string;
-  /** By all runs. */
+  /** The total over all dry runs. */
   charactersRead = 0;
   readonly #folder: ProjectFolder;
   /** The names in each folder. */
   readonly #names = new Map<string, Set<string>>([['', new Set()]]);
-  /** The file whose text each path has. A missing `.env` has that of its example. */
+  /**
+   * For each path, the project file that supplies its text. A missing `.env` is read from its example file.
+   */
   readonly #sources = new Map<string, string>();
 
   constructor(folder: ProjectFolder) {
@@ -26,7 +28,7 @@ export class FolderCopy {
     for (const path of folder.paths) this.#add(originalOf(path) ?? path, path);
   }
 
-  /** New for each run, which may change them. */
+  /** Builds a new file tree. Each run needs its own, because a script may change the files. */
   files(programs: Iterable<string>): FileTree {
     const files = new FileTree(() => 0);
     for (const path of ['/dev/fd', '/etc', '/home', '/opt', '/root', '/srv', '/tmp', '/usr/bin'])
@@ -39,7 +41,7 @@ export class FolderCopy {
     return files;
   }
 
-  /** That of a file as the project has it. */
+  /** The original text of a project file, whatever a run has written. */
   text(path: string): string {
     return this.#folder.text(path) ?? '';
   }
@@ -51,7 +53,7 @@ export class FolderCopy {
   }
 
   /**
-   * Scripts name the place of the project on the user's server, as in `cd /opt/infra/proxy`. If such a path is
+   * Scripts use the project's path on the user's server, as in `cd /opt/infra/proxy`. If such a path is
    * missing, its start becomes a link into the copy.
    * @param isFolder whether the path may be that of the project itself
    */
@@ -100,7 +102,9 @@ export class FolderCopy {
   }
 }
 
-/** `${NAME:?}` would end the shell, and the user has such a variable. */
+/**
+ * Turns `${NAME:?}` into `${NAME:-}`. It would end the dry run, although the user's shell has the variable.
+ */
 export function withoutRequirements(script: string): string {
   return script.replace(/(?<=\$\{\w+):?\?/g, ':-');
 }

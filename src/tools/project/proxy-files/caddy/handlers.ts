@@ -1,9 +1,10 @@
-// Turns the directives of one site into an ordered list of what happens to its requests.
+// Works out how one site of a Caddyfile handles requests. The result is an ordered list of branches: each
+// pairs a set of requests with their handling, and the first branch that matches a request applies.
 //
-// Caddy sorts the directives, and runs them until one answers. A `handle` block excludes the other `handle` blocks
-// beside it, but not the directives after them. So a request that enters a block continues with the block's directives
-// and then with the rest, and the list is built by following each such branch to its answer. For example,
-// `handle /a/* { header … }` and `reverse_proxy web` give `/a/` to web, and then `/` to web.
+// Caddy sorts the directives, and runs them until one writes a response. A request that enters a `handle`
+// block skips the sibling `handle` blocks, but still reaches the other directives after them. So the list is
+// built by following each possible path through the directives to its response. For example,
+// `handle /a/* { header … }` and `reverse_proxy web` give two branches: `/a/` goes to web, and then `/` does.
 
 import { parseDuration } from '../../../../simulation/model/duration.ts';
 import { equalData } from '../../../../simulation/model/equal.ts';
@@ -22,14 +23,14 @@ interface Step {
   readonly directive: Directive;
   readonly args: readonly string[];
   readonly conditions: readonly (readonly string[])[];
-  /** The block that it is in, if it excludes the other `handle` steps of that block. */
+  /** For `handle` and `handle_path`: the parent block. A request enters at most one step of a group. */
   readonly group: object | undefined;
   readonly inner: readonly Step[];
 }
 
 const maxBranches = 2_000;
 
-/** Undefined if there are too many. */
+/** Returns undefined if the site has more than `maxBranches` branches. */
 export function branchesOf(site: Directive, scope: Scope): readonly Branch[] | undefined {
   const branches: Branch[] = [];
   const follow = (steps: readonly Step[], at: Scope): void => {
@@ -37,13 +38,14 @@ export function branchesOf(site: Directive, scope: Scope): readonly Branch[] | u
       const { directive, conditions, group, inner } = step;
       const rest = stepsAfter(step, steps.slice(index + 1));
       const handling = handlingOf(step);
-      const isDetour = inner.length > 0 || group !== undefined || rewriters.includes(directive.name);
-      if (handling === undefined && !isDetour && !unmodelled.test(directive.name)) continue;
+      const affectsLaterSteps = inner.length > 0 || group !== undefined || rewriters.includes(directive.name);
+      if (handling === undefined && !affectsLaterSteps && !unmodelled.test(directive.name)) continue;
       const parts = narrow(at, conditions, directive);
       for (const part of branches.length > maxBranches ? [] : parts) {
-        if (handling === undefined) follow([...inner, ...rest], entered(part, step));
+        if (handling === undefined) follow([...inner, ...rest], scopeAfter(part, step));
         else branches.push({ scope: part, handling });
       }
+      // The step has matched every request of the scope, so none is left for the later steps.
       if (parts.includes(at)) return;
     }
     // Without a handler, Caddy answers 200 with an empty body.
@@ -53,12 +55,13 @@ export function branchesOf(site: Directive, scope: Scope): readonly Branch[] | u
   return branches.length > maxBranches ? undefined : branches;
 }
 
-/** What a request goes on with if a step does not answer it. */
+/** The steps that a request still runs if it matches `step` and gets no response there. */
 function stepsAfter(step: Step, later: readonly Step[]): readonly Step[] {
   const { directive, group, conditions } = step;
   const rest = later.filter((each) => group === undefined || each.group !== group);
   const [next] = later;
-  // Caddy merges neighbours with equal matchers, so the second may run although it is excluded or no longer matches.
+  // Caddy merges adjacent steps with equal matchers, so the next step may run although it is excluded or no
+  // longer matches. If so, insert an `invoke` step, which is not modelled and marks the route as unknown.
   const mayMerge = next !== undefined && equalData(next.conditions, conditions);
   if (!mayMerge || group === undefined || (next.group !== group && directive.name === 'handle')) return rest;
   return [
@@ -67,7 +70,8 @@ function stepsAfter(step: Step, later: readonly Step[]): readonly Step[] {
   ];
 }
 
-function entered(scope: Scope, { directive }: Step): Scope {
+/** Applies the effect of a step that does not respond: a stripped prefix, a rewritten path, or a doubt. */
+function scopeAfter(scope: Scope, { directive }: Step): Scope {
   const { name } = directive;
   if (unmodelled.test(name)) return { ...scope, doubt: scope.doubt ?? directive };
   if (rewriters.includes(name)) return { ...scope, isRewritten: true };
@@ -112,14 +116,14 @@ function comesBefore(one: Step, other: Step): boolean {
   return first.length === second.length ? first < second : first.length > second.length;
 }
 
-/** Undefined for a directive that does not answer. */
+/** Returns undefined for a directive that writes no response. */
 function handlingOf({ directive, args }: Step): Handling | undefined {
   const { name, place } = directive;
   const status = Number(args.findLast((word) => /^\d{3}$/.test(word)));
   switch (name) {
     case 'reverse_proxy':
     case 'php_fastcgi':
-      return passed(directive, args);
+      return proxyHandling(directive, args);
     case 'file_server':
     case 'metrics':
       return { hosts: [] };
@@ -140,7 +144,7 @@ function handlingOf({ directive, args }: Step): Handling | undefined {
   }
 }
 
-function passed(directive: Directive, args: readonly string[]): Handling {
+function proxyHandling(directive: Directive, args: readonly string[]): Handling {
   const targets = [...args, ...named(directive.block, 'to').flatMap((each) => each.args)];
   const hosts = targets.flatMap((target) => (target.includes('{') ? [] : (upstreamHost(target) ?? [])));
   if (hosts.length === 0 || hosts.length < targets.length)

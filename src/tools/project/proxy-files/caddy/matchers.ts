@@ -1,4 +1,6 @@
-// The matchers of a Caddyfile, as sets of plain GET requests.
+// Evaluates the request matchers of a Caddyfile. A matcher is applied to a set of plain GET requests (a
+// `Scope`), not to one request. For example, `path /api/*` narrows "all paths of shop.example" to "the paths
+// of shop.example that start with /api/".
 
 import { anyHost } from '../../../../simulation/model/networking/web-address.ts';
 import { fitsHost, fitsPath } from '../../../../simulation/model/proxy/table.ts';
@@ -12,18 +14,20 @@ export interface Scope extends Match {
   readonly stripped: string;
   /** The path may have been rewritten, so no matcher for paths can be evaluated. */
   readonly isRewritten: boolean;
-  /** A directive because of which only some of these requests, or none, may get here. */
+  /** The first directive on the way that could not be evaluated. Some or all requests may not get here. */
   readonly doubt: Directive | undefined;
 }
 
 export function splitMatcher({ name, args }: Directive): { matcher: string; args: readonly string[] } {
   const [first = '', ...rest] = args;
-  // The only argument of these is no matcher, although it starts with a slash.
+  // In these cases the first argument is a path and not a matcher, although it may start with a slash.
   const isValue = name === 'try_files' || (rest.length === 0 && (name === 'root' || name === 'rewrite'));
   return /^[/@]|^\*$/.test(first) && !isValue ? { matcher: first, args: rest } : { matcher: '*', args };
 }
 
-/** The conditions of a named matcher, each with its kind first. Those of one kind are merged. */
+/**
+ * The conditions of a named matcher, as `[kind, ...values]`. Repeated `path`, `host` or `method` are merged.
+ */
 export function conditionsOf({ args, block }: Directive): readonly (readonly string[])[] {
   const [first = ''] = args;
   if (args.length > 0) return [/^\w+$/.test(first) ? args : ['expression', ...args]];
@@ -38,7 +42,9 @@ export function conditionsOf({ args, block }: Directive): readonly (readonly str
   return [...merged.filter((condition) => condition.length > 1), ...others];
 }
 
-/** The parts of a scope that meet all conditions. A condition that cannot be evaluated leaves a doubt. */
+/**
+ * The subsets of a scope that meet all conditions. A condition that cannot be evaluated sets `doubt` instead.
+ */
 export function narrow(
   scope: Scope,
   conditions: readonly (readonly string[])[],
@@ -46,19 +52,20 @@ export function narrow(
 ): readonly Scope[] {
   return conditions.reduce<readonly Scope[]>(
     (scopes, [kind, ...values]) =>
-      scopes.flatMap((each) => meeting(each, kind, values) ?? { ...each, doubt: each.doubt ?? source }),
+      scopes.flatMap((each) => narrowBy(each, kind, values) ?? { ...each, doubt: each.doubt ?? source }),
     [scope],
   );
 }
 
-function meeting(scope: Scope, kind = '', values: readonly string[]): readonly Scope[] | undefined {
-  const all = (parts: readonly (readonly Scope[] | undefined)[]) =>
+/** The subsets of a scope that meet one condition. Undefined if the condition cannot be evaluated. */
+function narrowBy(scope: Scope, kind = '', values: readonly string[]): readonly Scope[] | undefined {
+  const union = (parts: readonly (readonly Scope[] | undefined)[]) =>
     parts.includes(undefined) ? undefined : parts.flatMap((part) => part ?? []);
   switch (kind) {
     case 'path':
-      return scope.isRewritten ? undefined : all(values.map((path) => withPath(scope, path.toLowerCase())));
+      return scope.isRewritten ? undefined : union(values.map((path) => withPath(scope, path.toLowerCase())));
     case 'host':
-      return all(values.map((host) => withHost(scope, host.toLowerCase())));
+      return union(values.map((host) => withHost(scope, host.toLowerCase())));
     case 'method':
       return values.some((method) => method.toUpperCase() === 'GET') ? [scope] : [];
     case 'protocol':
@@ -66,7 +73,7 @@ function meeting(scope: Scope, kind = '', values: readonly string[]): readonly S
         ? [scope].filter(({ isTls }) => isTls === (values[0] === 'https'))
         : undefined;
     case 'header':
-      // Only the requests of WebSockets have that header.
+      // Only WebSocket requests have an `Upgrade` header, so a plain request never matches.
       return values[0]?.toLowerCase() === 'upgrade' ? [] : undefined;
     default:
       return undefined;
@@ -79,7 +86,7 @@ function withHost(scope: Scope, host: string): readonly Scope[] | undefined {
   return host.startsWith(anyHost) && fitsHost(host, scope.host) ? [scope] : [];
 }
 
-/** Knows `/exact`, `/prefix*` and `*suffix`. */
+/** Supports `/exact`, `/prefix*` and `*suffix`. Returns undefined for other path patterns. */
 function withPath(scope: Scope, text: string): readonly Scope[] | undefined {
   const [, suffix] = /^\*([\w.-]+)$/.exec(text) ?? [];
   if (text === '*') return [scope];
@@ -87,7 +94,7 @@ function withPath(scope: Scope, text: string): readonly Scope[] | undefined {
     if (!scope.isPrefix) return scope.path.endsWith(suffix) ? [scope] : [];
     return scope.pattern ? undefined : [{ ...scope, pattern: `${suffix.replaceAll('.', '\\.')}$` }];
   }
-  // After `handle_path /api*`, Caddy puts a slash before the rest of `/apiary`.
+  // Also give up after `handle_path /api*`, where Caddy turns the rest of `/apiary` into `/ary`.
   if (!/^\/[^*\s{%]*\*?$/.test(text) || (scope.stripped !== '' && scope.path === scope.stripped))
     return undefined;
   const wanted = { path: scope.stripped + text.replace('*', ''), isPrefix: text.endsWith('*') };

@@ -1,4 +1,5 @@
-// Reads a Caddyfile into routes: its sites from the narrowest host to the widest, each with its branches.
+// Reads a Caddyfile into the ordered routes of the simulated proxy. Sites with an exact host come first, then
+// wildcard hosts from the longest to the shortest. handlers.ts orders the routes within a site.
 
 import {
   anyHost,
@@ -13,18 +14,15 @@ import { countsByContext } from './table.ts';
 import { validateBlock } from './validate.ts';
 
 export function readCaddyfile({ texts, env, argv, isOfficial }: ReaderInput): Reading {
-  const filled = (text: string | undefined) =>
-    text?.replace(
-      /\{\$(\w+)(?::([^}]*))?\}/g,
-      (whole, name, otherwise) => env.get(name) ?? otherwise ?? whole,
-    );
+  const withEnv = (text: string | undefined) =>
+    text?.replace(/\{\$(\w+)(?::([^}]*))?\}/g, (whole, name, fallback) => env.get(name) ?? fallback ?? whole);
   const reader = new DirectiveReader(
     'caddy',
-    new Map([...texts].map(([path, text]) => [path, filled(text)])),
+    new Map([...texts].map(([path, text]) => [path, withEnv(text)])),
   );
-  const given = /--config[ =](\/\S+)/.exec(argv.join(' '))?.[1];
+  const configFlag = /--config[ =](\/\S+)/.exec(argv.join(' '))?.[1];
   const main =
-    given ??
+    configFlag ??
     (isOfficial ? '/etc/caddy/Caddyfile' : [...texts.keys()].find((path) => path.endsWith('/Caddyfile')));
   const top = main === undefined ? undefined : reader.files(main);
   if (main === undefined || top === undefined) return { unread: unreadFile([...texts.keys()][0] ?? '') };
@@ -34,8 +32,8 @@ export function readCaddyfile({ texts, env, argv, isOfficial }: ReaderInput): Re
     'import',
     ([name = '', ...values]) => {
       const path = name.startsWith('/') ? name : main.replace(/[^/]*$/, () => name.replace(/^\.\//, ''));
-      const found = named(top, `(${name})`)[0]?.block ?? reader.files(path);
-      return found && withArguments(found, values);
+      const imported = named(top, `(${name})`)[0]?.block ?? reader.files(path);
+      return imported && withArguments(imported, values);
     },
   );
   // The global options have no name, and must come first.
@@ -60,11 +58,11 @@ export function readCaddyfile({ texts, env, argv, isOfficial }: ReaderInput): Re
     hosts: [],
     routes: routesOf(address, site, reader),
   }));
-  const automatic = addresses.flatMap(([address]) => {
+  const httpsRedirects = addresses.flatMap(([address]) => {
     const route = redirectTo(address);
     return redirects && address.isTls ? { ...route, routes: [route] } : [];
   });
-  const routes = [...bySite, ...automatic]
+  const routes = [...bySite, ...httpsRedirects]
     .toSorted((a, b) => rank(b) - rank(a))
     .flatMap((each) => each.routes);
   return { routes, ...reader.problems };
@@ -87,7 +85,9 @@ function withArguments(directives: readonly Directive[], values: readonly string
   }));
 }
 
-/** A file with one site needs no braces. */
+/**
+ * A Caddyfile with one site may omit the braces. Moves the directives of such a file into the site's block.
+ */
 function withBraces(blocks: readonly Directive[]): readonly Directive[] {
   const [first, ...rest] = blocks;
   return first?.hasBlock === false ? [{ ...first, block: rest }] : blocks;
@@ -99,7 +99,7 @@ function addressesOf(
 ): readonly (readonly [WebAddress, Directive])[] {
   const seen = new Map<string, string>();
   return sites.flatMap((site) => {
-    // A brace on a line of its own is sometimes accepted.
+    // Caddy sometimes accepts an opening brace on a line of its own, so the outcome is unknown.
     if (site.name === '') reader.skip(site);
     else if (countsByContext.get('site')?.has(site.name)) reader.refuse('misplaced', site);
     const words = [site.name, ...site.args].map((word) => word.replace(/,$/, ''));

@@ -1,8 +1,9 @@
-// The directives of a Caddyfile that are modelled or harmless, by context. Any other directive makes all routes
-// unknown, because Caddy exits at a directive that it does not know.
+// Lists the Caddyfile directives that swarmlab models or can safely ignore, by the block in which they are
+// allowed (their context). Any other directive marks all routes as unknown, because Caddy may not know it
+// either, and would then exit.
 //
-// An entry is `NAME:COUNT`, with the count of arguments after the matcher. A directive whose name is a context here has
-// its block checked. The block of any other directive is free, as that of `header` is.
+// An entry is `NAME:COUNT`, with the number of arguments after the matcher, or `NAME` for any number. The
+// block of a directive is validated only if its name is a context here: that of `tls` is, but not `header`.
 
 import { formsIn } from '../directives.ts';
 
@@ -48,11 +49,11 @@ export const countsByContext: ReadonlyMap<string, ReadonlyMap<string, string>> =
 
 export const handlerOrder = formsIn(handlers).map(([name]) => name);
 
-/** They call another server, or choose an upstream in a way that is not modelled. */
+/** Directives that call another server, or choose an upstream in a way that is not modelled. */
 export const unmodelled =
   /^(?:forward_auth|invoke|intercept|method|acme_server|dynamic|handle_response|replace_status)$/;
 
-/** They change the path that later matchers see. */
+/** Directives that change the path that later matchers see. */
 export const rewriters = ['rewrite', 'uri', 'try_files'];
 
 export const matcherNames =

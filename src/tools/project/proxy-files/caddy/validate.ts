@@ -1,11 +1,12 @@
-// Checks a Caddyfile against the table of directives, as `caddy validate` would. Only certain mistakes are refused.
+// Checks a Caddyfile against table.ts, as `caddy validate` would. It reports an error (`reader.refuse`) only
+// if Caddy is sure to reject the file. In doubt, it marks the routes as unknown (`reader.skip`).
 
 import { type Directive, type DirectiveReader, fitsCount } from '../directives.ts';
 import { isMisspelling } from '../types.ts';
 import { conditionsOf, splitMatcher } from './matchers.ts';
 import { countsByContext, handlerOrder, matcherNames } from './table.ts';
 
-/** Only a module that the official image lacks has these. */
+/** Directives that need a module which the official image lacks. */
 const needsModule = /^(?:acme_dns|dns|order)$/;
 
 const upstream = /^(?:(?:https?|h2c):\/\/)?[\w.-]*(?::\d+)?$|^unix|\{/;
@@ -39,13 +40,13 @@ export function validateBlock(
       reader.refuse('undefined', { ...directive, name: matcher });
     else if (name === 'reverse_proxy' && args.some((target) => /^https?:\/\/[^/]+\//.test(target)))
       reader.refuse('arguments', directive);
-    else if (!fitsCount(count, args.length) || isUnclear(name, matcher, args)) reader.skip(directive);
+    else if (!fitsCount(count, args.length) || mayBeInvalid(name, matcher, args)) reader.skip(directive);
     else validateBlock(directive.block, name, reader, isOfficial, matchers);
   }
 }
 
-/** Whether Caddy may refuse the values. */
-function isUnclear(name: string, matcher: string, args: readonly string[]): boolean {
+/** Whether the arguments are outside the forms that are known to be valid, so that Caddy may reject them. */
+function mayBeInvalid(name: string, matcher: string, args: readonly string[]): boolean {
   if (name === 'handle_path') return !matcher.startsWith('/');
   if (/^(?:reverse_proxy|php_fastcgi|to)$/.test(name)) return !args.every((each) => upstream.test(each));
   if (name === 'lb_policy') return !policies.test(args[0] ?? '');

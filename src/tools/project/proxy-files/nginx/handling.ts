@@ -1,4 +1,7 @@
-// What nginx does with a plain GET request in one location: return, deny, pass it on, or serve a file.
+// Works out what nginx does with a plain GET request in one location. As in nginx, the first of three phases
+// that gives a result decides: the "script" (`if`, `rewrite` and `return`), the access rules, and the content
+// (`try_files`, `proxy_pass` and the like, or a static file). A directive whose effect cannot be predicted
+// sets `doubt` on the result.
 
 import { parseDuration } from '../../../../simulation/model/duration.ts';
 import { type Directive, named, upstreamHost } from '../directives.ts';
@@ -6,9 +9,9 @@ import { type Handling, notUnderstood } from '../types.ts';
 import { type Location, locationAt } from './locations.ts';
 import { directiveForms, passDirective } from './table.ts';
 
-/** A request, as far as a server's name and port tell. */
+/** The facts about a request that follow from the name and the port of its server. */
 export interface Visit {
-  /** With a wildcard, it stands for the hosts that no condition of the server names. */
+  /** A wildcard stands for all matching hosts that no `if` of the server compares with `$host`. */
   readonly host: string;
   readonly isTls: boolean;
 }
@@ -17,10 +20,10 @@ const maxRedirects = 3;
 
 export function handlingOf(location: Location, visit: Visit, redirects = 0): Handling {
   const { scopes, isVague } = location;
-  const [own] = scopes;
+  const [innermost] = scopes;
   const server = scopes.slice(scopes.findIndex(({ name }) => name === 'server'));
   // The rewrites of the server run before a location is chosen, and those of outer locations do not run.
-  const script = [...new Set([server[0], own])].flatMap((each) => each?.block ?? []);
+  const script = [...new Set([server[0], innermost])].flatMap((each) => each?.block ?? []);
   const { result, doubt } = runScript(script, visit);
   const handling = result ?? accessOf(scopes) ?? contentOf(location, server, script, visit, redirects);
   const unmodelled = scopes.flatMap(({ name: context, block }) =>
@@ -28,21 +31,21 @@ export function handlingOf(location: Location, visit: Visit, redirects = 0): Han
   );
   const errorPages =
     handling.hosts.length > 0 && handling.status === undefined ? [] : inherited(scopes, 'error_page');
-  const unclear = [
+  const firstDoubt = [
     doubt,
     ...unmodelled,
     ...(result === undefined ? restrictionsOf(scopes) : []),
-    // Such an error page can turn the proxy's own answer into any other.
+    // An `error_page` with `=`, a named location or a URL can replace nginx's own response with any other.
     ...errorPages.filter(({ args }) => args.some((word) => /^(?:=|@|https?:)/.test(word))),
-    isVague ? own : undefined,
+    isVague ? innermost : undefined,
   ].find(Boolean);
-  return unclear ? { ...handling, doubt: notUnderstood(unclear) } : handling;
+  return firstDoubt ? { ...handling, doubt: notUnderstood(firstDoubt) } : handling;
 }
 
 /** The directives of this name in the innermost block that has any. */
 function inherited(scopes: readonly Directive[], ...names: readonly string[]): readonly Directive[] {
-  const found = scopes.map(({ block }) => block.filter(({ name }) => names.includes(name)));
-  return found.find((each) => each.length > 0) ?? [];
+  const byScope = scopes.map(({ block }) => block.filter(({ name }) => names.includes(name)));
+  return byScope.find((each) => each.length > 0) ?? [];
 }
 
 interface ScriptOutcome {
@@ -56,9 +59,9 @@ function runScript(script: readonly Directive[], visit: Visit): ScriptOutcome {
   let doubt: Directive | undefined;
   for (const [index, directive] of script.entries()) {
     const { name, args, block } = directive;
-    if (name === 'return') return { result: returned(directive), doubt };
+    if (name === 'return') return { result: returnHandling(directive), doubt };
     if (name === 'rewrite') {
-      // With `break`, the request stays in its location, and only the rest of the script is left out.
+      // Only a final `rewrite … break` is harmless: it keeps the location, and skips no later directive.
       const isLast = !script.slice(index + 1).some((each) => /^(?:return|rewrite|set|if)$/.test(each.name));
       if (args[2] !== 'break' || !isLast || /^(?:https?:|\$scheme)/.test(args[1] ?? '')) doubt ??= directive;
     }
@@ -72,7 +75,7 @@ function runScript(script: readonly Directive[], visit: Visit): ScriptOutcome {
   return { doubt };
 }
 
-/** Undefined if the condition depends on more than the method, the scheme and the host. */
+/** Evaluates an `if` condition. Undefined if it depends on more than the method, the scheme and the host. */
 function evaluate(condition: string, { host, isTls }: Visit): boolean | undefined {
   const [, variable = '', operator, text = ''] = /^\( ?\$(\w+) (!?[=~]\*?) (\S+?) ?\)$/.exec(condition) ?? [];
   const values = new Map([
@@ -90,7 +93,7 @@ function evaluate(condition: string, { host, isTls }: Visit): boolean | undefine
     : undefined;
 }
 
-function returned(directive: Directive): Handling {
+function returnHandling(directive: Directive): Handling {
   const [first = '', second] = directive.args;
   const [status, target = ''] = /^\d+$/.test(first) ? [Number(first), second] : [302, first];
   if (status < 300 || status >= 400) return { hosts: [], status };
@@ -105,7 +108,9 @@ function accessOf(scopes: readonly Directive[]): Handling | undefined {
   return first?.name === 'deny' && first.args[0] === 'all' ? { hosts: [], status: 403 } : undefined;
 }
 
-/** What lets only some addresses in, or keeps nginx from trying the next address of an upstream. */
+/**
+ * Access rules that depend on the client's address, and a `proxy_next_upstream` that does not retry errors.
+ */
 function restrictionsOf(scopes: readonly Directive[]): readonly Directive[] {
   const rules = inherited(scopes, 'allow', 'deny');
   const dependsOnClient = rules[0]?.args[0] !== 'all' && rules.some(({ name }) => name === 'deny');
@@ -125,24 +130,24 @@ function contentOf(
   const block = scopes[0]?.block ?? [];
   const [tryFiles] = named(block, 'try_files');
   const pass = block.find(({ name }) => passDirective.test(name));
-  // A script of PHP is taken to exist, and the file that any other request names to be missing.
+  // For `try_files`, assume that a PHP script exists, and that any other requested file is missing.
   const fallback = pass?.name === 'fastcgi_pass' ? undefined : tryFiles?.args.at(-1);
   if (tryFiles === undefined || fallback === undefined || fallback.startsWith('=')) {
     if (pass === undefined) return { hosts: [] };
-    const handling = passed(pass, scopes, script);
+    const handling = passHandling(pass, scopes, script);
     return tryFiles && pass.name !== 'fastcgi_pass'
       ? { ...handling, doubt: notUnderstood(tryFiles) }
       : handling;
   }
   const target = fallback.replace(/(?:\?|\$is_args).*/, '').replace(/\$(?:request_)?uri$/, '');
   const next = /^[@/][^$]*$/.test(target) ? locationAt(server, target) : undefined;
-  // A page such as `/index.html` is found in the same location.
+  // A fallback page in the same location, such as `/index.html`, is served as a static file.
   if (next?.scopes[0] === scopes[0] && pass === undefined && target.startsWith(path)) return { hosts: [] };
   if (next === undefined || redirects >= maxRedirects) return { hosts: [], doubt: notUnderstood(tryFiles) };
   return handlingOf(next, visit, redirects + 1);
 }
 
-/** The handling of a directory whose index is a script, such as `index.php`. Undefined for any other location. */
+/** The handling of a directory whose index is a script, such as `index.php`. Otherwise undefined. */
 export function indexHandlingOf({ scopes, path }: Location, visit: Visit): Handling | undefined {
   const script = inherited(scopes, 'index')
     .flatMap(({ args }) => args)
@@ -152,14 +157,14 @@ export function indexHandlingOf({ scopes, path }: Location, visit: Visit): Handl
   return next && handlingOf(next, visit, 1);
 }
 
-function passed(pass: Directive, scopes: readonly Directive[], script: readonly Directive[]): Handling {
+function passHandling(pass: Directive, scopes: readonly Directive[], script: readonly Directive[]): Handling {
   const [target = ''] = pass.args;
   const values = new Map(
     named(script, 'set').map(({ args: [name = '', value = ''] }) => [name.slice(1), value]),
   );
-  const filled = substituted(target, values);
-  const host = upstreamHost(filled);
-  const hasScheme = pass.name !== 'proxy_pass' || /^https?:\/\//.test(filled);
+  const resolvedTarget = substituted(target, values);
+  const host = upstreamHost(resolvedTarget);
+  const hasScheme = pass.name !== 'proxy_pass' || /^https?:\/\//.test(resolvedTarget);
   if (host === undefined || !hasScheme) return { hosts: [], doubt: notUnderstood(pass) };
   const group = named(scopes.at(-1)?.block ?? [], 'upstream').find(({ args }) => args[0] === host);
   const hasResolver = inherited(scopes, 'resolver').length > 0;

@@ -1,8 +1,9 @@
-// Puts the locations of a server into the order in which they take requests.
+// Sorts the locations of an nginx server into a list in which the first match is the one that nginx picks.
 //
-// nginx takes an exact location first. Otherwise it remembers the longest prefix, and tries the patterns inside that
-// prefix, then the patterns of the server unless the prefix has `^~`, and last the prefix itself. For example,
-// `/`, `^~ /static/` and `~ \.php$` give the order `/static/`, `\.php$`, `/`.
+// nginx prefers an exact location. Otherwise it finds the longest matching prefix, and tries the regular
+// expressions (patterns) nested in that location, then the patterns of the server unless the prefix has `^~`,
+// and last the prefix itself. For example, `/`, `^~ /static/` and `~ \.php$` are sorted as `/static/`,
+// `\.php$`, `/`. So `/static/a.php` goes to the first location, and `/a.php` to the second.
 
 import { fitsPath, type PathMatch } from '../../../../simulation/model/proxy/table.ts';
 import { type Directive, named } from '../directives.ts';
@@ -23,7 +24,7 @@ export function selectorOf({ args }: Directive): Selector {
 export interface Location extends PathMatch {
   /** The location, and then the blocks around it. Without a location, it starts with the server. */
   readonly scopes: readonly Directive[];
-  /** It may take only some of the paths that it matches here. */
+  /** The match is an approximation: the real location may take only some of these paths. */
   readonly isVague: boolean;
 }
 
@@ -35,24 +36,25 @@ export function locationsOf(scopes: readonly Directive[]): readonly Location[] {
   const patternsIn = (parent: Directive | undefined, prefix: string): readonly Location[] =>
     ofKind('pattern')
       .filter((each) => each.scopes[1] === parent)
-      .flatMap(({ text, modifier, scopes: own }) => {
+      .flatMap(({ text, modifier, scopes: blocks }) => {
         const match = matchOfPattern(text, modifier === '~*', prefix);
-        const hasInner = named(own[0]?.block ?? [], 'location').length > 0;
-        return match ? { ...match, scopes: own, isVague: match.isVague || hasInner } : [];
+        const hasInner = named(blocks[0]?.block ?? [], 'location').length > 0;
+        return match ? { ...match, scopes: blocks, isVague: match.isVague || hasInner } : [];
       });
   const prefixes = ofKind('prefix').toSorted((a, b) => b.text.length - a.text.length);
   const overrides = prefixes.filter(
-    ({ modifier, scopes: [own] }) => modifier === '^~' || patternsIn(own, '/').length > 0,
+    ({ modifier, scopes: [location] }) => modifier === '^~' || patternsIn(location, '/').length > 0,
   );
-  const plain = ({ text, kind, scopes: own }: Nested): Location => ({
+  const plain = ({ text, kind, scopes: blocks }: NestedLocation): Location => ({
     path: text,
     isPrefix: kind === 'prefix',
-    scopes: own,
+    scopes: blocks,
     isVague: false,
   });
+  // A prefix with `^~` or nested patterns, and each prefix below it, must precede the server's patterns.
   const early = prefixes.filter(({ text }) => overrides.some((each) => text.startsWith(each.text)));
-  const withPatterns = (prefix: Nested): readonly Location[] => {
-    // The patterns around a location with `^~` are left out.
+  const withPatterns = (prefix: NestedLocation): readonly Location[] => {
+    // A location with `^~` disables the patterns of the block that contains it.
     const parents = prefix.scopes.filter((_, index) => {
       const inner = prefix.scopes[index - 1];
       return inner?.name !== 'location' || selectorOf(inner).modifier !== '^~';
@@ -69,18 +71,18 @@ export function locationsOf(scopes: readonly Directive[]): readonly Location[] {
   ];
 }
 
-type Nested = Selector & Pick<Location, 'scopes'>;
+type NestedLocation = Selector & Pick<Location, 'scopes'>;
 
-function nestedIn(scopes: readonly Directive[]): readonly Nested[] {
+function nestedIn(scopes: readonly Directive[]): readonly NestedLocation[] {
   return named(scopes[0]?.block ?? [], 'location').flatMap((location) => {
-    const own = { ...selectorOf(location), scopes: [location, ...scopes] };
-    return own.kind === 'prefix' ? [own, ...nestedIn(own.scopes)] : own;
+    const nested = { ...selectorOf(location), scopes: [location, ...scopes] };
+    return nested.kind === 'prefix' ? [nested, ...nestedIn(nested.scopes)] : nested;
   });
 }
 
 /** The location that an internal redirect leads to: `@name`, or a path. */
 export function locationAt(server: readonly Directive[], target: string): Location | undefined {
   if (!target.startsWith('@')) return locationsOf(server).find((each) => fitsPath(each, target));
-  const found = nestedIn(server).find(({ text }) => text === target);
-  return found && { path: '/', isPrefix: true, scopes: found.scopes, isVague: false };
+  const namedLocation = nestedIn(server).find(({ text }) => text === target);
+  return namedLocation && { path: '/', isPrefix: true, scopes: namedLocation.scopes, isVague: false };
 }

@@ -1,4 +1,6 @@
-// Reads a configuration of nginx into routes: its servers in the order of their names, each with its locations.
+// Reads an nginx configuration into the ordered routes of the simulated proxy. Each host name and port of a
+// `server` block is one site. Sites are sorted as nginx matches host names, and locations.ts orders the
+// routes within a site.
 
 import { anyHost } from '../../../../simulation/model/networking/web-address.ts';
 import { fitsHost } from '../../../../simulation/model/proxy/table.ts';
@@ -9,11 +11,11 @@ import { locationsOf } from './locations.ts';
 import { passDirective } from './table.ts';
 import { validate } from './validate.ts';
 
-/** The files of the image and of certbot, which have no routes. */
+/** Included files that come with the image or with certbot. They have no routes, so they may be missing. */
 const stockFile = /(?:mime\.types|_params|fastcgi\.conf|options-ssl-nginx\.conf|\/modules[\w-]*\/.*)$/;
 const sitesFolder = '/etc/nginx/conf.d';
 const defaultSite = `${sitesFolder}/default.conf`;
-/** What matters of the files of the official image. */
+/** The configuration files of the official image, reduced to the parts that matter here. */
 const imageFiles = [
   ['/etc/nginx/nginx.conf', `events {} http { log_format main ""; include ${sitesFolder}/*.conf; }`],
   [defaultSite, 'server { listen 80; server_name localhost; }'],
@@ -25,8 +27,8 @@ export function readNginx(
   folders: readonly string[],
 ): Reading {
   const mounted = withTemplates(texts, env);
-  const given = /(?:^| )-c (\/\S+)/.exec(argv.join(' '))?.[1];
-  const main = given ?? [...mounted.keys()].find((path) => /\/(?:nginx|conf)\/nginx\.conf$/.test(path));
+  const configFlag = /(?:^| )-c (\/\S+)/.exec(argv.join(' '))?.[1];
+  const main = configFlag ?? [...mounted.keys()].find((path) => /\/(?:nginx|conf)\/nginx\.conf$/.test(path));
   const hasSites = [...mounted.keys()].some((path) => `${path}/`.startsWith(`${sitesFolder}/`));
   const unread = { unread: unreadFile([...texts.keys()][0] ?? '') };
   if (main === undefined && !hasSites) return unread;
@@ -47,7 +49,7 @@ export function readNginx(
   const [http] = named(top, 'http');
   const all = descendants(top);
   const passes = all.filter(({ name }) => passDirective.test(name));
-  // A server in the wrong place still shows which sites were meant.
+  // Without an `http` block, read top-level servers: they are invalid, but show which sites were meant.
   const scope = http ?? { name: 'http', args: [], block: top, hasBlock: true, place: '' };
   const listeners = named(scope.block, 'server').flatMap((server) => listenersOf(server, scope, reader));
   if (passes.length === 0) return { routes: [], ...reader.problems };
@@ -103,7 +105,9 @@ function listenersOf(server: Directive, http: Directive, reader: DirectiveReader
 
 interface Site extends Listener {
   readonly host: string;
-  /** Its server takes this host only as the default of its port, or through a wildcard. */
+  /**
+   * The server does not name this host, and gets it only as the default of its port or through a wildcard.
+   */
   readonly isFallback: boolean;
 }
 
@@ -132,7 +136,9 @@ function sitesOf(listeners: readonly Listener[], reader: DirectiveReader): reado
   return sites.toSorted((a, b) => rank(b) - rank(a)).flatMap(withTestedHosts);
 }
 
-/** A host that a condition tests may be handled otherwise than the other hosts of a wildcard. */
+/**
+ * Splits a site off a wildcard for each host that an `if` compares with `$host`, as its routes may differ.
+ */
 function withTestedHosts(site: Site): readonly Site[] {
   const tested = named(descendants(site.server.block), 'if').flatMap(
     ({ args }) => /\$host !?= ([\w.-]+)/.exec(args.join(' '))?.[1] ?? [],
@@ -156,7 +162,7 @@ function routesOf({ server, host, port, isTls, isFallback }: Site, http: Directi
   return [...slashRedirects(server, routes), ...routes];
 }
 
-/** nginx redirects `/api` to `/api/` if that location passes requests on, and no location is `/api` itself. */
+/** nginx redirects `/api` to `/api/` if that location forwards requests, and no location is `/api` itself. */
 function slashRedirects(server: Directive, routes: readonly FileRoute[]): readonly FileRoute[] {
   const paths = descendants(server.block).flatMap(({ name, args, block }) =>
     name === 'location' && block.some((each) => passDirective.test(each.name)) ? (args.at(-1) ?? []) : [],
@@ -171,30 +177,33 @@ function slashRedirects(server: Directive, routes: readonly FileRoute[]): readon
   });
 }
 
-/** nginx resolves the names in upstreams and in targets without variables when it starts, even if no route has them. */
+/**
+ * The hosts that nginx resolves at startup, even if no route uses them: the servers of `upstream` blocks, and
+ * the `*_pass` targets without variables. Also reports invalid upstreams to `reader`.
+ */
 function staticHostsOf(
   passes: readonly Directive[],
   upstreams: readonly Directive[],
   reader: DirectiveReader,
 ): readonly string[] {
   const servers = upstreams.flatMap((upstream) => {
-    const own = named(upstream.block, 'server');
-    if (own.length === 0) reader.refuse('arguments', upstream);
-    for (const each of own) if (each.args[0]?.includes('://')) reader.refuse('arguments', each);
-    return own.filter(({ args }) => !args.includes('resolve'));
+    const members = named(upstream.block, 'server');
+    if (members.length === 0) reader.refuse('arguments', upstream);
+    for (const each of members) if (each.args[0]?.includes('://')) reader.refuse('arguments', each);
+    return members.filter(({ args }) => !args.includes('resolve'));
   });
-  const groups = upstreams.map(({ args }) => args[0]);
+  const upstreamNames = upstreams.map(({ args }) => args[0]);
   const hostOf = ({ args: [target = ''] }: Directive) =>
     target.includes('$') ? [] : (upstreamHost(target) ?? []);
   for (const pass of passes) {
     const [, host] = /^(?:\w+:\/\/)?([\w.-]+):\d/.exec(pass.args[0] ?? '') ?? [];
     // nginx refuses a port after the name of an upstream, unless that is defined further down.
-    if (groups.includes(host) && host !== undefined) reader.skip(pass);
+    if (upstreamNames.includes(host) && host !== undefined) reader.skip(pass);
   }
   return [
     ...new Set([
       ...servers.flatMap(hostOf),
-      ...passes.flatMap(hostOf).filter((host) => !groups.includes(host)),
+      ...passes.flatMap(hostOf).filter((host) => !upstreamNames.includes(host)),
     ]),
   ];
 }

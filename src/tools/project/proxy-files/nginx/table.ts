@@ -1,8 +1,9 @@
-// The directives of nginx that are modelled or harmless, by context. Any other directive makes all routes unknown,
-// because nginx exits at a directive that it does not know.
+// Lists the nginx directives that swarmlab models or can safely ignore, by context. Any other directive marks
+// all routes as unknown, because nginx may not know it either, and would then exit.
 //
-// An entry is `NAME:FORM`. The form is the count of arguments, or the type of the only one. `*` marks a directive that
-// may be repeated, `{}` a block, and `?` a directive whose effect is not modelled: it makes the routes of its block unknown.
+// An entry is `NAME:FORM`. The form is the number of arguments, or the type of the only argument. After it,
+// `*` marks a directive that may be repeated, `{}` a directive with a block, and `?` a directive whose effect
+// is not modelled, which marks the routes of its block as unknown.
 
 import { formsIn } from '../directives.ts';
 

@@ -1,11 +1,12 @@
-// Checks a configuration against the table of directives, as `nginx -t` would. Only certain mistakes are refused.
+// Checks an nginx configuration against table.ts, as `nginx -t` would. It reports an error (`reader.refuse`)
+// only if nginx is sure to reject the file. In doubt, it marks the routes as unknown (`reader.skip`).
 
 import { type Directive, type DirectiveReader, descendants, fitsCount, named } from '../directives.ts';
 import { isMisspelling } from '../types.ts';
 import { selectorOf } from './locations.ts';
 import { builtInVariable, directiveForms, passDirective, valuesByType } from './table.ts';
 
-/** Their blocks hold data, and no directives. */
+/** Directives whose blocks hold data instead of directives. */
 const dataBlocks = ['map', 'geo', 'types'];
 
 export function validate(top: readonly Directive[], reader: DirectiveReader): void {
@@ -24,7 +25,7 @@ function checkBlock(block: readonly Directive[], context: string, reader: Direct
     const form = forms?.get(context);
     if (forms === undefined && isMisspelling(name, directiveForms.keys()))
       reader.refuse('unknown', directive);
-    // The table does not have all that may stand in these blocks.
+    // The table is incomplete for `if` and `limit_except`, so an unlisted directive may be valid there.
     else if (forms === undefined || (form === undefined && /^(?:if|limit_except)$/.test(context)))
       reader.skip(directive);
     else if (form === undefined) reader.refuse('misplaced', directive);
@@ -50,7 +51,10 @@ function checkBlock(block: readonly Directive[], context: string, reader: Direct
   }
 }
 
-/** Two patterns or named locations may be equal. Two prefixes may not, whatever their modifiers. */
+/**
+ * The key for finding duplicates. Patterns and named locations may repeat, but two equal prefixes are an
+ * error whatever their modifiers.
+ */
 function identityOf(directive: Directive): string {
   if (directive.name === 'upstream') return `upstream ${directive.args[0]}`;
   const { kind, text } = selectorOf(directive);
@@ -70,7 +74,7 @@ function hasWrongValue({ name, args }: Directive): boolean {
 
 function checkLocation(location: Directive, reader: DirectiveReader): void {
   const { kind, text } = selectorOf(location);
-  // Such a location has no prefix that the path of its upstream could replace.
+  // nginx rejects a `proxy_pass` with a path in such a location, which has no prefix to replace.
   const hasNoPrefix = kind === 'pattern' || kind === 'name';
   for (const pass of named(location.block, 'proxy_pass'))
     if (
@@ -89,7 +93,9 @@ function checkLocation(location: Directive, reader: DirectiveReader): void {
   for (const each of [second, otherRoot]) if (each !== undefined) reader.skip(each);
 }
 
-/** What a directive refers to, and the directive that has to define it. */
+/**
+ * For directives that use a zone or log format: the directive that defines it, and how its argument starts.
+ */
 const references: Readonly<Record<string, readonly [definer: string, name: (args: string) => string]>> = {
   limit_req: ['limit_req_zone', (args) => `${/zone=\S+/.exec(args)?.[0]}:`],
   limit_conn: ['limit_conn_zone', (args) => `zone=${args.split(' ')[0]}:`],
@@ -109,7 +115,7 @@ function checkReferences(top: readonly Directive[], reader: DirectiveReader): vo
     if (wanted !== '' && !isDefined) reader.refuse('undefined', directive);
     const used = Array.from(args.join(' ').matchAll(/\$\{?(\w+)/g), ([, variable = '']) => variable);
     const unknown = used.find((each) => !defined.has(each.toLowerCase()) && !builtInVariable.test(each));
-    // A name in capitals is a variable of the environment, which nginx does not read.
+    // A name in capitals is meant as an environment variable, which nginx does not read.
     if (unknown?.match(/^[A-Z\d_]+$/) && /_pass$|^proxy_set_header$/.test(name))
       reader.refuse('undefined', { ...directive, name: `$${unknown}` });
     else if (unknown !== undefined) reader.skip(directive);
