@@ -1,4 +1,5 @@
-// The changes to a test that may remove a cause. They are only candidates: `findFix` prints none that it has not tested.
+// Suggests changes to a service or to the cluster that may remove the cause of a failed test, such as one
+// more replica. They are only candidates: `findFix` tests them, and prints only changes that pass.
 
 import { count } from '../../lab/base/wording.ts';
 import type { Cause, NoNode, ServiceCause, Shortfall } from '../../lab/observe/cause/cause.ts';
@@ -9,10 +10,11 @@ import { type Change, ServiceEdits } from './service-edits.ts';
 
 const maxManagers = 5;
 
-/** Most promising first. */
+/** The candidate changes for a cause, most promising first. */
 export function changesFor(cause: Cause, swarm: Swarm): readonly Change[] {
   if (cause.kind !== 'no quorum') return serviceChanges(cause, swarm).filter((change) => change !== false);
   const present = swarm.machines.filter(({ role }) => role === 'manager').length;
+  // The next odd number.
   const managers = present + 1 + (present % 2);
   if (managers > maxManagers || cause.locked.length > 0) return [];
   return [

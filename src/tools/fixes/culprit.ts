@@ -1,5 +1,5 @@
-// Finds the command of a script whose failure has caused a violation. The script runs again without faults, and
-// with chosen commands failing: if the violation returns, the faults did no more than make those commands fail.
+// Finds the command of a script whose failure caused a violation. The script runs again without faults, but
+// with chosen commands failing: if the violation returns, the faults only made those commands fail.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
@@ -11,7 +11,7 @@ import type { CommandError } from '../run/workload.ts';
 /** Each suspect costs one more run. */
 const maxSuspects = 12;
 
-/** Undefined unless a command failed only under the faults, and the failure of the run depends on that. */
+/** A command that failed only under the faults and so caused `failure`; undefined if there is none. */
 export async function findCulprit(
   subject: Subject,
   { run, errorsUnderFaults }: CheckedRun,
@@ -33,13 +33,14 @@ export async function findCulprit(
     return failures.some((each) => isSameFailure(each, failure));
   };
   if (!(await failsWith(errors)) || (await failsWith([]))) return undefined;
-  // One fault often makes many commands fail. The culprit is the first without whose failure the violation is gone.
+  // One fault often makes many commands fail. Let one suspect at a time succeed while the others fail: the
+  // culprit is the first suspect whose success removes the violation.
   const suspects = groupsOf(errors, keyOf).slice(0, maxSuspects);
   for (const [suspect] of suspects) {
     const others = errors.filter((each) => keyOf(each) !== keyOf(suspect));
     if (!(await failsWith(others))) return suspect;
   }
-  // Several commands each cause it alone.
+  // Several commands each cause the violation alone. Make one more suspect fail until the violation returns.
   for (const [i, [suspect]] of suspects.entries())
     if (await failsWith(suspects.slice(0, i + 1).flat())) return suspect;
   return undefined;

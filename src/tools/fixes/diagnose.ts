@@ -1,4 +1,5 @@
-// Finds out what a report can say about a failure beyond its cause: the command to blame, or a fix that was tested.
+// Investigates a failed run for its report. It looks first for a culprit, the command of a script whose
+// failure led to the violation. If there is none, it looks for a fix, a change with which the test passes.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong } from '../../lab/observe/cause/cause-of.ts';
@@ -9,8 +10,9 @@ import type { CommandError } from '../run/workload.ts';
 import type { FaultOptions } from '../search/fault-options.ts';
 import { findCulprit } from './culprit.ts';
 
+/** The options of the fault search that found a failure. */
 export interface Search extends FaultOptions {
-  /** Those of its random runs. */
+  /** The seeds of the search's random runs. */
   readonly seeds?: readonly string[];
 }
 
@@ -22,11 +24,11 @@ export interface RunFailure {
   readonly culprit?: CommandError | undefined;
   /** The result of `findFix`. */
   readonly fix?: string | undefined;
-  /** The address of a page with the timeline of the run, or why there is none. */
+  /** The URL of a page with the timeline of the run, or a message that says why there is no page. */
   readonly page?: string;
 }
 
-/** @param search the one that has found the failure. A fix must pass its similar runs too */
+/** @param search the search that found the failure. A fix must also pass its runs with similar faults */
 export async function diagnose(
   subject: Subject,
   checked: CheckedRun,
@@ -36,12 +38,16 @@ export async function diagnose(
   const culprit = await findCulprit(subject, checked, failure);
   if (culprit !== undefined || causeOfFailure(checked, failure) === undefined)
     return { failure, checked, culprit };
-  // It needs the search, which a run that passes should not have to load.
+  // Imported late, because find-fix.ts loads the search code, which a passing run does not need.
   const { findFix } = await import('./find-fix.ts');
   return { failure, checked, fix: await findFix(subject, checked, failure, search) };
 }
 
-/** A failure of the workload has the cause of the services that its last command or check has named. */
+/**
+ * A violated property has the cause that was recorded at the violation. If the workload itself failed, the
+ * cause is looked for among the services that a command still waits for, and those that the failed command or
+ * check named.
+ */
 export function causeOfFailure(
   { causes, failed, run }: CheckedRun,
   failure: PropertyFailure,
@@ -49,7 +55,7 @@ export function causeOfFailure(
   const { location } = failure;
   if (location === undefined) return causes.of(failure);
   const { swarm, commands } = run.session;
-  // An assertion names its script without the folder.
+  // Compare only the ends, because the location of an assertion names its script without the folder.
   const command = failed.findLast((each) => each.location?.endsWith(location));
   const awaited = commands.waiting.map(({ service }) => service);
   return causeAmong(swarm, [

@@ -1,8 +1,11 @@
-// Looks for the fewest changes with which a test passes. It applies them to the test and replays the counterexample. If
-// a search has found that, the changed test must also pass the search's cases and first seeds with the same kinds of fault.
+// Looks for the fewest changes to services or to the cluster with which a failed test passes, for the report
+// of the failure. It applies candidate changes (changes.ts) and replays the counterexample: the seed and
+// faults that failed. If a fault search found the counterexample, the changed test must also pass that
+// search's cases (search/case.ts) and first random seeds, limited to crashes and the counterexample's kinds
+// of fault.
 //
-// A change that fails leaves a new failure, whose cause suggests the next change. For example, a second replica survives
-// the crash of one machine, but not that of two, and so a third is tried.
+// If the changed test fails too, the cause of the new failure suggests the next change. For example, a second
+// replica survives the crash of one machine, but not of two, so a third replica is tried.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeOf } from '../../lab/observe/cause/cause-of.ts';
@@ -22,7 +25,7 @@ import { changesFor } from './changes.ts';
 import { causeOfFailure, type Search } from './diagnose.ts';
 import { type Change, replicasSetting } from './service-edits.ts';
 
-/** The most events of all runs for one fix. */
+/** The most simulated events that all runs may use together while looking for one fix. */
 const eventBudget = 1_000_000;
 const maxChanges = 3;
 const maxAttempts = 12;
@@ -30,11 +33,11 @@ const maxSeeds = 3;
 
 interface Attempt {
   readonly changes: readonly Change[];
-  /** The faults under which its predecessors have failed, the counterexample's first. */
+  /** The schedules to replay: the counterexample's, then those that failed the attempts leading here. */
   readonly schedules: readonly FaultSchedule[];
 }
 
-/** @returns a sentence; undefined if no change that was tried makes the test pass */
+/** @returns the fix as a sentence; undefined if no change that was tried makes the test pass */
 export async function findFix(
   subject: Subject,
   first: CheckedRun,
@@ -44,7 +47,7 @@ export async function findFix(
   const trials = new Trials(subject, first, failure, options);
   const queue: Attempt[] = [];
   const seen = new Set<string>();
-  const extend = (
+  const queueFollowUps = (
     { changes, schedules }: Attempt,
     { run: { session } }: CheckedRun,
     cause: Cause | undefined,
@@ -60,13 +63,13 @@ export async function findFix(
     }
     queue.sort((a, b) => a.changes.length - b.changes.length);
   };
-  extend({ changes: [], schedules: [] }, first, causeOfFailure(first, failure));
+  queueFollowUps({ changes: [], schedules: [] }, first, causeOfFailure(first, failure));
   for (let attempts = 0; attempts < maxAttempts && trials.hasBudget; attempts++) {
     const attempt = queue.shift();
     if (attempt === undefined) break;
     const failed = await trials.firstFailure(attempt);
     if (failed === undefined) return trials.hasBudget ? sentenceOf(attempt.changes) : undefined;
-    extend(attempt, failed.checked, failed.cause);
+    queueFollowUps(attempt, failed.checked, failed.cause);
   }
   return undefined;
 }
@@ -76,17 +79,17 @@ function sentenceOf(changes: readonly Change[]): string {
   return `${text.charAt(0).toUpperCase()}${text.slice(1)}. swarmlab has tested this.`;
 }
 
-interface Failed {
+interface AttemptFailure {
   readonly checked: CheckedRun;
   readonly cause: Cause | undefined;
 }
 
-/** Runs changed tests within the budget. */
+/** Runs the test with the changes of each attempt, until `eventBudget` is used up. */
 class Trials {
   readonly #subject: Subject;
   readonly #seed: string;
   readonly #options: Search | undefined;
-  /** The properties that the counterexample breaks for another cause, which need a fix of their own. */
+  /** All properties except the one being fixed. Their failures are ignored: each needs a fix of its own. */
   readonly #unrelated: readonly string[];
   #events = 0;
 
@@ -104,8 +107,8 @@ class Trials {
     return this.#events < eventBudget;
   }
 
-  /** Undefined if every run passes, or the budget ends. */
-  async firstFailure({ changes, schedules }: Attempt): Promise<Failed | undefined> {
+  /** The first run that fails with these changes; undefined if every run passes, or the budget is used up. */
+  async firstFailure({ changes, schedules }: Attempt): Promise<AttemptFailure | undefined> {
     const subject = {
       ...this.#subject,
       workload: changed(this.#subject.workload, changes),
@@ -129,7 +132,7 @@ class Trials {
     const [seed, options] = [this.#seed, this.#options];
     const limit = () => ({ maxEvents: eventBudget - this.#events });
     for (const schedule of schedules) {
-      // A change may have moved a task away from the machine on which a fault was to kill it.
+      // A fault may miss: a change may have moved a task off the machine on which it was to be killed.
       const faults = schedule.faults.length > 0 ? fromSchedule(schedule, { mayMiss: true }) : undefined;
       yield await checkSubject(subject, { seed, faults }, limit());
     }
@@ -137,12 +140,15 @@ class Trials {
     const runner = new CaseRunner(subject, options);
     const { stages } = await planCases(subject, [seed], options);
     for (const each of stages.flat()) yield await runner.run({ ...each, ignored: this.#unrelated }, limit());
-    for (const each of options.seeds?.slice(0, maxSeeds) ?? [])
-      yield await runUnderFaults(subject, each, options);
+    for (const randomSeed of options.seeds?.slice(0, maxSeeds) ?? [])
+      yield await runUnderFaults(subject, randomSeed, options);
   }
 }
 
-/** A change may pass a test by doing harm: an update whose new tasks find no node causes no outage. */
+/**
+ * Whether a start-first update of the changed service is stuck, because no node has room for a new task
+ * beside the old one. Such an update causes no outage and so passes the test, but the change is no fix.
+ */
 function blocksItsService({ run: { session } }: CheckedRun, { service }: Change): boolean {
   const cause = service && causeOf(session.swarm, { service: service.name });
   return cause?.kind === 'shortfall' && cause.obstacle.kind === 'no node' && cause.obstacle.isBesideOldTask;

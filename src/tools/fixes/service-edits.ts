@@ -1,5 +1,6 @@
-// Changes to the definition of a service, each with the words in which its author would make it. A method returns
-// false if its change does not apply, or could damage data.
+// The edits to a service that changes.ts can suggest as a fix, such as a health check or one more replica.
+// Each has a function that applies it, and advice for the user with the `docker service` flags or stack file
+// keys. A method of `ServiceEdits` returns false if its edit does not apply, or could damage data.
 
 import { count } from '../../lab/base/wording.ts';
 import type { Slip } from '../../lab/observe/cause/cause.ts';
@@ -22,13 +23,13 @@ import type {
 export interface Change {
   /** A later change of the same setting replaces this one. */
   readonly setting: string;
-  /** What to do, as a clause in the imperative, with the flag or the key of a stack file. */
+  /** The advice, such as `give web 2 replicas (--replicas 2)`. A service of a stack gets stack file keys. */
   readonly text: string;
   readonly service?: { readonly name: string; readonly change: (spec: ServiceSpec) => ServiceSpec };
   readonly cluster?: (cluster: ClusterRequest) => ClusterRequest;
 }
 
-/** The setting that a script may change on purpose after the service is created. */
+/** A script may scale a service on purpose, so `findFix` changes this setting only at creation or deploy. */
 export const replicasSetting = 'replicas';
 const startPeriod = 3 * minute;
 
@@ -50,7 +51,7 @@ const update =
 export class ServiceEdits {
   readonly #spec: ServiceSpec;
   readonly #replicas: number;
-  /** Another copy of it, or another machine, would have other data. */
+  /** The service stores data, so another replica, or a task on another machine, would see different data. */
   readonly #hasData: boolean;
 
   constructor(spec: ServiceSpec) {
@@ -170,7 +171,7 @@ export class ServiceEdits {
     );
   }
 
-  /** The monitor period has to outlast a version that fails only after a while. */
+  /** Also sets the monitor period to 2 minutes, to catch a version that fails only after a while. */
   rollBack(): Change {
     return this.#change(
       'failure action',
@@ -273,6 +274,7 @@ export class ServiceEdits {
     );
   }
 
+  /** Replaces a constraint that no node meets with a similar one that a node does meet, as after a typo. */
   correction(slip: Slip | undefined): Change | false {
     const { written, meant } = slip ?? {};
     if (meant === undefined) return false;
@@ -335,7 +337,7 @@ export class ServiceEdits {
     const wanted = usableConstraints(this.#spec.task.placement.constraints)
       .filter(({ field, operator }) => field === 'node label' && operator === '==')
       .map(({ label, value }) => [label, value] as const);
-    // A script that sets the label to another value would undo the change.
+    // Choose a node that has none of these labels: a script that sets another value would undo the change.
     const isUnlabelled = ({ spec }: Node) =>
       !spec.labels.some(([key]) => wanted.some(([label]) => label === key));
     const machine = nodes.findLast(isUnlabelled)?.description?.hostname;
@@ -372,7 +374,7 @@ export class ServiceEdits {
     );
   }
 
-  /** @param action `%` stands for the service */
+  /** @param action the advice, in which `%` stands for the name of the service */
   #change(setting: string, action: string, flags: string, keys: string, change: Edit): Change {
     const { name } = this.#spec;
     const text = `${action.replace('%', name)} (${stackOf(this.#spec) === undefined ? flags : keys})`;

@@ -1,4 +1,4 @@
-// The kinds of file that commands write, and how an earlier one is told from a user's other files.
+// The kinds of file that commands write, and how to recognize earlier output, which alone may be overwritten.
 
 export interface OutputKind {
   readonly name: string;
@@ -6,11 +6,11 @@ export interface OutputKind {
   readonly example: string;
   /** Matches the content of such a file, from any release. */
   readonly content: RegExp;
-  /** A file with this extension is replaced even if its content is not recognized, as that of a damaged one is not. */
+  /** A file with this extension is replaced even if `content` does not match, since it may be damaged. */
   readonly extension?: RegExp;
   /** The mode of a new file. */
   readonly mode?: number;
-  /** It must open exactly as it was saved, so it keeps the values that all other text loses. */
+  /** Hidden values (masks.ts) are not masked in this file, because it must load exactly as it was saved. */
   readonly hasRealValues?: true;
 }
 
@@ -56,7 +56,7 @@ export const outputKinds = {
     mode: 0o755,
   },
   stack: { name: 'a stack file', example: 'fixed.yml', content: /^\{?[ \t]*["']?services["']?\s*:/m },
-  // Its name is fixed, and its content is parsed before it is changed.
+  // Any content matches: the file has a fixed name, and is parsed before it is changed.
   settings: { name: 'a settings file', example: 'swarmlab.yml', content: /^/ },
 } as const satisfies Record<string, OutputKind>;
 

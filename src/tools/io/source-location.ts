@@ -23,7 +23,7 @@ export function locationIn(path: string, stack: string | undefined): string | un
   return undefined;
 }
 
-/** The folder of the package's code: this file is in `src/tools/io` of a checkout, and in `dist/chunks` once it is built. */
+/** The root of swarmlab's code. This file is in `src/tools/io` in a checkout, and `dist/chunks` if built. */
 const ownFolder = dirname(fileURLToPath(import.meta.url)).replace(/[/\\](?:tools[/\\]io|chunks)$/, '') + sep;
 
 /** The innermost place of a stack that is not in a package, such as `a.test.ts: line 3`. */

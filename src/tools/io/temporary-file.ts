@@ -1,4 +1,5 @@
-// Saves what a report refers to, such as a script or a page, outside the user's folders.
+// Saves the files that a failure report refers to, such as a replay script or an HTML page. They go into a
+// private folder under the system's temporary folder, so that nothing is added to the user's project.
 
 import { createHash } from 'node:crypto';
 import { lstatSync, mkdirSync, mkdtempSync } from 'node:fs';
@@ -10,8 +11,9 @@ import { masked } from './masks.ts';
 import { replaceFile } from './replace-file.ts';
 
 /**
- * @returns its path
- * @throws Error if it cannot be written
+ * Saves `text`, with hidden values masked (masks.ts), in a file named after the failed property.
+ * @returns the path of the file
+ * @throws Error if the file cannot be written
  */
 export function saveTemporary(property: string, text: string, extension: string): string {
   const path = join(privateFolder(), `${fileName(property, text)}.${extension}`);
@@ -19,24 +21,24 @@ export function saveTemporary(property: string, text: string, extension: string)
   return path;
 }
 
-/** @returns its address, which a terminal makes a link */
+/** @returns the `file:` URL of the saved page, which a terminal shows as a link */
 export function savePage(property: string, html: string): string {
   return pathToFileURL(saveTemporary(property, html, 'html')).href;
 }
 
-/** Named by its content: no other failure overwrites it, and the same failure, found again, adds no file. */
-function fileName(property: string, script: string): string {
+/** Includes a hash of the content, so no other failure overwrites the file, and a repeat adds no new one. */
+function fileName(property: string, content: string): string {
   const words = property.slice(0, 60).match(/[A-Za-z0-9]+/g) ?? ['property'];
-  const hash = createHash('sha256').update(`${property}\n${script}`).digest('hex');
+  const hash = createHash('sha256').update(`${property}\n${content}`).digest('hex');
   return `${words.join('-')}-${hash.slice(0, 12)}`;
 }
 
-/** The folder that this process uses in place of one that is not private. */
+/** For each usual folder that is not private, the folder that this process has created in its place. */
 const substitutes = new Map<string, string>();
 
 /**
- * A folder that only this user can read or write. Another user may have taken the usual name, or put a
- * symbolic link there.
+ * Returns a folder that only this user can read or write: usually `swarmlab-UID`. Another user may have taken
+ * that name, or put a symbolic link there. A folder with a random suffix is then used instead.
  */
 function privateFolder(): string {
   const usual = join(tmpdir(), `swarmlab-${process.getuid?.() ?? 'replays'}`);

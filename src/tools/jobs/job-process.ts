@@ -31,7 +31,7 @@ export class JobProcess<Outcome> {
     const reply = await new Promise<JobReply<Outcome>>((settle) => {
       this.#child ??= this.#start();
       this.#waiting.push({ runs: job.runs.join(), settle });
-      // If it cannot be sent, the process has exited or never started, which `exit` or `error` reports.
+      // Ignore a failed send: the process has exited or never started, which `exit` or `error` reports.
       if (this.#child.connected) this.#child.send(job, () => {});
     });
     if ('error' in reply) throw new ScenarioFailure(reply.error);

@@ -1,4 +1,6 @@
-// A job: a few runs of a sweep as plain data, which a child process or the worker of a queue can make.
+// A sweep is a series of simulated runs with one overall verdict, such as a campaign or a tolerance search. A
+// job describes a few of its runs as plain data, so that a child process or a queue worker can execute them.
+// This file has the types and helpers that the senders and the executors of jobs share.
 
 import { isAbsolute, relative, sep } from 'node:path';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
@@ -9,17 +11,17 @@ import type { Case } from '../search/case.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';
 
 export interface Job<Spec = { readonly workload?: WorkloadSpec; readonly project?: Project | undefined }> {
-  /** What the strategy is made from. */
+  /** The test and its options, from which the executing process rebuilds the runner. */
   readonly spec: Spec;
   /** The files that the workload has read so far. */
   readonly files: FilesData;
-  /** Their names. */
+  /** The names of the runs to execute. */
   readonly runs: readonly string[];
-  /** Those of them that are cases of a search. */
+  /** The definitions of the runs that are cases of a fault search (search/case.ts). */
   readonly cases?: readonly Case[];
 }
 
-/** The runs to make, for whatever makes them. */
+/** The runs that a sweep hands to an executor: local processes or a queue. */
 export interface Work<O> {
   readonly runs: Iterable<string>;
   readonly jobOf: (runs: readonly string[]) => Job;
@@ -32,14 +34,14 @@ export interface Work<O> {
 export interface QueueResults<O> {
   /**
    * @param text lines of JSON
-   * @throws if it is damaged
+   * @throws if the text is damaged
    */
   readonly read: (text: string) => readonly O[];
   /** What the user should do about runs without an outcome. */
   readonly remedy: (runs: readonly string[]) => string;
 }
 
-/** Marks the outcome of each run that has asked for a file which its job does not have. */
+/** Executes the runs in order. Sets `lackedFiles` for each run that asked for a file missing from the job. */
 export async function runEach<Run, O extends RunOutcome>(
   runs: readonly Run[],
   files: WorkloadFiles,
@@ -55,8 +57,8 @@ export async function runEach<Run, O extends RunOutcome>(
 }
 
 /**
- * Checks that a scenario which a job or a result names is the same file below the current folder. Nothing else is
- * executed on another's word.
+ * Checks that the scenario named by a job or a result is a file below the current folder, with the expected
+ * hash. The name comes from another process, which must not be able to make this one execute any other file.
  * @throws ScenarioFailure otherwise
  */
 export function requireOwnScenario({
@@ -75,7 +77,10 @@ export function requireOwnScenario({
     );
 }
 
-/** A process gets many jobs of one sweep. This keeps the runner of the latest, with its copies of the swarm. */
+/**
+ * Returns a function that opens the runner of a job, or reuses the previous runner if the spec and files are
+ * the same. A process gets many jobs of one sweep, and a runner caches copies of the simulated swarm.
+ */
 export function latestOf<Spec, Runner>(
   open: (spec: Spec, files: WorkloadFiles) => Runner,
 ): (job: Job<Spec>) => { readonly files: WorkloadFiles; readonly runner: Runner } {

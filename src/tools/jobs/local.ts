@@ -12,7 +12,7 @@ export interface LocalOptions<Outcome> {
   readonly workers?: number | undefined;
   /** Estimates how long this process alone would still take, in milliseconds. */
   readonly timeLeft: () => number;
-  /** The child processes so far. New ones are added, and the caller ends them, so that they serve several calls. */
+  /** The child processes so far. New ones are added here. The caller ends them, so calls can share them. */
   readonly processes: JobProcess<Outcome>[];
 }
 
@@ -60,7 +60,7 @@ export async function runLocally<Outcome>(
       await new Promise(setImmediate);
       const wanted =
         workers === 1 ? 0 : Math.min(availableParallelism() - 1, Math.floor(timeLeft() / warmUp) - 1);
-      // This process answers only between its own runs, so each child has the next one ready.
+      // This process can send jobs only between its own runs, so give each child a second run in advance.
       useChildren(wanted, 2);
       return [outcome];
     });

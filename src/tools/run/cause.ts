@@ -1,4 +1,5 @@
-// The cause of a violation in the released form of results: one sentence, and a kind by which reports group failures.
+// Describes why a property was violated, in the form that reports and JSON results use: one sentence, and a
+// kind by which reports group failures. The detailed `Cause` behind them comes from violation-causes.ts.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { taskErrorOf } from '../../lab/observe/cause/convergence.ts';
@@ -30,7 +31,7 @@ export interface ReportedCause {
   readonly causeKind?: keyof typeof causeKinds;
   /** Only for a service that has lost its data, or is down. */
   readonly harm?: Harm;
-  /** For requests: the service at which they broke. */
+  /** For a property about requests: the service at which the requests failed. */
   readonly hop?: string;
   /** For `no node`: the machines that the constraints of the service allow. */
   readonly waitsFor?: readonly string[];
@@ -43,9 +44,9 @@ export function reportedCause(
 ): ReportedCause {
   const hop = probed?.probe.brokenAt?.();
   const service = hop ?? (probed?.condition && serviceOf(probed.condition));
-  const found =
+  const detailed =
     probed && failure.verdict !== 'not tested' ? violationCause(failure, probed, session) : undefined;
-  const cause = { ...sentenceOf(failure, found, service, session), ...(hop !== undefined && { hop }) };
+  const cause = { ...sentenceOf(failure, detailed, service, session), ...(hop !== undefined && { hop }) };
   if (cause.causeKind === 'data lost') return { ...cause, harm: 'data is lost' };
   const isDown =
     service !== undefined &&
@@ -54,7 +55,7 @@ export function reportedCause(
   return isDown ? { ...cause, harm: outageHarm(session.swarm, service) } : cause;
 }
 
-/** What was observed, and for a service what keeps Swarm from restoring it. */
+/** Combines what the property observed (`found`) with what keeps Swarm from restoring the service, if any. */
 function sentenceOf(
   { property, found }: PropertyFailure,
   cause: Cause | undefined,
@@ -66,7 +67,8 @@ function sentenceOf(
   if (cause?.kind === 'no quorum' && condition?.kind === 'has quorum')
     return { cause: found, causeKind: 'no quorum' };
   if (cause === undefined || service === undefined) return { cause: found };
-  // Data that cannot be read while its task waits is not lost, and has no limit.
+  // `keeps its data` has no time limit, so its failure is never `interrupted` or `too slow`. Data that is
+  // only unreadable while its task waits is not lost either.
   const isAboutData = condition?.kind === 'keeps its data';
   if (within === 0 && !isAboutData) return { cause: found, causeKind: 'interrupted' };
   if (cause.kind === 'no quorum')

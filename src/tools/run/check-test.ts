@@ -1,4 +1,4 @@
-// Runs a test and gives its verdict as data, with the faults that reached the swarm and the commands that failed.
+// Runs a test and returns its verdict as data, with the faults that took effect and the commands that failed.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { RunPosition } from '../../lab/properties/end-of-run.ts';
@@ -40,7 +40,7 @@ export interface RunResult extends RunPosition {
 
 export interface CheckedRun extends RunResult {
   readonly run: TestRun;
-  /** Any failure but that of a monitored property: an exit code, an assertion, or an error of the simulator. */
+  /** Any failure that is not a monitored property's: an exit code, an assertion, or a simulator error. */
   readonly workloadFailure: PropertyFailure | undefined;
   /** The commands that failed without the workload handling it. */
   readonly failed: readonly FailedCommand[];
@@ -48,8 +48,8 @@ export interface CheckedRun extends RunResult {
   readonly errorsUnderFaults: readonly CommandError[];
   readonly causes: ViolationCauses;
   /**
-   * Set if the workload was held up until a lost machine returned: its time since faults began, and that without
-   * faults, in microseconds. Only campaigns record it.
+   * Set if the workload was held up until a lost machine returned. `took` is how long it ran after faults
+   * began, and `usual` is that time in a run without faults, in microseconds. Only campaigns record it.
    */
   readonly waitedForRepair?: { readonly took: number; readonly usual: number };
   /** What was observed when a property failed, and for a service what kept Swarm from restoring it. */
@@ -64,7 +64,7 @@ export interface Subject
       'keepsGoing' | 'skipsRepair' | 'isOverdue' | 'invariants' | 'needsProperty' | 'excuses'
     > {}
 
-/** Another run may satisfy a `sometimes` property. */
+/** Makes one run of a sweep. An unmet `sometimes` property is no failure, as another run may satisfy it. */
 export function checkSubject(
   { workload, properties, ...settings }: Subject,
   run: Pick<Test, 'seed' | 'faults'>,
@@ -124,7 +124,7 @@ export async function checkTest(
   };
 }
 
-/** Such a wait has just left a check open. One with a wrong argument has not. */
+/** A `lab wait` that timed out has just left a check open. A `lab wait` with a wrong argument has not. */
 function isTimedOutWait({ words }: CommandError, { openChecks, swarm }: Session): boolean {
   if (words[0] !== 'lab' || words[1] !== 'wait') return false;
   return [...openChecks].some(({ command, at }) => command === 'lab wait' && at === swarm.world.now);

@@ -51,14 +51,14 @@ export function runCommandLine(file: string | undefined, flags: ReplayFlags): st
     .join(' ');
 }
 
-/** The command that shows the run of a replay command in the playground; undefined unless that is `swarmlab run`. */
+/** Turns a `swarmlab run` command into one that shows the run in the playground; otherwise undefined. */
 export function playCommandLine(replay: string): string | undefined {
   return replay.startsWith('swarmlab run ') ? replay.replace('run', 'play') : undefined;
 }
 
 export const playHint = 'To watch a run in the playground, write `swarmlab play` in place of `swarmlab run`.';
 
-/** For a report with runs of these files; undefined unless one is named like a script or a stack file. */
+/** The hint about `--export` for a report; undefined unless a file is named like a script or a stack file. */
 export function exportHint(...files: readonly (string | undefined)[]): string | undefined {
   return files.some((file) => /\.(?:sh|bash|ya?ml)$/.test(file ?? ''))
     ? 'To confirm a run on a real swarm, add --export confirm.sh to the command that repeats it.'

@@ -1,4 +1,5 @@
-// A scenario as a workload: its calls let time pass beside the properties and faults of a session.
+// Runs a scenario (a test in TypeScript) as a workload. Virtual time passes inside its calls of `lab`, while
+// the session monitors properties and injects faults.
 
 import { diffOf, NotEqual } from '../../lab/api/equality.ts';
 import { Lab } from '../../lab/api/lab.ts';
@@ -78,12 +79,13 @@ function runScript(
         'the script has ended: call the lab only from synchronous code, such as fc.modelRun',
       );
     },
-    // A stack trace is slow, so the runs of a sweep share the line of each command at each position.
+    // A stack trace is slow, so the location of each command is cached for all runs of a sweep, by the
+    // command's words and its position in the run.
     locate: (words) => {
       const key = `${commands++} ${words}`;
       const location = locations.get(key) ?? locate(new Error().stack);
       if (locations.size < maxLocations) locations.set(key, location);
-      // Without a line, it is only the name of the scenario.
+      // If no line was found, `locate` has returned only the name of the scenario.
       return location === locate(undefined) ? undefined : location;
     },
     readFile: (path) => readScenarioFile(path, folder, io.cwd),
@@ -116,7 +118,7 @@ function runScript(
   }
 }
 
-/** Refuses a result which shows that the script has not done what its author meant. */
+/** Rejects a return value which shows that the script has not done what its author meant. */
 function checkResult(result: unknown): void {
   if (discardIfPromise(result))
     throw new ScenarioFailure(
@@ -133,7 +135,7 @@ function checkResult(result: unknown): void {
 
 const checkLimits = options<NonNullable<TestScenario['limits']>>({ time, events: number });
 
-/** Other keys are the author's own data, unless they look like something that would have to be checked. */
+/** Allows unknown keys as the author's own data, except `properties` and misspellings of known keys. */
 export function checkScenario(what: string, value: unknown): void {
   if (!isRecord(value) || typeof value.script !== 'function')
     throw new ScenarioFailure(`${what} must be an object with title, cluster and script`);

@@ -54,8 +54,8 @@ const checkRun = options<RunOptions>({
   over: callback,
 });
 /**
- * Runs a scenario to its end. Failures are returned in the outcome, not thrown: in a test, use `assertScenario` of
- * `swarmlab/testing`.
+ * Runs a scenario to its end. Failures are returned in the outcome, not thrown: in a test, use
+ * `assertScenario` of `swarmlab/testing`.
  */
 export function runScenario(scenario: Scenario, given: Partial<RunOptions> = {}): Outcome {
   return runScenarioIn('.', scenario, given);

@@ -52,14 +52,17 @@ export interface Script {
   readonly text: string;
   /** The swarm until the script calls `lab cluster`. Default: 3 managers and 3 workers. */
   readonly cluster?: ClusterRequest;
-  /** The folder of the first machine that has its files, and its path in that. Default: the folder that all machines share. */
+  /**
+   * Where the script is on the first machine: the folder with its files, and its path in that folder.
+   * Default: the folder that all machines share.
+   */
   readonly place?: {
     readonly folder: string;
     readonly path: string;
     /** Default: `folder`. */
     readonly cwd?: string;
   };
-  /** Its machines are in no swarm yet. */
+  /** The machines start without being in a swarm. */
   readonly fresh?: boolean;
   /** The values of `--stand-in`. */
   readonly standIn?: readonly string[];
@@ -90,7 +93,7 @@ class ScriptExecution implements Execution {
   readonly #io: WorkloadIo;
   readonly #standIns: StandIns;
   readonly #tools = new Tools();
-  /** The latest failure that the script has not handled. With `set -e`, it is the one that ends the script. */
+  /** The latest failure that the script has not handled. With `set -e`, this failure ends the script. */
   #lastFailure: WorkloadFailure | undefined;
   /** The latest error of a program since the first injected fault, handled or not. */
   #lastErrorUnderFaults: Required<Pick<WorkloadFailure, 'location' | 'message' | 'at'>> | undefined;
@@ -196,7 +199,7 @@ class ScriptExecution implements Execution {
     return { advice: refusalLines(refusal, location, isCertain) };
   }
 
-  /** Names the program whose error has led to a failure, which the script may have hidden, or answered with `exit`. */
+  /** Adds the program error that led to a failure. The script may have hidden the error, or called `exit`. */
   #withCause(failure: WorkloadFailure): WorkloadFailure {
     const cause = this.#lastErrorUnderFaults;
     if (cause === undefined) return failure;
@@ -237,7 +240,7 @@ class ScriptExecution implements Execution {
     this.#io.onFailure?.({ line: words.map(quoted).join(' '), location, words, message: failure.message });
   }
 
-  /** The error message of the command that has just ended, or of the one before it, as in `echo why >&2; exit 1`. */
+  /** The error message of the last command, or of the one before it, as in `echo why >&2; exit 1`. */
   #messageOf(status: number, place?: Place): string {
     const { text, commands } = this.#lastError;
     const { text: script } = this.#script;
@@ -250,7 +253,7 @@ class ScriptExecution implements Execution {
   }
 }
 
-/** A script never writes to the real disk, as `lab save` does in the interactive shell. So it says where a file is. */
+/** Prints where each written file is. In a script, `lab save` writes only to the simulated disk. */
 function withNoticeOfWrites(terminal: Terminal): Terminal {
   return {
     ...terminal,
@@ -275,7 +278,7 @@ function nameOf({ file, place }: Script): string {
   return place?.path ?? file.split(/[/\\]/).at(-1) ?? file;
 }
 
-/** All processes of a script. After its end, those are its background jobs. */
+/** All processes of a script. Once the script has ended, only its background jobs remain. */
 function jobsOf(session: Session, system: LabSystem, tools: Tools): BackgroundJobs {
   let lastActiveAt = 0;
   let commandsAtPause = 0;

@@ -1,4 +1,5 @@
-// `--stand-in`: replaces commands of a script that swarmlab does not simulate, and advises it when one ends a script.
+// Implements `--stand-in`, which replaces a command that swarmlab does not simulate with the user's own bash.
+// Also suggests a stand-in when such a command makes a script fail.
 
 import { UsageError } from '../../lab/base/failure.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
@@ -27,9 +28,9 @@ interface StandIn {
 export interface Refusal {
   readonly omission: Omission;
   readonly place: Place | undefined;
-  /** The value of `--stand-in` that replaces it. Absent if none would, or if nothing would be tested then. */
+  /** The `--stand-in` value to suggest. Absent if none would help, or if it would leave nothing to test. */
   readonly standIn: string | undefined;
-  /** Whether the script has tested its status, has gone on without, or has ended through `set -e`. */
+  /** Whether the script has tested the exit status, has ignored it, or has ended through `set -e`. */
   readonly effect: 'handled' | 'ignored' | 'fatal';
 }
 
@@ -51,14 +52,14 @@ export function parseStandIn(text: string): StandIn {
 }
 
 export class StandIns {
-  /** The latest that may explain a failure of the script. */
+  /** The latest refusal that may explain a failure of the script. */
   refusal: Refusal | undefined;
-  /** Those with the most arguments first. */
+  /** Sorted so that the stand-in with the most arguments matches first. */
   readonly #standIns: readonly StandIn[];
   readonly #list: () => NotSimulatedList;
   /** The programs whose stand-ins run. */
   readonly #running: string[] = [];
-  /** The latest omission whose command is known, so that a `sudo` or a script around that is not taken for it. */
+  /** The latest omission already blamed on a command, so that an enclosing `sudo` or script is not blamed. */
   #attributed: Omission | undefined;
 
   constructor(texts: readonly string[], list: () => NotSimulatedList) {
@@ -87,7 +88,8 @@ export class StandIns {
       words,
       standIn === undefined ? program : this.#replace(shell, words, standIn),
     );
-    // The script has got past what it has handled, and a failed assertion speaks for itself.
+    // Forget the refusal once a docker command succeeds after the script has handled it. Also forget it after
+    // any `lab` command, because a failed assertion needs no further explanation.
     const isPast =
       words[0] === 'lab' || (words[0] === 'docker' && status === 0 && this.refusal?.effect === 'handled');
     if (isPast && !shell.isInTrap) this.refusal = undefined;
@@ -134,13 +136,13 @@ export class StandIns {
     return status;
   }
 
-  /** The bash of a stand-in gets the original of its own program, so it can call the command that it replaces. */
+  /** Inside a stand-in, its program is not replaced again, so the stand-in can call the original command. */
   #standInFor(shell: Shell, words: readonly string[]): StandIn | undefined {
     const running = shell.place?.file === standInName ? this.#running : [];
     return this.#standIns.find((each) => !running.includes(each.program) && matches(each, words));
   }
 
-  /** A command that fails with its stand-in has been given what it lacked. */
+  /** If a command fails although it has a stand-in, or its host has one, no stand-in is suggested. */
   #hasStandIn(words: readonly string[], { subject = '' }: Omission): boolean {
     return this.hosts.has(subject) || this.#standIns.some((each) => matches(each, words));
   }
@@ -156,7 +158,7 @@ export class StandIns {
   }
 }
 
-/** To replace the whole of `ssh` would skip the deployment. */
+/** Whether only the remote host is not simulated. A stand-in for all of `ssh` would skip the deployment. */
 function isAboutHost([name = '']: readonly string[], { subject }: Omission): boolean {
   return ['ssh', 'scp', 'rsync'].includes(name) && subject !== name;
 }
@@ -166,7 +168,7 @@ function effectIn({ conditionDepth, options }: Shell): Refusal['effect'] {
   return options.has('errexit') ? 'fatal' : 'ignored';
 }
 
-/** The rest of a URL may be a secret. */
+/** Returns only the host of a URL, because the rest may be a secret. */
 function hostOf(word: string): string | undefined {
   return /^https?:\/\/(?:[^/]*@)?([^/:?#]+)/.exec(word)?.[1];
 }
@@ -176,7 +178,7 @@ function matches({ program, args }: StandIn, [name = '', ...given]: readonly str
   return args.every((arg) => given.some((word) => word === arg || hostOf(word) === arg));
 }
 
-/** It leaves the other uses of docker, openssl and curl alone. */
+/** The stand-in to suggest. For docker, openssl and curl it is narrow, so their other uses keep working. */
 function advisedFor([name, ...args]: readonly string[]): string | undefined {
   if (name === 'which') return args.at(-1);
   if (name === 'curl' || name === 'wget')
@@ -184,7 +186,7 @@ function advisedFor([name, ...args]: readonly string[]): string | undefined {
   if (name !== 'docker' && name !== 'docker-compose' && name !== 'openssl') return name;
   const commands = args.filter((arg, i) => /^[a-z]+$/.test(arg) && !/^-[^=]*$/.test(args[i - 1] ?? ''));
   if (commands.length === 0 || commands[0] === 'stack' || commands[0] === 'service') return undefined;
-  // The script needs their effect, so they name stand-ins of their own.
+  // The script needs the effect of these commands, so their own error messages suggest a stand-in.
   if (commands.at(-1) === 'config' || commands[0] === 'login') return undefined;
   return [name, ...commands.slice(0, name === 'docker' && commands[0] !== 'run' ? 2 : 1)].join(' ');
 }

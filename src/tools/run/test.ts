@@ -1,4 +1,4 @@
-// The runner: executes a workload with a seed, beside a fault schedule, and gives its properties their verdicts.
+// The runner: executes a workload with a seed while faults are injected, and gives each property its verdict.
 // `swarmlab run`, campaigns, property tests and lessons only choose what to pass to it.
 
 import { Rejection } from '../../lab/base/failure.ts';
@@ -29,15 +29,15 @@ export interface TestOptions
   extends WorkloadIo,
     FinishOptions,
     Pick<SessionOptions, 'invariants' | 'trace' | 'onStart' | 'onLine' | 'hasStory'> {
-  /** Every property gets its verdict, also after another is violated or the workload has failed. Default: false. */
+  /** Every property gets its verdict, even after a violation or a failure of the workload. Default: false. */
   readonly keepsGoing?: boolean;
   /** If neither the test nor its workload has a property, every service must converge. Default: false. */
   readonly needsProperty?: boolean;
   /** The run does not pass if something in it was not simulated. Default: false. */
   readonly strict?: boolean;
   /**
-   * Whether a command may fail because a fault has this machine, on which the workload runs, down or cut off. The
-   * faults then go on, and the properties are judged. Default: no.
+   * Whether to excuse a command that fails because a fault has taken down or cut off `ownMachine`, the
+   * machine on which the workload runs. The faults then continue, and the properties are judged. Default: no.
    */
   readonly excuses?: (ownMachine: string) => boolean;
   /** Called before the workload starts. */
@@ -52,7 +52,7 @@ export interface TestRun {
   readonly lostOwnMachine: string | undefined;
   /** What the simulator has thrown, such as a violated invariant. */
   readonly error: unknown;
-  /** The texts of the properties that a replay has to add to the workload: those of the test, or the default one. */
+  /** The properties that a replay has to add to the workload: the test's properties, or the default one. */
   readonly addedProperties: readonly string[];
   /** Why a strict run does not pass. */
   readonly strictProblem: string | undefined;
@@ -173,7 +173,7 @@ function* stepsOf(
   };
 }
 
-/** A script notes when its command failed, and a scenario gets a rejection. Anything else is a check or a limit. */
+/** Whether a command failed, not a check or a limit. A script sets `at`; a scenario gets a `Rejection`. */
 export function isFailedCommand({ at, cause }: WorkloadFailure): boolean {
   return at !== undefined || cause instanceof Rejection;
 }

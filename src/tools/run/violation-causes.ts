@@ -1,4 +1,5 @@
-// Asks for the cause of each violation at its moment, because the swarm goes on changing afterwards.
+// Finds the cause of each property violation in a run, for reports and suggested fixes. The cause is read
+// from the swarm at the moment of the violation, because the swarm keeps changing afterwards.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong, causeOf, isBlocked, type Question } from '../../lab/observe/cause/cause-of.ts';
@@ -11,7 +12,7 @@ import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { ProbedCondition } from '../../lab/properties/properties.ts';
 import type { Session } from '../../lab/session/session.ts';
 
-/** Undefined if the condition is about no service, and the managers are not to blame. */
+/** The current cause. Undefined if the condition is about no service, and the managers are not to blame. */
 export function violationCause(
   failure: PropertyFailure,
   { condition, probe }: ProbedCondition,
@@ -47,13 +48,18 @@ export class ViolationCauses {
   /** The manager that led at the first scheduled fault. */
   firstLeader: string | undefined;
   readonly #byFailure = new Map<PropertyFailure, Cause | undefined>();
-  /** A fault may be repaired too late. At the violation, the swarm then shows the recovery and not the cause. */
+  /**
+   * The causes just before each repair of a fault. If a repair comes too late, the swarm at the violation
+   * shows only the recovery. For example, a pinned service has a limit of 60 s, and its machine returns after
+   * 58 s. At 60 s its task may be merely starting, so the cause from before the repair is used: no suitable
+   * node.
+   */
   readonly #beforeRepairs: {
     readonly at: number;
     readonly causes: ReadonlyMap<string, Cause | undefined>;
   }[] = [];
 
-  /** Call it after the other listeners of the session's faults are set. */
+  /** Wraps the listeners of the session's faults, so call it after the other listeners are set. */
   watch(session: Session): void {
     const { faults } = session;
     const { onLine, beforeFault } = faults;
@@ -75,13 +81,13 @@ export class ViolationCauses {
   add(failure: PropertyFailure, probed: ProbedCondition, session: Session): void {
     const cause = failure.verdict === 'not tested' ? undefined : violationCause(failure, probed, session);
     const result = session.properties.results.find(({ text }) => text === failure.property);
-    // The time of `eventually` counts from the last repair.
+    // Only repairs during the last outage count. For `eventually` none does: its time starts at the last one.
     const since =
       result?.operator === 'eventually'
         ? Number.POSITIVE_INFINITY
         : (result?.outages.at(-1)?.from ?? failure.at);
     const service = cause === undefined || cause.kind === 'no quorum' ? '' : cause.service.spec.name;
-    const isRecovering = cause === undefined ? isAboutManagers(probed.condition) : recovers(cause);
+    const isRecovering = cause === undefined ? isAboutManagers(probed.condition) : showsOnlyRecovery(cause);
     const earlier = this.#beforeRepairs
       .filter(({ at }) => isRecovering && at >= since)
       .map(({ causes }) => causes.get(service))
@@ -89,7 +95,7 @@ export class ViolationCauses {
     this.#byFailure.set(failure, earlier ?? cause);
   }
 
-  /** That of the managers is under the empty name. */
+  /** Records the current cause for each service by its name, and for the managers under the empty name. */
   #noteCauses({ swarm }: Session): void {
     const names = (swarm.state()?.list('service') ?? []).map(({ spec }) => spec.name);
     const causes = new Map(['', ...names].map((service) => [service, causeOf(swarm, { service })]));
@@ -97,10 +103,10 @@ export class ViolationCauses {
   }
 }
 
-/** Whether the cause shows no more than that the service is on its way back. */
-function recovers(cause: Cause): boolean {
+/** Whether the cause shows only that the service is recovering, and not what took it down. */
+function showsOnlyRecovery(cause: Cause): boolean {
   if (cause.kind !== 'shortfall') return cause.kind === 'unknown' || cause.kind === 'replaced';
-  // The scheduler has yet to see a machine that has just returned.
+  // If no machine is unavailable, the scheduler has yet to see a machine that has just returned.
   if (cause.obstacle.kind === 'no node') return cause.obstacle.outages.length === 0;
   return (
     !isBlocked(cause) &&

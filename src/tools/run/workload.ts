@@ -15,7 +15,7 @@ export interface Workload {
   readonly replacesWorld?: boolean;
   /** Set for a recording, which fits only the seed that it was made with. */
   readonly seed?: string;
-  /** Whether it is a program that is started again if it is killed, so that a search can try that. */
+  /** Whether the workload is a program that is restarted if it is killed, so that a search may kill it. */
   readonly isRestartable?: boolean;
   start(session: Session, io: WorkloadIo): Execution;
 }
@@ -42,13 +42,13 @@ export function withCluster(workload: Workload, amend: Session['amendCluster']):
 export type Fill = (files: FileTree, folder?: string) => void;
 
 export interface WorkloadIo {
-  /** Where the folder of a scenario is on the machines, which matters for relative bind mounts. Default: `/lab`. */
+  /** The path of a scenario's folder on the machines, for relative bind mounts. Default: `/lab`. */
   readonly cwd?: string | undefined;
   readonly out?: (text: string) => void;
   readonly err?: (text: string) => void;
   /** Called for each command that fails, unless the workload handles the failure. */
   readonly onFailure?: (failure: CommandError) => void;
-  /** For a script: called for each program that fails after an injected fault, also if the script handles it. */
+  /** For a script: called for each program that fails after an injected fault, handled or not. */
   readonly onErrorUnderFaults?: (error: CommandError) => void;
   /** For a script: selects the programs that exit with 1 without doing anything. */
   readonly failsCommand?: (command: Pick<CommandError, 'words' | 'location'>) => boolean;
@@ -60,7 +60,7 @@ export interface WorkloadIo {
   readonly onTrace?: (text: string) => void;
   /** For a script: receives the error of each command that is not found, also if the script handles it. */
   readonly onNotFound?: (message: string) => void;
-  /** Abandons the workload once it is true, as when a command waits for ever because of a fault that lasts. */
+  /** The workload is abandoned once this is true, as when a lasting fault makes a command wait for ever. */
   readonly isOverdue?: (session: Session) => boolean;
 }
 
@@ -87,9 +87,9 @@ export interface Execution {
    * @returns undefined unless the workload itself has failed
    */
   run(): Promise<WorkloadFailure | undefined> | WorkloadFailure | undefined;
-  /** Checks what the workload has left behind. Called after the properties have their verdicts, if nothing has failed. */
+  /** Checks what the workload has left behind. Called once the properties are judged, if nothing failed. */
   verify?(): Promise<WorkloadFailure | undefined> | undefined;
-  /** What its shells have left running at the end of `run`. */
+  /** The background jobs that are still running at the end of `run`. */
   readonly jobs?: BackgroundJobs | undefined;
   /** The location of a `docker stack deploy` whose failure a script has ignored, before any fault. */
   failedDeploy?(): string | undefined;
@@ -99,7 +99,7 @@ export interface Execution {
   requests?(): readonly string[];
   /** The last lines that a program of the host has printed. */
   output?(): readonly string[] | undefined;
-  /** What was not held against a program, such as an exit code that the user allows. */
+  /** Notes on what did not count as a failure of a program, such as an exit code that the user allows. */
   remarks?(): readonly string[];
 }
 

@@ -1,4 +1,5 @@
-// The arrangement of a quiet swarm: who leads, and what the properties need on each machine. Cases derive from it.
+// Computes the arrangement of a quiet swarm: which manager leads, and which machines run the tasks that the
+// test's properties need. The fault search uses it to choose the machines that each of its runs hits.
 
 import { withNeeds } from '../../lab/observe/addresses.ts';
 import { balancedMachines } from '../../lab/observe/request-routes.ts';
@@ -33,15 +34,15 @@ export interface Arrangement {
   /** The managers that may be made the leader, beginning with the one that leads. */
   readonly leaders: readonly string[];
   readonly needs: readonly Need[];
-  /** The sets of machines without which a service has no room for the tasks that a property needs. */
+  /** For each needed service, the fewest machines whose loss leaves no room for its required tasks. */
   readonly rooms: readonly (readonly string[])[];
-  /** For each machine, a text that is equal for the machines of one class, also in another swarm. */
+  /** The class of each machine. Interchangeable machines have the same string, even in different swarms. */
   readonly classes: ReadonlyMap<string, string>;
-  /** The obligations that still need a fault. */
+  /** The obligations (faults that must be tried before a property counts as held) that are not yet met. */
   readonly obligations: readonly OpenTarget[];
-  /** How long a fault lasts, in microseconds: longer than every limit, unless the options give a duration. */
+  /** How long a fault lasts, in microseconds: longer than every time limit, unless the options set it. */
   readonly duration: number;
-  /** Whether a task uses an overlay, which its node may be slow to join. */
+  /** Whether a task uses an overlay network, which its node may be slow to join. */
   readonly hasOverlay: boolean;
 }
 
@@ -57,7 +58,7 @@ export function arrangementOf(session: Session, options: FaultOptions): Arrangem
   return {
     options,
     layout,
-    // A user who has spared the leader does not ask about an election.
+    // If the options spare the leader, the user is not testing elections, so the leader is never changed.
     leaders: leadersOf(layout).slice(0, mayHitLeader ? undefined : 1),
     needs,
     rooms: needs.flatMap((need) => roomOf(swarm, need)),
@@ -72,7 +73,10 @@ export function arrangementOf(session: Session, options: FaultOptions): Arrangem
   };
 }
 
-/** A joint loss that only the choice of targets prevents is an obligation too, so that it becomes a caveat. */
+/**
+ * The obligations that still need a fault, each with the machines to hit. The loss of several machines
+ * together is included even if `targets` or `spare` rules it out, so that the report lists it as a caveat.
+ */
 export function openTargets({ swarm, properties }: Session, options: FaultOptions): readonly OpenTarget[] {
   const layout = layoutOf(swarm);
   const targets = options.targets && layout.machines.map(({ name }) => name);
@@ -80,7 +84,7 @@ export function openTargets({ swarm, properties }: Session, options: FaultOption
   return properties.exposures.targets((machines) => mayFailTogether(layout, anywhere, machines));
 }
 
-/** In microseconds. */
+/** A fault's duration in microseconds: the option's maximum, or enough for all limits and obligations. */
 export function durationFor(
   { faults }: Session,
   obligations: readonly OpenTarget[],
@@ -100,7 +104,7 @@ function needsOf(swarm: Swarm, result: PropertyResult): readonly Need[] {
   if (condition?.kind === 'node') return [{ hosts: [condition.node], spare: 0 }];
   if (isAboutManagers(condition))
     return dependencies.map(({ hosts }) => ({ hosts, spare: hosts.length - majority(hosts.length) }));
-  // A condition that names no service may be about any.
+  // A condition that names no service may depend on any service, so all services count.
   const named = dependencies.filter(({ service }) => service !== undefined);
   const subjects = named.length > 0 || dependencies.length === 0 ? named : serviceDependencies(swarm);
   const services = withNeeds(
@@ -113,7 +117,7 @@ function needsOf(swarm: Swarm, result: PropertyResult): readonly Need[] {
     const hosts =
       running.length > 0 ? running : (subjects.find((each) => each.service === service)?.hosts ?? []);
     const atLeast = service === result.service ? boundsOf(result).atLeast : 1;
-    // An upper bound, or the data of a service, is at risk with any one task.
+    // `atLeast` is 0 for a property about an upper bound or about data. Losing any one task can break those.
     return { service, hosts, spare: needsAll || atLeast === 0 ? 0 : Math.max(0, hosts.length - atLeast) };
   });
   const backends = condition && isAboutRequests(condition) ? balancedMachines(condition, swarm) : [];
@@ -130,7 +134,10 @@ function hostsOf(swarm: Swarm, service: string): readonly string[] {
     .map(({ machine }) => machine);
 }
 
-/** The loss of a rival's task breaks nothing at once, but its replacement may take the service's spare room. */
+/**
+ * The tasks of rivals: services that compete with this one for resources or host ports. Losing a rival's task
+ * breaks nothing at once, so all are spare, but its replacement may take room that this service needs.
+ */
 function rivalsOf(swarm: Swarm, { service: name = '', hosts }: Need): readonly Need[] {
   const service = swarm.state()?.findByName('service', name);
   const rivals = service === undefined ? [] : rivalsFromElsewhere(swarm, service, hosts.length);
@@ -143,7 +150,7 @@ function roomOf(swarm: Swarm, { service: name = '', hosts, spare }: Need): Arran
   return room.length > 0 ? [room] : [];
 }
 
-/** Zones set machines apart only if a needed service is spread over them. */
+/** Machines in different zones are in different classes only if a needed service has a spread preference. */
 function classesOf(swarm: Swarm, layout: Layout, needs: readonly Need[]): Arrangement['classes'] {
   const specs = needs.flatMap(
     ({ service = '' }) => swarm.state()?.findByName('service', service)?.spec ?? [],

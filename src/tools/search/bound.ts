@@ -1,21 +1,22 @@
-// How far a search got: what it has tried completely, and what its budgets have left out.
+// The bound of a fault search says how far the search got: which faults it tried exhaustively, and which it
+// left out for lack of budget. The report of a passing test prints it, to show what was covered.
 
 import { count, listOf } from '../../lab/base/wording.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
 import type { Gap } from '../sweep/gaps.ts';
 
-/** It is a part of a campaign's JSON summary, so the keys are fixed. */
+/** Part of a campaign's JSON summary, so the keys must not change. */
 export interface Bound {
-  /** Every loss of up to this many machines, or values of `by`, was tried. */
+  /** Every crash of up to this many machines, or values of the label `by` (such as zones), was tried. */
   readonly size: number;
   readonly by?: string;
-  /** How long those losses lasted, in microseconds. Absent if they outlasted every limit. */
+  /** How long those losses lasted, in microseconds. Absent if they outlasted every property's time limit. */
   readonly duration?: number;
   /** The options, or their defaults, rule out some of those losses. */
   readonly isNarrowed?: true;
-  /** They were tried with and without the leader among them. */
+  /** The losses were tried with and without the leader among the lost machines. */
   readonly variesLeader?: true;
-  /** How many other kinds of fault were tried. */
+  /** How many kinds of fault other than `crash` were tried. */
   readonly kinds: number;
   /** How many runs had a fault at a chosen moment of the workload. */
   readonly moments: number;

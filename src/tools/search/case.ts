@@ -1,31 +1,34 @@
-// A case: one run of a search, as plain data. It has a starting arrangement and the faults that hit it.
+// A case is one run of a fault search: a seed and the faults to inject. It is plain data, so any process can
+// run it (runner.ts). The faults are either a schedule with fixed times, or steps. For example, the steps
+// `lead manager2` and `crash manager2 for 1m` move the leadership, wait for a quiet swarm, and crash the
+// leader.
 
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
 import { runName } from '../sweep/run-name.ts';
 
 export interface Case {
   readonly name: string;
-  /** It decides the timing, and where the tasks first run. */
+  /** The seed decides the timing, and where the tasks first run. */
   readonly seed: string;
-  /** A fault schedule, which counts from when faults begin. A case has either this or `steps`. */
+  /** A fault schedule, with times since faults began. A case has either this or `steps`. */
   readonly schedule?: string;
-  /** With `schedule`: for how long the workload runs without faults, in microseconds since they would begin. */
+  /** With `schedule`: the `lengthOf` (evidence.ts) of the run without faults, in microseconds. */
   readonly usualLength?: number;
-  /** Each begins once the workload has ended and the swarm is quiet. Those before the last arrange the swarm. */
+  /** Each step waits for the workload to end and the swarm to be quiet. All but the last set the swarm up. */
   readonly steps?: readonly Step[];
-  /** The properties that it does not monitor, because a smaller case has broken them. */
+  /** The properties that this case does not monitor, because a smaller case has already broken them. */
   readonly ignored?: readonly string[];
 }
 
 export type Step =
-  /** A fault schedule whose parts all start with the step, such as `lead manager2` or `crash worker1 for 1m`. */
+  /** A schedule whose parts all start with the step, such as `lead manager2` or `crash worker1 for 1m`. */
   | string
   /** A fault on the allowed set of at most `size` machines that does the most harm at that moment. */
   | { readonly worst: FaultKind; readonly size: number }
-  /** Faults, one after the other, until the obligation with this key is met. */
+  /** Faults, one after the other, until the obligation with this key is met (cases/obligations.ts). */
   | { readonly obligation: string };
 
-/** Its name differs from that of a saved counterexample with the same schedule. */
+/** The name has the prefix `timed`, to differ from a saved counterexample with the same schedule. */
 export function timedCase(seed: string, schedule: string): Case {
   return { name: runName({ seed, faults: `timed ${schedule}` }), seed, schedule };
 }
@@ -43,12 +46,12 @@ export function caseOf(seed: string, faults: string): Case {
 
 const then = 'then ';
 
-/** The steps in the name of a run. Shard files hold these names. */
+/** Formats steps for the name of a run, as `then A then B`. Shard files store these names. */
 export function stepsText(steps: readonly string[]): string {
   return steps.map((step) => then + step).join(' ');
 }
 
-/** @returns undefined for an ordinary schedule */
+/** The inverse of `stepsText`. Returns undefined for an ordinary schedule. */
 export function readSteps(text: string): readonly string[] | undefined {
   return text.startsWith(then) ? text.slice(then.length).split(` ${then}`) : undefined;
 }

@@ -1,4 +1,5 @@
-// What a search reads from a finished run: when its workload was busy, and what the judge has to know about its faults.
+// Reads from a finished run what the fault search needs: when the workload (the user's script or scenario)
+// was busy, and the facts about the run's faults that the overall verdict (sweep/judge.ts) depends on.
 
 import { reactionTime } from '../../lab/properties/result.ts';
 import { endOf, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
@@ -26,18 +27,19 @@ export function lengthOf({ session, workloadEnd }: TestRun): number {
 }
 
 /**
- * Notes that a workload took much longer than usual, and outlived the long loss of a machine other than its own.
- * @param usual its `lengthOf` without faults
+ * Sets `waitedForRepair` if the workload seems to have waited for a crashed machine: it took much longer than
+ * usual, and ended only after the repair of a long crash of a machine other than its own.
+ * @param usual the result of `lengthOf` for the run without faults
  */
 export function withWaitForRepair(checked: CheckedRun, usual: number): CheckedRun {
   const { faults, swarm } = checked.run.session;
   const took = lengthOf(checked.run);
-  const isSurvived = (fault: ScheduledFault): boolean =>
+  const isAwaitedCrash = (fault: ScheduledFault): boolean =>
     fault.kind === 'crash' &&
     !fault.targets.includes(swarm.machines[0]?.name ?? '') &&
     (fault.duration ?? 0) >= faults.outlastingTime &&
     endOf(fault) < took;
-  const hasWaited = took > usual + reactionTime && faults.schedule.faults.some(isSurvived);
+  const hasWaited = took > usual + reactionTime && faults.schedule.faults.some(isAwaitedCrash);
   return hasWaited ? { ...checked, waitedForRepair: { took, usual } } : checked;
 }
 

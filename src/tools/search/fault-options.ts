@@ -13,8 +13,8 @@ export interface FaultOptions {
    */
   readonly kinds?: readonly FaultName[];
   /**
-   * How long each fault lasts, such as `1s..20s` or `5m`. Default: from a blip to longer than the largest limit
-   * among the properties.
+   * How long each fault lasts, such as `1s..20s` or `5m`. Default: from a blip to longer than the largest
+   * limit among the properties.
    */
   readonly duration?: string;
   /**
@@ -25,14 +25,14 @@ export interface FaultOptions {
   readonly concurrent?: number;
   /** @deprecated Use `concurrent`. */
   readonly atOnce?: number;
-  /** The most rounds of faults. After each round its faults are repaired and the swarm recovers. Default: 3. */
+  /** The most rounds of faults. After each, its faults are repaired and the swarm recovers. Default: 3. */
   readonly rounds?: number;
   /**
    * The machines that faults may hit: names, `managers`, `workers`, `leader`, or labels as `KEY=VALUE`.
    * Default: all.
    */
   readonly targets?: readonly string[];
-  /** The machines that no fault may hit, named as in `targets`. A script's commands run on the first manager. */
+  /** Machines that no fault may hit, named as in `targets`. A script's commands run on the first manager. */
   readonly spare?: readonly string[];
   /**
    * A label such as `zone`. Each fault hits all machines that have one of its values, and `concurrent` counts
@@ -109,7 +109,10 @@ export const checkFaultOptions: Check = options<FaultOptions>({
   by: text,
 });
 
-/** As `TestOptions.excuses`. A user who names the workload's own machine as a target wants its commands to survive. */
+/**
+ * For `TestOptions.excuses`: excuses commands that fail with the workload's own machine, unless the user
+ * names that machine as a target, and so wants the commands to survive its loss.
+ */
 export function excusesOwnMachine({ targets = [] }: FaultOptions): (machine: string) => boolean {
   return (machine) => !targets.includes(machine);
 }

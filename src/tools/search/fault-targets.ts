@@ -20,7 +20,7 @@ export function maxPicksOf(machines: number, options: FaultOptions): number {
   return Math.max(1, Math.min(concurrentOf(options) ?? usual, machines));
 }
 
-/** The most faults in one round, given that the registry is none of its machines. */
+/** The most faults in one round. An outage of the registry is extra, because it hits none of the machines. */
 export function maxFaultsOf(machines: number, options: FaultOptions): number {
   return maxPicksOf(machines, options) + Number(options.kinds?.includes('registry') === true);
 }
@@ -44,7 +44,7 @@ export function allowedMachines(
   return labelled.filter((machine) => !spared.includes(machine));
 }
 
-/** The names of those machines; undefined unless the user has chosen them. */
+/** The names of `allowedMachines`; undefined unless the user has limited the targets. */
 export function reachOf(layout: Layout, options: FaultOptions): readonly string[] | undefined {
   const { targets, spare, by } = options;
   return (targets ?? spare ?? by) === undefined
@@ -70,7 +70,7 @@ export function firstTargets(
   };
 }
 
-/** The machines of a fault that is aimed at this one: its whole group with `by`, and none if it may not be hit. */
+/** The targets of a fault aimed at `machine`: with `by` its whole group, and none if it may not be hit. */
 export function targetsAround(machine: string, layout: Layout, options: FaultOptions): readonly string[] {
   const { singles, groups } = firstTargets(layout, options);
   if (options.by !== undefined) return groups.find((members) => members.includes(machine)) ?? [];
@@ -89,7 +89,7 @@ export function mayFailTogether(layout: Layout, options: FaultOptions, names: re
   );
 }
 
-/** The machines of each zone or rack that has no more than the swarm may lose. */
+/** The machines of each zone or rack that is small enough for one round to hit as a whole. */
 function losableDomains(
   layout: Layout,
   free: readonly Machine[],
@@ -113,7 +113,7 @@ function spareManagers({ machines }: Layout, options: FaultOptions, hit: Readonl
   return Math.max(minorityOf(managers.length) - lost, isOnlyChoice && hit.size === 0 ? 1 : 0);
 }
 
-/** By default a round leaves one of several workers, because it is sound to keep services off the managers. */
+/** By default a round spares one of several workers, because keeping services off managers is legitimate. */
 function takesAllWorkers({ machines }: Layout, options: FaultOptions, hit: readonly string[]): boolean {
   if (concurrentOf(options) !== undefined || options.targets !== undefined) return false;
   const workers = machines.filter(({ role }) => role === 'worker');

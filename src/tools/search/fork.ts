@@ -1,5 +1,5 @@
-// A copy of a run at a quiet moment, as a workload. A run that continues there is the same, event by event, as one
-// that starts from scratch.
+// A fork is a copy of a run at a quiet moment, wrapped as a workload, so that other runs can start from it. A
+// run that continues from a fork is the same, event by event, as a run that starts from scratch.
 
 import { Session } from '../../lab/session/session.ts';
 import type { Workload } from '../run/workload.ts';
@@ -12,7 +12,7 @@ const empty = { cluster: { managers: 1 }, fresh: true } as const;
  */
 export function forkOf(session: Session): Workload | undefined {
   const { properties, faults, fibers } = session;
-  // Fibers are not copied. One is that of the faults.
+  // Fibers are not copied, so refuse if any runs besides the properties' fibers and the one for faults.
   const monitors = fibers.size > properties.fiberCount + 1 ? undefined : properties.save();
   if (monitors === undefined) return undefined;
   const injector = faults.save();
@@ -29,7 +29,7 @@ export function forkOf(session: Session): Workload | undefined {
   };
 }
 
-/** The forks that were used last. Sequences come in an order in which those are needed next. */
+/** A cache of the most recently used forks. Sequences of faults run in an order that needs those next. */
 export class Forks {
   readonly #byName = new Map<string, Workload>();
 
@@ -46,5 +46,5 @@ export class Forks {
   }
 }
 
-/** Enough for every seed of a closer look, each with its leaders. */
+/** Enough for every extra seed of a near miss (near-misses.ts), each with its choices of leader. */
 const maxForks = 128;

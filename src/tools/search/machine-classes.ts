@@ -1,4 +1,5 @@
-// Groups the machines that Swarm cannot tell apart. A fault on one of a class stands for that on any other.
+// Groups machines into classes whose members Swarm cannot tell apart. The fault search saves runs by hitting
+// one machine of a class in place of every machine of that class.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { placementTraits } from '../../lab/properties/placement.ts';
@@ -7,16 +8,16 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
 
 /**
- * Machines are alike if they have the same role, hardware, availability and zones, and the same services may run on
- * them. Where tasks happen to run makes no difference, so the classes are the same for every seed.
- * @returns machine names, in the order of the swarm
+ * Machines are in one class if they have the same role, hardware, availability and zones, and the same
+ * services may run on them. Where tasks happen to run is ignored, so every seed has the same classes.
+ * @returns the machine names of each class, in the order of the swarm
  */
 export function machineClasses(swarm: Swarm): readonly (readonly string[])[] {
   const { machines, domains } = layoutOf(swarm);
   return groupsOf(machines, machineTraits(swarm, domains)).map((members) => members.map(({ name }) => name));
 }
 
-/** @param domains the labels whose values set machines apart */
+/** @param domains labels such as `zone`. Machines with different values get different traits */
 export function machineTraits(swarm: Swarm, domains: readonly string[]): (machine: Machine) => unknown {
   const state = swarm.state();
   const nodes = new Map(state?.list('node').map((node) => [node.description?.hostname, node]));

@@ -1,21 +1,25 @@
-// Level 6: a recovery near its limit may exceed it with another seed, so the nearest cases get more seeds.
+// Level 6 of the fault search (plan.ts), which tolerance searches use too. A near miss is a run in which a
+// property held, but its recovery came close to the time limit. Other timing may exceed the limit, so the
+// nearest misses are repeated with more seeds, in two passes called looks. For example, with a limit of 60 s,
+// a recovery of 40 s gets up to 30 more seeds in the first look. If one of them takes 55 s, the second look
+// tries all remaining seeds.
 
 import { byDescending } from '../../lab/base/order.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';
 import type { Case } from './case.ts';
 
 export interface Candidate<C extends Case = Case> {
-  /** The name of its run. */
+  /** The name of the run that may be a near miss. */
   readonly name: string;
   /** The same case with another seed. */
   readonly withSeed: (seed: string) => C;
-  /** Whether a property is still open, so that a near miss of it counts. */
+  /** Whether a property has not been broken yet. Only then does a near miss of it count. */
   readonly isOpen: (property: string) => boolean;
 }
 
 /**
- * Each look follows the one before. A case gets up to `seeds` seeds if its recovery, or that with one of its further
- * seeds, took more than `share` of the limit. `budget` is the part of the whole that may be spent by then.
+ * The looks run in this order. A case gets up to `seeds` seeds if its recovery took more than `share` of the
+ * limit, with any seed so far. `budget` is the share of all near-miss runs that may be spent by then.
  */
 const looks = [
   { share: 0.6, seeds: 30, budget: 0.6 },
@@ -27,7 +31,7 @@ export const maxNearMissRuns = 200;
 
 /**
  * @param budget the most runs of all looks together
- * @returns for each look, a function from the outcomes so far to its cases
+ * @returns for each look, a function that chooses the look's cases from the outcomes so far
  */
 export function closerLooks<C extends Case>(
   seeds: readonly string[],
@@ -65,7 +69,7 @@ export function closerLooks<C extends Case>(
   });
 }
 
-/** The largest share of its limit that the recovery of an open property took. */
+/** The largest ratio of recovery time to limit among the properties that are not broken yet. */
 function nearestShare({ isOpen }: Candidate, outcomes: readonly RunOutcome[]): number {
   const shares = outcomes.flatMap(({ properties }) =>
     properties.flatMap((each) =>

@@ -1,5 +1,12 @@
-// Derives the cases of a campaign or a property test from one run without faults. docs/reference/campaigns.md lists
-// the levels.
+// Plans the fault search of a campaign or a property test. It runs the workload once without faults, and
+// derives the cases from that run. A case (case.ts) is one run with chosen faults. The search has seven
+// levels (docs/reference/campaigns.md), of which this file plans the first five:
+//
+// 1 and 2: crashes of single machines, and of sets of machines (cases/losses.ts)
+// 3: other kinds of fault (cases/kinds.ts)
+// 4: what else must be tried before a property counts as held (cases/obligations.ts)
+// 5: faults while the workload runs (cases/workload.ts)
+// 6 and 7: more seeds for near misses (near-misses.ts), and random faults (random/source.ts)
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
@@ -23,39 +30,40 @@ import { kindsOf } from './random/rounds.ts';
 import { playStep, settle } from './steps.ts';
 
 export interface PlannedCase extends Case {
-  /** The steps that try the same with another seed, which places the tasks elsewhere. Default: its own. */
+  /** The steps to use with another seed, which places the tasks elsewhere. Default: `steps`. */
   readonly elsewhere?: readonly Step[];
-  /** Equal for equivalent cases, also in another swarm with the same workload. Absent if none can stand for it. */
+  /** Equal for equivalent cases, even in another swarm with the same workload. Absent if never skipped. */
   readonly key?: string;
 }
 
 export interface CasePlan {
-  /** A stage starts when those before it have their outcomes, and ignores the properties that they have broken. */
+  /** A stage starts once all earlier stages have their outcomes, and ignores the properties they broke. */
   readonly stages: readonly (readonly PlannedCase[])[];
   /** The seeds for near misses. */
   readonly furtherSeeds: readonly string[];
   /** The properties that a fault can break. */
   readonly properties: readonly string[];
-  /** Absent if the workload fails even without faults. That run is then the only case. */
+  /** What the cases cover. Absent if the run without faults fails, which is then the only case. */
   readonly bound?: Bound;
 }
 
 export const emptyPlan: CasePlan = { stages: [], furtherSeeds: [], properties: [] };
 
-/** How many seeds after the first contribute their placement. */
+/** How many further seeds get a case that crashes the most harmful set in their placement of the tasks. */
 const placementSeeds = 4;
 
-/** @param seeds the first one gives the arrangement. The others vary the placement and the timing */
+/** @param seeds the cases are derived with the first seed. The others vary the placement and the timing */
 export async function planCases(
   subject: Subject,
   [seed = '1', ...others]: readonly string[],
   options: FaultOptions,
 ): Promise<CasePlan> {
   const survey = await surveyOf(subject, seed, options);
-  // The random run of that seed may pass, and a campaign must not then pass without its search.
+  // Make the failing run the only case. The seed's random run may pass, and the campaign would otherwise pass
+  // without any search.
   if (survey === undefined) return { ...emptyPlan, stages: [[caseOfSteps(seed, ['none'])]] };
   const { arrangement, timeline, properties } = survey;
-  // A recording has only its own seed.
+  // A recorded workload fits only its own seed, so it gets no further seeds.
   const furtherSeeds = subject.workload.seed === undefined ? others.slice(0, maxNearMissRuns) : [];
   const losses = lossCases(arrangement, seed, furtherSeeds.slice(0, placementSeeds));
   const ofKinds = faultsOfOtherKinds(arrangement);
@@ -88,7 +96,7 @@ interface Survey extends Pick<CasePlan, 'properties'> {
   readonly timeline: Timeline;
 }
 
-/** Undefined if the run fails before the swarm is quiet. */
+/** Runs the workload without faults to observe the swarm. Undefined if it fails before the swarm is quiet. */
 async function surveyOf(subject: Subject, seed: string, options: FaultOptions): Promise<Survey | undefined> {
   let survey: Survey | undefined;
   const faults: FaultSource = function* (injector, session) {
@@ -107,12 +115,12 @@ async function surveyOf(subject: Subject, seed: string, options: FaultOptions): 
   };
   const { broken } = await checkSubject(subject, { seed, faults });
   if (survey === undefined || broken === undefined) return survey;
-  // A change of the leader is no fault, so a property that it breaks is tried only under the first leader.
+  // The change of leader alone has broken a property. That is no fault, so all cases keep the first leader.
   const { leaders } = survey.arrangement;
   return { ...survey, arrangement: { ...survey.arrangement, leaders: leaders.slice(0, 1) } };
 }
 
-/** Levels 1 and 2, with a stage for each size. */
+/** The crashes of levels 1 and 2, with one stage for each number of lost machines. */
 function lossCases(
   arrangement: Arrangement,
   seed: string,
@@ -123,9 +131,11 @@ function lossCases(
   const { bySize, isCut, isNarrowed } = distinctLosses(arrangement);
   const [singles = [], ...larger] = bySize.map((losses) => losses.toSorted(byHarmIn(arrangement)));
   const crash = (loss: Loss): PlannedCase => lossCase(arrangement, seed, loss, 'crash');
+  // A case without a key is never skipped as equivalent to another.
   const required = ({ key: _, ...rest }: PlannedCase): PlannedCase => rest;
 
-  // Further placements: those of other seeds, and those that the loss of one machine leaves behind.
+  // Also crash the most harmful set in other placements of the tasks: the placements of other seeds, and
+  // those left behind by the crash of one machine.
   const worst: Step = { worst: 'crash', size: maxPicksOf(layout.machines.length, options) };
   const movesTasks = (loss: Loss): boolean =>
     needs.some((need) => tasksOn(need, loss.machines) > 0) &&

@@ -1,4 +1,7 @@
-// Runs cases. A case with steps starts from a copy of the latest arrangement that an earlier case has passed through.
+// Executes the cases of a fault search (case.ts). Cases often begin with the same steps, so the runner caches
+// a fork, a copy of the run (fork.ts), before each step. A case starts from the latest fork that matches. For
+// example, after the case `lead manager2`, `crash worker1`, the case `lead manager2`, `crash worker2` skips
+// both the workload and the change of leader.
 
 import { type FaultSource, fromSchedule } from '../../lab/session/faults/injector.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
@@ -28,7 +31,7 @@ export class CaseRunner {
     this.#options = options;
   }
 
-  /** Keeps the quiet swarm of a seed, which a run without faults has reached. */
+  /** Caches the fork of a quiet run without faults as the starting point for the cases of a seed. */
   keep(seed: string, fork: Workload): void {
     this.#forks.set(forkKey(seed, []), fork);
   }
@@ -41,7 +44,7 @@ export class CaseRunner {
     };
     const options = { ...given, onSession };
     if (schedule === undefined) return await this.#runSteps(seed, steps, ignored, options);
-    // At some moments the workload itself has a machine off, which is then as good as lost.
+    // A fault may miss: at some moments the workload itself has the machine off, which is as good as a loss.
     const faults = fromSchedule(parseSchedule('the faults of a run', schedule), { mayMiss: true });
     const checked = await checkSubject(this.#subject, { seed, faults }, options);
     return usualLength === undefined ? checked : withWaitForRepair(checked, usualLength);
@@ -54,11 +57,12 @@ export class CaseRunner {
     options: CheckOptions,
   ): Promise<CheckedRun> {
     const forks = this.#forks;
-    // A fork that lacks a monitor serves only the cases that ignore the same properties.
+    // A fork made while properties were ignored lacks their monitors, so it serves only the cases that ignore
+    // the same properties. A fork with all monitors serves every case.
     const keyOf = (done: number, lacking = ignored): string => forkKey(seed, steps.slice(0, done), lacking);
-    const found = steps.map((_, done) => forks.get(keyOf(done)) ?? forks.get(keyOf(done, [])));
-    const done = found.findLastIndex((fork) => fork !== undefined);
-    const workload = found[done];
+    const cached = steps.map((_, done) => forks.get(keyOf(done)) ?? forks.get(keyOf(done, [])));
+    const done = cached.findLastIndex((fork) => fork !== undefined);
+    const workload = cached[done];
     const play = (session: Session, step: Step): Fiber<void> => this.#play(session, step);
     const faults: FaultSource = function* (_, session) {
       for (const [i, step] of steps.entries()) {
@@ -71,7 +75,7 @@ export class CaseRunner {
         yield* play(session, step);
       }
     };
-    // A fork brings its properties.
+    // Add no properties to a fork, because it already has their monitors.
     const forked = workload && { workload, properties: [], needsProperty: false };
     return checkSubject({ ...this.#subject, ...forked }, { seed, faults }, options);
   }
@@ -79,7 +83,8 @@ export class CaseRunner {
   *#play(session: Session, step: Step): Fiber<void> {
     const options = this.#options;
     if (options !== undefined) {
-      // Some obligations exist only within the reach of the options, so a run has to ask for them.
+      // Called for its side effect: it records the obligations to lose several machines together, which exist
+      // only if the options let those machines fail together.
       openTargets(session, options);
       listSimplifications(session, options);
     }

@@ -1,4 +1,6 @@
-// A search in progress: hands out the cases of a plan stage by stage, and then those of its near misses.
+// Drives the fault search of a campaign or a property test. It hands out the planned cases (plan.ts) stage by
+// stage, and then repeats near misses with more seeds (near-misses.ts). It stops early once every property is
+// broken. If the search is split into shards, each shard takes every Nth case.
 
 import { isFailure, type RunOutcome } from '../sweep/outcome.ts';
 import { type Shard, wholeSweep } from '../sweep/shard.ts';
@@ -6,17 +8,17 @@ import { type Case, caseOfSteps, timedCase } from './case.ts';
 import { type Candidate, closerLooks, maxNearMissRuns } from './near-misses.ts';
 import type { CasePlan, PlannedCase } from './plan.ts';
 
-/** Gives the names of the next runs. Its argument grows as outcomes arrive. */
+/** Returns the names of the next runs. The list `outcomes` grows as outcomes arrive. */
 type Phase = (outcomes: readonly RunOutcome[]) => Iterable<string>;
 
 export class CaseSearch {
   readonly #plan: CasePlan;
-  /** Those of this shard. */
+  /** The stages of the plan, with only the cases of this shard. */
   readonly #stages: CasePlan['stages'];
   readonly #handedOut = new Map<string, Case>();
-  /** How many runs it makes at most for near misses. */
+  /** The most runs for near misses. */
   readonly budget: number;
-  /** How many runs it makes at most, including those. It falls to the true number at the end. */
+  /** The most runs in total, including near misses. At the end it becomes the actual number. */
   size: number;
   /** For `Strategy.laterRuns`. */
   readonly phases: readonly Phase[];
@@ -25,7 +27,7 @@ export class CaseSearch {
     let position = 0;
     this.#plan = plan;
     this.#stages = plan.stages.map((stage) => stage.filter(() => position++ % of === number - 1));
-    // That is enough to repeat two cases with every further seed.
+    // Enough to repeat two cases with every further seed, up to `maxNearMissRuns`.
     this.budget = Math.ceil(Math.min(2 * plan.furtherSeeds.length, maxNearMissRuns) / of);
     this.size = this.#stages.flat().length + this.budget;
     this.phases = [
@@ -46,20 +48,23 @@ export class CaseSearch {
     ];
   }
 
-  /** Undefined for a run that is none of its cases. */
+  /** Undefined for a run that this search has not handed out. */
   caseOf(name: string): Case | undefined {
     return this.#handedOut.get(name);
   }
 
   /**
-   * The outcomes of its cases, up to the one that has decided the search. Other processes may have gone further by
-   * then, and the result must not depend on that.
+   * The outcomes of this search's cases, up to the one that decided the search. Parallel processes may have
+   * run more cases by then, and the result must not depend on how many.
    */
   counted<O extends RunOutcome>(outcomes: readonly O[]): readonly O[] {
     return this.#read(outcomes).counted;
   }
 
-  /** The search is decided by a failure that leaves no property open. A failed command says nothing about the properties. */
+  /**
+   * Collects the broken properties. The search is decided once something has failed and no property is left
+   * unbroken. A failed command says nothing about the properties, so it does not count as breaking them.
+   */
   #read<O extends RunOutcome>(outcomes: readonly O[]) {
     const { properties } = this.#plan;
     const counted: O[] = [];

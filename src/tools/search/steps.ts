@@ -1,4 +1,5 @@
-// The steps of a case, and the waits between faults. The times of a case's faults are known only once it has run.
+// Plays one step of a search case (case.ts), and waits between faults until the swarm is quiet or has
+// recovered. The waits depend on the run, so the times of a case's faults are known only once it has run.
 
 import { shouldRun } from '../../lab/observe/converged.ts';
 import { Quiescence } from '../../lab/observe/quiescence.ts';
@@ -13,7 +14,7 @@ import { canHandOver } from '../../simulation/faults/actions.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 
-/** In a swarm that keeps changing, the next step comes after it has made no progress for this long. */
+/** If the swarm never becomes quiet, the next step starts after this long without progress. */
 const settlingLimit = 5 * minute;
 
 /** Waits until the workload has ended and the swarm is quiet, at a whole second since faults began. */
@@ -22,11 +23,14 @@ export function* settle({ swarm, faults }: Session): Fiber<void> {
   const quiescence = new Quiescence(swarm, swarm.world.now);
   while (!quiescence.isReached() && quiescence.withoutProgressFor < settlingLimit)
     yield* sleepUntil(swarm.world.now + second - (faults.elapsed % second));
-  // So does the injector before a fault.
+  // Handle the events that are due at this instant, as the injector does before a fault.
   swarm.advance(0);
 }
 
-/** A machine that the workload has off is as good as lost, and a manager that cannot lead does not. */
+/**
+ * Starts all parts of a step now. A fault may miss, because a machine that the workload has turned off is as
+ * good as lost. A handover to a manager that cannot lead is skipped.
+ */
 export function playStep(session: Session, step: string): Fiber<void> {
   const { faults, leaders = [], slowJoinsAt } = parseSchedule('a step', step);
   const start = session.faults.elapsed;
@@ -40,10 +44,14 @@ export function playStep(session: Session, step: string): Fiber<void> {
   return fromSchedule(schedule, { mayMiss: true })(session.faults, session);
 }
 
-/** A machine that has come back needs a moment to show the swarm that it was away. */
+/** The shortest wait after a fault: the swarm needs a moment to notice that a returned machine was away. */
 const minRecovery = 3 * second;
 
-/** Waits for the recovery from a fault, which is shorter than the wait for a quiet swarm. Without it, two rounds together could take down more machines than one may. */
+/**
+ * Waits until the machines in `hit` have rejoined and the services have converged, or a time limit passes.
+ * This is shorter than `settle`. Without it, two rounds of faults together could take down more machines than
+ * one round may.
+ */
 export function* recovery(
   { swarm, inspector }: Session,
   hit: readonly string[],
@@ -55,15 +63,19 @@ export function* recovery(
     const waited = world.now - since;
     if (!haveRejoined(swarm, hit)) return waited < quorumLimit;
     return (
-      waited < replacementLimit && !inspector.converged() && !(isUsingUpAttempts && runsAllItWill(swarm))
+      waited < replacementLimit && !inspector.converged() && !(isUsingUpAttempts && runsWantedTasks(swarm))
     );
   };
   yield* sleepUntil(world.now + minRecovery);
   while (isRecovering()) yield* sleepUntil(world.now + second);
 }
 
-/** A service with a task that Swarm has given up never converges, and the window of its attempts must not pass meanwhile. */
-function runsAllItWill(swarm: Swarm): boolean {
+/**
+ * Whether every task that Swarm still wants to run is running. This replaces the wait for convergence while
+ * restart attempts are being used up: a service with an abandoned task never converges, and its restart
+ * `window` must not expire during the wait.
+ */
+function runsWantedTasks(swarm: Swarm): boolean {
   const state = swarm.state();
   return (state?.list('task') ?? []).filter(shouldRun).every(({ id, nodeId, status }) => {
     const host = state?.get('node', nodeId)?.description?.hostname;

@@ -1,4 +1,4 @@
-// What the runs of a sweep have shown, in words.
+// Formats for reports what the runs of a sweep have shown about each property, and which faults they had.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
@@ -43,7 +43,7 @@ export function observedText(evidence: PropertyEvidence, noun = 'seed', namedBy 
   ].join('; ');
 }
 
-/** By how much the longest outage of a property that held has stayed below its limit. Undefined without either. */
+/** The limit of a property that held, minus its longest outage. Undefined without an outage or a limit. */
 export function marginOf(evidence: PropertyEvidence): number | undefined {
   const { verdict, within, recovery } = evidence;
   const hasMargin =
@@ -73,7 +73,7 @@ export function rounded(time: number): string {
   return timeText(Math.max(1, Math.round(time / unit)) * unit);
 }
 
-/** The faults by the names of `--fault-kinds`. Runs without a schedule have only the counts of their effects. */
+/** Counts the faults by their `--fault-kinds` names. Runs without a schedule only have counts of effects. */
 export function injectedText({ outcomes, faults }: Pick<Judgement, 'outcomes' | 'faults'>): string {
   if (faults.total === 0 || outcomes.some(({ schedule }) => schedule === undefined))
     return faultCountsText(faults);

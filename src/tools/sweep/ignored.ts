@@ -1,5 +1,6 @@
-// The needs and the data that the spec of a service shows, and that a verdict leaves out. A project gives each service a
-// program that has them. A service that a script or scenario deploys has only what the user has described.
+// Makes caveats for the dependencies and the data that a service's spec reveals, but that a verdict ignores.
+// In a project, each service gets a simulated program that models them. A service that a script or scenario
+// deploys has only the dependencies and data that the user has described with `lab program`.
 
 import { hostsIn } from '../../lab/base/host-names.ts';
 import { literalOf } from '../../lab/base/literal.ts';
@@ -40,7 +41,7 @@ export function ignoredBy(result: PropertyResult, session: Session): readonly Pr
   ]);
 }
 
-/** For the services that have answered a request, which an assertion or a script may have relied on. */
+/** Checks the services that have answered a request, which an assertion or a script may have relied on. */
 export function needsIgnoredByRequests(session: Session): readonly PropertyCaveat[] {
   const { swarm, subjects } = session;
   const containers = swarm.machines.flatMap(({ name }) => [
@@ -110,7 +111,7 @@ function unmarkedData(spec: ServiceSpec, { swarm }: Session): readonly PropertyC
   return [{ id: 'ignored-data', subject: name, text, remedy }];
 }
 
-/** With `lab program --data`, a task has its data in any place in which its service has had it. */
+/** With `lab program --data`, a task counts as having its data wherever any task of its service had it. */
 function dataOfOtherReplicas(
   { name, mode, task }: ServiceSpec,
   { swarm }: Session,

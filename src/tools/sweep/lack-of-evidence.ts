@@ -1,4 +1,4 @@
-// Why the runs in which a property held may not show that it holds.
+// Finds reasons why a property that held in every run may still not have been tested.
 
 import { count } from '../../lab/base/wording.ts';
 import type { PropertyEvidence } from './evidence.ts';
@@ -8,11 +8,11 @@ import type { PropertyOutcome, RunOutcome } from './outcome.ts';
 
 export interface Lack extends Pick<Gap, 'id'> {
   readonly reason: string;
-  /** It does not keep the sweep from passing. */
+  /** The sweep may pass despite this lack of evidence. */
   readonly isExcused: boolean;
 }
 
-/** Default faults have to take away at least one machine that the property depends on, for longer than its limit. */
+/** Default faults must take down some machine that the property depends on, for longer than its limit. */
 export function lackOfLoss(
   { obligations = [] }: Pick<PropertyEvidence, 'obligations'>,
   isUnderFaults: boolean,
@@ -25,7 +25,7 @@ export function lackOfLoss(
   return { reason, isExcused: false };
 }
 
-/** A workload that leaves early when something goes wrong skips the property that would have noticed. */
+/** Finds runs that never stated the property. A workload that exits early on an error skips that check. */
 export function lackOfStatement(text: string, outcomes: readonly RunOutcome[]): Lack | undefined {
   const skipping = outcomes.filter(
     ({ properties, lostOwnMachine }) =>

@@ -1,4 +1,5 @@
-// The obligations of all runs of a sweep together, and those that it has left open.
+// Merges the obligations of all runs of a sweep, and makes a caveat for each that no run has met. An
+// obligation is something that must be tried before a property counts as held, such as the loss of a machine.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { compareStrings, listOf } from '../../lab/base/wording.ts';
@@ -13,7 +14,7 @@ import {
 import type { PropertyEvidence } from './evidence.ts';
 import type { Gap } from './gaps.ts';
 
-/** Each once. It is met if any run has met it, or all of them together have made its restarts. */
+/** Merges equal obligations. One is met if any run met it, or if all runs together made enough restarts. */
 export function mergedObligations(all: readonly Obligation[]): readonly Obligation[] {
   return groupsOf(all, obligationKey).map((same) => {
     const { isMetInUpdate: _, ...first } = same[0];
@@ -48,7 +49,7 @@ const gapRules: Readonly<Record<ObligationKind, GapRule>> = {
   zone: { groupBy: () => 'all', gapOf: zoneGap },
 };
 
-/** What the properties that held were never put through. One that no fault has exposed has a caveat of its own. */
+/** The unmet obligations of the properties that held. A property that no fault exposed has its own caveat. */
 export function openObligations(properties: readonly PropertyEvidence[]): readonly Gap[] {
   const open = properties
     .filter(({ verdict, exposed }) => verdict === 'held' && exposed !== 0)
@@ -69,9 +70,11 @@ export function leftOpen({
 }: Pick<PropertyEvidence, 'obligations' | 'condition'>): readonly Obligation[] {
   const lost = obligations.filter((each) => isMachineLoss(each) && each.isMet);
   return obligations.filter(needsFault).filter(({ kind, service, zone, wasVacant }) => {
-    // A condition in TypeScript is tried as if it had an upper bound, but few have one.
+    // Report no missing isolation for a condition in TypeScript. It is tried as if it had an upper bound on
+    // containers, but few such conditions have one.
     if (kind === 'isolation') return condition !== undefined;
-    // No fault can choose where the scheduler puts a task. It is enough that the service was lost where it ran.
+    // No fault can choose where the scheduler puts a task. So if the machines had no task when they were
+    // lost, it is enough that the service was lost where it did run.
     return (
       !wasVacant ||
       !lost.some((each) => !needsFault(each) && (zone !== undefined || each.service === service))

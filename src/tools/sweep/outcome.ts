@@ -47,7 +47,7 @@ export interface Observation {
   readonly exposure?: Exposure;
   /** Absent if no fault came, and in the results of releases up to 0.5.0. */
   readonly obligations?: readonly Obligation[];
-  /** How long each outage lasted that has ended. For `eventually`, the time to become true after the last repair. */
+  /** The length of each ended outage. For `eventually`, the time to become true after the last repair. */
   readonly outages: readonly number[];
   /** What its verdict takes for granted, such as an ideal load balancer. */
   readonly assumes?: string;
@@ -69,7 +69,7 @@ export interface RunOutcome extends WithNotSimulated {
   readonly schedule?: string;
   /** Set if the user has given no option for its random faults. */
   readonly hasDefaultFaults?: true;
-  /** The kinds of fault that the user has listed, each with whether the run had one. Absent for the default kinds. */
+  /** For each kind of fault that the user listed, whether the run had one. Absent for the default kinds. */
   readonly listedKinds?: Readonly<Record<string, boolean>>;
   /** Absent if they were not recorded. */
   readonly faults?: FaultCounts;
@@ -79,13 +79,13 @@ export interface RunOutcome extends WithNotSimulated {
   readonly lostOwnMachine?: string;
   /** What the checks of its workload leave out. Absent if nothing. */
   readonly workloadCaveats?: readonly PropertyCaveat[];
-  /** The services of its assertions after `lab faults begin`, each with whether a fault had hit it. Absent if none. */
+  /** For each service asserted on after `lab faults begin`, whether a fault had hit it. Absent if none. */
   readonly asserted?: Readonly<Record<string, boolean>>;
   /** Set for a saved counterexample that did not fail, but no longer touches its property. */
   readonly isStale?: true;
   /** As in `CheckedRun`. */
   readonly waitedForRepair?: CheckedRun['waitedForRepair'];
-  /** Only in a search: whether a node has had a race in joining an overlay since the last fault, and has lost one. */
+  /** Only in a search: set if a node raced to join an overlay since the last fault; `lost` if any lost. */
   readonly joinRace?: 'won' | 'lost';
   /** The run is void: it asked for a file that its job did not have. */
   readonly lackedFiles?: true;
@@ -201,7 +201,7 @@ function outagesAfter(time: number, results: readonly PropertyResult[]): readonl
     .flatMap(({ from, to = from }) => (to > from && to > time ? to - from : []));
 }
 
-/** Joins the outages that overlap. @param open one that has not ended, and so neither has any that overlaps it */
+/** Merges overlapping outages. `open` has not ended, so it is dropped, with any outage that overlaps it. */
 function joined(outages: readonly Outage[], open: Outage | undefined): readonly Outage[] {
   const all: Outage[] = [];
   for (const { from, to = from } of outages.toSorted((one, other) => one.from - other.from)) {

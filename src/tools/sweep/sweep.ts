@@ -1,4 +1,5 @@
-// A sweep in progress: hands out the runs of a strategy, and collects their outcomes from wherever they are made.
+// A sweep is a series of runs with one overall verdict. This file hands out the runs that a strategy names,
+// and collects their outcomes in order from the processes that execute them.
 
 import type { RunOutcome } from './outcome.ts';
 
@@ -6,7 +7,7 @@ import type { RunOutcome } from './outcome.ts';
 export interface Strategy<O extends RunOutcome> {
   /**
    * The names of the runs, which are asked for one by one.
-   * @param outcomes those so far, in a list that grows. They may make later runs unnecessary
+   * @param outcomes the outcomes so far, in a list that grows. They may make later runs unnecessary
    */
   runs(outcomes: readonly O[]): Iterable<string>;
   /** Further lists of runs. Each is asked for once all runs before it have their outcomes. */
@@ -42,7 +43,7 @@ export class Sweep<O extends RunOutcome> {
     return this.#phases.length > 0 && !this.#hasLostRuns;
   }
 
-  /** Hands out the runs that do not wait for outcomes. It passes over the lists that are empty. */
+  /** Hands out the next list of runs that is not empty. Later lists wait for the outcomes of this one. */
   *handOut(): Generator<string> {
     for (let isEmpty = true; isEmpty && this.#phases.length > 0; this.#phases.shift())
       for (const name of this.#phases[0]?.(this.outcomes) ?? []) {
@@ -52,7 +53,7 @@ export class Sweep<O extends RunOutcome> {
       }
   }
 
-  /** Takes the outcome of a run that was handed out. A run that lacked a file is made again in this process. */
+  /** Takes the outcome of a run that was handed out. A run that lacked a file is repeated in this process. */
   readonly add = (outcome: O): void => {
     if (!this.#open.has(outcome.run)) return;
     if (outcome.lackedFiles) this.#reruns.push(this.strategy.run(outcome.run).then(this.add));
@@ -64,7 +65,7 @@ export class Sweep<O extends RunOutcome> {
     }
   };
 
-  /** Call it when no more outcomes will come. It passes on those that wait for a run which has none. */
+  /** Call it when no more outcomes will come. Passes on the outcomes that were queued behind a lost run. */
   async end(): Promise<void> {
     await Promise.all(this.#reruns);
     for (const outcome of this.#open.values()) {

@@ -1,4 +1,4 @@
-// The answer of a search for a file: the worst of the answers for its properties, and what was tried.
+// Builds the answer of a tolerance search for a file: the worst answer of its properties, and what was tried.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { compareNames } from '../../lab/base/name-order.ts';
@@ -17,7 +17,7 @@ import { propertyAnswer, replayLine, sentence } from './property-answer.ts';
 import type { Answer, FileTolerance, ToleranceReport } from './result.ts';
 import { isSkipped, judgeRuns } from './set-judgement.ts';
 
-/** Whether a report shows that so many failures are tolerated. */
+/** Whether a report shows that `required` failures are tolerated. */
 export function verdictOf({ tolerates, complete, properties }: ToleranceReport, required = 0): Verdict {
   const examples = properties.flatMap(({ counterexamples }) => counterexamples);
   if (examples.some(({ set, verdict }) => verdict === 'violated' && set.length <= required))
@@ -38,7 +38,7 @@ export function answerOf(
   const { name, fault, inTurn, by, candidates, upTo, seeds, hasDefaultProperties } = plan;
   const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
   const withOutcome = (run: PlannedRun) => ({ ...run, outcome: byName.get(run.name) });
-  // Which runs a budget went to depends on the shards, so the outcomes show which were made for near misses.
+  // Recognize the runs for near misses by their seeds, because which of them were made depends on the shards.
   const closerSeeds = new Set(plan.closerSeeds);
   const further = outcomes
     .map((outcome) => ({ ...readRunName(outcome.run), outcome }))
@@ -60,7 +60,8 @@ export function answerOf(
     ...answer,
     complete: answer.complete && problems.length === 0,
   }));
-  // A default property that the user has put out of reach does not hold back those that were exposed.
+  // A property that no fault exposed tolerates at most 0. Default properties are excused if the user's
+  // options put them out of reach, and another property was exposed.
   const isExcused =
     hasDefaultProperties && !plan.hasUnlabelled && given.some(({ exposed = 0 }) => exposed > 0);
   const properties = given.map((each) =>

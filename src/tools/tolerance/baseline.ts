@@ -1,4 +1,5 @@
-// The run of a seed without faults. It shows when faults can begin, what can fail, and which properties apply.
+// The baseline is a seed's run without faults. It shows when faults can begin, which machines can fail, and
+// which properties apply.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { PropertyResult } from '../../lab/properties/result.ts';
@@ -21,7 +22,7 @@ export interface Baseline {
   readonly first: Sight;
   /** The swarm once the workload has ended and it is quiet. */
   readonly settled: Sight;
-  /** The run at that time; undefined if others have to start from scratch. */
+  /** A copy of the run in that quiet state; undefined if other runs have to start from scratch. */
   readonly fork: Workload | undefined;
   /** Only with `lab faults begin`: the moments after that line. */
   readonly moments: readonly Moment[] | undefined;

@@ -1,4 +1,6 @@
-// Looks for the placements that the seeds of a tolerance search have missed.
+// Adds seeds to the plan of a tolerance search. The seed decides where tasks run, so the regular seeds may
+// all miss the worst placement, such as both replicas in one zone. Further seeds are run without faults until
+// the worst placement has been seen (search/cases/worst-placement.ts), or `maxFurtherSeeds` is reached.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { listOf } from '../../lab/base/wording.ts';
@@ -8,20 +10,20 @@ import type { Baseline } from './baseline.ts';
 import { failureIn, type SearchPlan } from './plan.ts';
 import type { Runner } from './runs.ts';
 
-/** A placement that one deployment in five has is then missed about once in 20,000 searches. */
+/** With these and 5 default seeds, about 1 search in 20,000 misses a placement that 1 seed in 5 has. */
 const maxFurtherSeeds = 40;
 
-/** Adds further seeds, each with the sets that take more tasks of a service than any of their kind before. */
+/** Adds further seeds, each with the sets that lose more tasks of a service than comparable sets did. */
 export async function withWorstPlacements(
   plan: SearchPlan,
   runner: Runner,
   seedPlanOf: (seed: string, baseline: Baseline) => SeedPlan,
 ): Promise<SearchPlan> {
   const worst = new WorstLosses(plan);
-  const isOpen = ({ property }: Placement): boolean =>
+  const holdsWithoutFaults = ({ property }: Placement): boolean =>
     plan.properties.some(({ text, baseline }) => text === property && baseline === undefined);
   const add = (seedPlan: SeedPlan, { settled }: Baseline): readonly FailureSet[] =>
-    worst.add(seedPlan, settled.layout, settled.placements.filter(isOpen));
+    worst.add(seedPlan, settled.layout, settled.placements.filter(holdsWithoutFaults));
   for (const each of plan.seeds) add(each, await runner.baseline(each.seed));
   const furtherPlacements: FurtherPlacement[] = [];
   const failing: string[] = [];
@@ -40,7 +42,7 @@ export async function withWorstPlacements(
   return { ...plan, furtherPlacements, notes: failing.length === 0 ? plan.notes : [...plan.notes, note] };
 }
 
-/** Undefined if the seed fails by itself, for which no set must be blamed. */
+/** The seed's run without faults; undefined if it fails, because no set of machines is to blame for that. */
 async function passingBaseline(
   { properties }: SearchPlan,
   runner: Runner,

@@ -1,3 +1,5 @@
+// The notes in the report of a tolerance search that explain how it was planned, and what it left out.
+
 import { listOf } from '../../lab/base/wording.ts';
 import { leadersOf } from '../../lab/setup/layout.ts';
 import { earlyAssertionsHint, hasEarlyAssertions } from '../run/early-assertions.ts';
@@ -16,11 +18,11 @@ export interface Decisions extends Pick<SearchPlan, 'fault' | 'hasDefaultPropert
   readonly hasWindow: boolean;
   /** The properties of the answer. */
   readonly judged: readonly string[];
-  /** One of them that a mere change of leader breaks. */
+  /** A judged property that a mere change of leader breaks. */
   readonly needsLeader: string | undefined;
 }
 
-/** @param baseline that of the first seed */
+/** @param baseline the first seed's run without faults */
 export function planNotes(
   baseline: Baseline,
   decisions: Decisions,

@@ -28,7 +28,7 @@ export interface SearchPlan
 export interface PropertyPlan {
   readonly text: string;
   readonly within: number;
-  /** What its replay commands have besides the seed and the faults. */
+  /** The flags of its replay commands, besides the seed and the faults. */
   readonly flags: Omit<ReplayFlags, 'seed' | 'faults'>;
   /** Set if it does not hold without faults. */
   readonly baseline?: Failure & RunIdentity;
@@ -42,7 +42,7 @@ export function verdictFor(outcome: RunOutcome, text: string): RunVerdict {
   return text === workloadProperty ? outcome.workload : verdictIn(outcome, text);
 }
 
-/** Why a run is not in favour of a property; undefined if it is. */
+/** Why a property did not hold in a run, which includes not being judged; undefined if it held. */
 export function failureIn(outcome: RunOutcome, text: string): Failure | undefined {
   const verdict = verdictFor(outcome, text);
   if (verdict.verdict === 'not judged') return { verdict: 'not tested', at: 0, cause: verdict.cause };

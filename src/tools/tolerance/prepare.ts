@@ -1,4 +1,4 @@
-// Prepares a search: reads the user's file, runs it without faults, and plans what to try.
+// Prepares a tolerance search: reads the user's file, runs it without faults, and plans what to try.
 
 import { asUsageError, inFile } from '../../lab/base/failure.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
@@ -162,7 +162,7 @@ async function openTest(
   return { runner, seeds, isRecording, first, isChosen, added, hasDefaultProperties };
 }
 
-/** Of faults in turn, one that needs a repair lasts longer than the limit of every property. */
+/** When machines fail in turn, a fault that needs a repair lasts longer than the limit of every property. */
 function turnsOf(fault: ToleranceFault, { checked }: Baseline): Scope['inTurn'] {
   return lasts(kindOf(fault)) ? { duration: checked.run.session.faults.outlastingTime } : {};
 }
@@ -204,7 +204,7 @@ async function needsItsLeader(
   );
 }
 
-/** Those that a failure can break. One that is violated in the setup has ended too, but must be reported. */
+/** The file's properties that a fault can break. One violated during setup has ended, but is reported too. */
 function ownProperties({ checked, outcome, first: { ended } }: Baseline): readonly string[] {
   return checked.run.session.properties.results
     .filter((each) => each.operator !== 'sometimes')

@@ -1,5 +1,5 @@
-// The answer of a tolerance search, as plain data. It is the JSON of `swarmlab tolerance`, so the keys are fixed.
-// All times are microseconds of virtual time.
+// The answer of a tolerance search, as plain data. It is the JSON of `swarmlab tolerance`, so the keys are
+// fixed. All times are microseconds of virtual time.
 
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
 import {
@@ -39,7 +39,7 @@ export interface Answer {
 
 /** The answer for several files is the worst of theirs. */
 export interface ToleranceReport extends Answer {
-  /** Those of all files. */
+  /** The properties of all files. */
   readonly properties: readonly PropertyTolerance[];
   readonly files: readonly FileTolerance[];
 }
@@ -51,32 +51,32 @@ export interface FileTolerance extends Answer, WithNotSimulated, WithCaveats {
   readonly needsTypeScript?: true;
   readonly search: SearchScope;
   readonly properties: readonly PropertyTolerance[];
-  /** What a reader must know besides, as sentences: properties that were left out, runs that are missing. */
+  /** Sentences for the reader, such as which properties were left out or which runs are missing. */
   readonly notes: readonly string[];
 }
 
 /** Sets and moments are enumerated. Placement and message timing are sampled, by the seeds. */
 export interface SearchScope {
   readonly fault: ToleranceFault;
-  /** Set if the members of a set fail one after the other. A fault that needs a repair then lasts `duration`. */
+  /** Set if a set's members fail one after the other. A fault that needs a repair then lasts `duration`. */
   readonly inTurn?: { readonly duration?: number };
   /** The managers that were tried as the leader. Absent if who leads was not varied. */
   readonly leaders?: readonly string[];
   /** The label whose values fail. Absent if machines do. */
   readonly by?: string;
-  /** The spared machines that have one of those values, which therefore never fails as a whole. Absent if none. */
+  /** The spared machines that keep one value of `by` from failing as a whole. Absent if none. */
   readonly staysUp?: readonly string[];
   /** The machines or label values that can fail, sorted. */
   readonly candidates: readonly string[];
   /** The size of the largest sets. */
   readonly upTo: number;
   readonly seeds: readonly string[];
-  /** How many sets there are, how many were tried, and how many were skipped as supersets. The rest is missing. */
+  /** How many sets exist, were tried, and were skipped as supersets of a failing set. The rest is missing. */
   readonly sets: { readonly total: number; readonly tried: number; readonly skipped: number };
-  /** Only for a workload with `lab faults begin`: each candidate also fails alone at each of these moments. */
+  /** Only with `lab faults begin`: each candidate also fails alone at each of these moments. */
   readonly moments?: { readonly count: number; readonly seeds: readonly string[] };
   readonly runs: number;
-  /** The further seeds with which some sets were tried, because more tasks ran on them. Absent if there were none. */
+  /** The extra seeds with which some sets were tried, because more tasks ran on them. Absent if none. */
   readonly placementSeeds?: readonly string[];
   /** The sets that came near a limit, and the most further seeds that one got. Absent if none did. */
   readonly closerLook?: { readonly sets: number; readonly seeds: number };
@@ -92,13 +92,13 @@ export interface PropertyTolerance extends Answer {
   readonly property: string;
   /** The limit of an outage. */
   readonly within: number;
-  /** One for each of `minimalFailures`. That of the empty set is a failure without any fault. */
+  /** One for each of `minimalFailures`. The empty set stands for a failure without any fault. */
   readonly counterexamples: readonly Counterexample[];
-  /** Among the sets that are survived. Absent if none of them causes an outage. */
+  /** The slowest recovery among the sets that are survived. Absent if none of them causes an outage. */
   readonly slowestRecovery?: SlowestRecovery;
-  /** The runs of the sets that count for it. */
+  /** How many runs count for this property. */
   readonly runs: number;
-  /** In how many of them a fault hit a machine that it depends on. Absent if that was not recorded. */
+  /** In how many of those runs a fault hit a machine that the property depends on. Absent if not recorded. */
   readonly exposed?: number;
   /** What its answer takes for granted, such as an ideal load balancer. */
   readonly assumes?: string;
@@ -132,7 +132,7 @@ export interface Counterexample extends Omit<ReportedCause, 'waitsFor'> {
   readonly verdict: FailedVerdict;
   /** With some of the seeds, the same set is survived. */
   readonly dependsOnPlacement: boolean;
-  /** It breaks the property only if one of its machines leads, or only if none does. */
+  /** The set breaks the property only if one of its machines leads, or only if none does. */
   readonly dependsOnLeader: boolean;
   /** The set is survived when faults begin, and breaks the property only at some later moments. */
   readonly dependsOnMoment: boolean;

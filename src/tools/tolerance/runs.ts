@@ -1,4 +1,5 @@
-// The runs of a search. The command, its processes and the workers of a queue all do them from the same plain data.
+// Executes the runs of a tolerance search. The command, its child processes and the workers of a queue all
+// start from the same plain data.
 
 import { type FaultSchedule, parseSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';

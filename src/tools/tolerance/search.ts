@@ -1,5 +1,8 @@
-// The strategy of a tolerance search: every set, smallest first, except those that are known to break every property.
-// Then the slow side of their races, and the near misses.
+// Decides the order of the runs of a tolerance search, which finds out how many machines can fail before a
+// property breaks. It tries every set of machines, smallest first. A set ignores the properties that one of
+// its subsets breaks, and is skipped if none is left. For example, if the loss of worker1 breaks the only
+// property, no pair with worker1 is run. Then it repeats runs with slow overlay joins
+// (search/cases/slow-side.ts), and repeats near misses with more seeds (search/near-misses.ts).
 
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
 import { assert } from '../../simulation/sim/assert.ts';
@@ -16,18 +19,19 @@ import type { PreparedSearch } from './prepare.ts';
 
 type Outcomes = readonly RunOutcome[];
 
-/** A case with the set that it loses. */
+/** A case (one run), with the set of machines or label values that fails in it. */
 type SetCase = Case & { readonly set: FailureSet };
 
 export class EverySet implements Strategy<RunOutcome> {
   readonly #prepared: Pick<PreparedSearch, 'plan' | 'runner'>;
   readonly #shard: Shard;
-  /** Two sets have the same run if a machine of one does not exist at its moment. */
+  /** By run name. Two sets share a run if a machine of one set does not exist yet when the set fails. */
   readonly #handedOut = new Map<string, SetCase>();
-  /** How many runs it has for the sets of its shard, and for near misses. */
+  /** How many runs are planned for the sets in this shard. */
   readonly planned: number;
+  /** The most runs for near misses. */
   readonly budget: number;
-  /** How many runs it makes at most. The number only falls. */
+  /** The most runs in total, with a slow repeat of each planned run. The number only falls. */
   size: number;
   readonly laterRuns: readonly ((outcomes: Outcomes) => Iterable<string>)[];
 
@@ -62,10 +66,10 @@ export class EverySet implements Strategy<RunOutcome> {
     const { plan } = this.#prepared;
     const { number, of } = this.#shard;
     let position = 0;
-    for (const each of this.#sets(outcomes)) {
-      const own = runsOf(plan, each.set).filter(() => position++ % of === number - 1);
-      if (each.isOpen) yield* this.#handOut(own.map((run) => setCase(run, each)));
-      else this.size -= 2 * own.length;
+    for (const state of this.#sets(outcomes)) {
+      const shardRuns = runsOf(plan, state.set).filter(() => position++ % of === number - 1);
+      if (state.isOpen) yield* this.#handOut(shardRuns.map((run) => setCase(run, state)));
+      else this.size -= 2 * shardRuns.length;
     }
   }
 
@@ -102,8 +106,8 @@ export class EverySet implements Strategy<RunOutcome> {
   }
 
   /**
-   * Which properties a set ignores depends on the outcomes that have arrived. The answer does not, because it ignores
-   * the supersets that were run all the same.
+   * Yields each set with the properties that are known to be broken. That depends on which outcomes have
+   * arrived so far. The final answer does not, because it ignores any superset of a failing set that was run.
    */
   *#sets(outcomes: Outcomes): Generator<SetState> {
     const { plan } = this.#prepared;
@@ -129,8 +133,9 @@ export class EverySet implements Strategy<RunOutcome> {
 
 interface SetState {
   readonly set: FailureSet;
-  /** The properties that a subset breaks, and those that this set does. */
+  /** The properties that a subset breaks. */
   readonly ignored: readonly string[];
+  /** The properties that this set breaks. */
   readonly violated: readonly string[];
   /** Whether a property is left that no subset breaks. */
   readonly isOpen: boolean;

@@ -32,7 +32,7 @@ export interface SetJudgement {
 
 /** @param text the property */
 export function judgeSet(setRuns: SetRuns, text: string): SetJudgement {
-  // A closer look may have the seed of a further placement.
+  // Remove duplicates: a run for a near miss may have the same seed as a run for a further placement.
   const byName = new Map([...setRuns.runs, ...setRuns.closer].map((run) => [run.name, run]));
   const runs = [...byName.values()];
   const held: HeldRun[] = [];
@@ -72,7 +72,7 @@ export function failingSeedsOf({ violated }: SetJudgement): readonly string[] {
 
 export type Conditions = Pick<Counterexample, 'dependsOnPlacement' | 'dependsOnLeader' | 'dependsOnMoment'>;
 
-/** What, besides the set, the violation in `example` needs. The other runs of the set show that. */
+/** Finds from the set's other runs whether the violation in `example` needs a placement, leader or moment. */
 export function conditionsOf(judgement: SetJudgement, example: FailedRun): Conditions {
   const { held, violated } = judgement;
   const dependsOnMoment = example.moment !== undefined;

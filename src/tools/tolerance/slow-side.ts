@@ -1,4 +1,4 @@
-// The note about sets that break a property only on the slow side of a race (search/cases/slow-side.ts).
+// The note on sets that break a property only if an overlay join is slow (search/cases/slow-side.ts).
 
 import { listOf } from '../../lab/base/wording.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';

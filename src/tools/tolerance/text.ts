@@ -1,3 +1,5 @@
+// The sentences that announce a tolerance search, and that report what it tried and what is tolerated.
+
 import { count, listOf } from '../../lab/base/wording.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
 import { lasts } from '../../simulation/faults/inject.ts';

@@ -16,7 +16,7 @@ type Texts = readonly (readonly [path: string, text: string])[];
 /** Long enough for a health check with Docker's defaults to fail. */
 const comparedTime = 120 * second;
 
-/** @throws UsageError if the project behaves differently without the values, so that workers would test another system */
+/** @throws UsageError if hiding the values changes behaviour, so that workers would test another system */
 export async function withoutHiddenValues(jobOf: JobOf): Promise<JobOf> {
   const { project: real } = jobOf([]).spec;
   if (real === undefined) return jobOf;
@@ -46,7 +46,7 @@ function changedVariables(real: Project, shown: Project): readonly string[] {
   return [...new Set(names)];
 }
 
-/** What is concluded about its services, and how many events they cause without a fault. */
+/** A fingerprint of the project: its deployment, default properties, and event count without faults. */
 async function behaviourOf(project: Project): Promise<string> {
   const deployments = new Deployments(project);
   const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });

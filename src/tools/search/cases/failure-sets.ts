@@ -4,7 +4,7 @@ import { compareNames } from '../../../lab/base/name-order.ts';
 import { groupsBy, type Machine } from '../../../lab/setup/layout.ts';
 
 /**
- * What fails as one, by its name, with its machines.
+ * The units that can fail, by name, each with its machines.
  * @param by a label: all machines with one of its values fail together. Default: single machines
  */
 export function candidatesAmong(
@@ -21,10 +21,10 @@ export function candidatesAmong(
 }
 
 /**
- * The leaders under which to try the failure of some machines: a manager among them, and one that is not. If the
- * others are no majority, nobody leads afterwards, and one leader is enough.
+ * The leaders under which to try the failure of some machines: one manager that fails, and one that survives.
+ * If the surviving managers are no majority, nobody leads afterwards, and one leader is enough.
  * @param managers the present leader first
- * @param turn chooses among equals, so that every manager leads in some runs
+ * @param turn chooses among equivalent managers, so that every manager leads in some runs
  */
 export function leadersFor(
   failing: readonly string[],

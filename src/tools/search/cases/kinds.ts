@@ -1,5 +1,5 @@
-// Level 3: each other kind of fault. A crash does not stand for a fault that leaves containers running, or stops them
-// slowly.
+// Level 3 of the fault search (../plan.ts): chooses targets for each kind of fault other than `crash`. These
+// kinds need their own runs, because unlike a crash they may leave containers running, or stop them slowly.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { registryHost } from '../../../simulation/cluster/shape.ts';
@@ -12,11 +12,14 @@ import { byHarmIn } from './worst-loss.ts';
 export interface FaultOfKind {
   readonly kind: FaultKind;
   readonly loss: Loss;
-  /** The one whose container a kill hits. */
+  /** For `kill`: the service whose container is killed. */
   readonly service?: string;
 }
 
-/** Each kind hits the most harmful machine of each class, and one machine of each service that those do not run. */
+/**
+ * Each kind hits the most harmful machine of each class of interchangeable machines. If a needed service has
+ * no task on any of those machines, each kind also hits the most harmful machine of that service.
+ */
 export function faultsOfOtherKinds(arrangement: Arrangement): readonly FaultOfKind[] {
   const { options, needs, classes, leaders } = arrangement;
   const singles = unitsOf(arrangement)
@@ -34,7 +37,7 @@ export function faultsOfOtherKinds(arrangement: Arrangement): readonly FaultOfKi
 
   const kinds = [...new Set(kindsOf(options))];
   return kinds.flatMap((kind): readonly FaultOfKind[] => {
-    // With crashes, the registry is down during each of them.
+    // If crashes are tried, `registry` needs no run of its own: the registry is down during each crash.
     if (kind === 'crash' || (kind === 'registry' && kinds.includes('crash'))) return [];
     if (kind === 'registry') return [{ kind, loss: { machines: [registryHost], leader: leaders[0] } }];
     if (kind !== 'kill') return chosen.map((loss) => ({ kind, loss }));

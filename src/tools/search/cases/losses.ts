@@ -1,8 +1,10 @@
-// Levels 1 and 2: every set of machines that may be lost together, with and without the leader among them.
+// Levels 1 and 2 of the fault search (../plan.ts): lists the losses to try. A loss is a set of machines that
+// the options allow to fail together, and the manager that leads when they do.
 //
-// Two sets are equivalent if their machines have the same classes and run the same needed tasks, and both or neither
-// have the leader. Only one of them runs. For example, two replicas on two of five workers leave two distinct single
-// workers (with a replica, without) and three distinct pairs, in place of five and ten.
+// Two losses are equivalent if their machines have the same classes (../machine-classes.ts) and run the same
+// number of tasks of each needed service, and both or neither include the leader. Only one of the two is run.
+// For example, with two replicas on two of five workers, there are two distinct single workers (with a
+// replica, without) instead of five, and three distinct pairs instead of ten.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { type ScheduledFault, scheduleText } from '../../../lab/session/faults/schedule.ts';
@@ -21,15 +23,15 @@ export interface Loss {
 }
 
 export interface Losses {
-  /** The complete list for each number of machines, or of values of `by`, from 1 on. */
+  /** All distinct losses by size: index 0 has those of one machine, or of one value of the label `by`. */
   readonly bySize: readonly (readonly Loss[])[];
-  /** Whether the options allow larger sets than those, which the budget has no room for. */
+  /** Whether the options allow larger sets, which were left out because they would exceed `maxLosses`. */
   readonly isCut: boolean;
-  /** Whether the options rule out a set of those sizes. */
+  /** Whether the options rule out some set of a size in `bySize`. */
   readonly isNarrowed: boolean;
 }
 
-/** The most distinct losses of more than one machine. Those of a swarm with 8 machines and 3 services fit. */
+/** The most distinct losses of more than one machine. This is enough for 8 machines and 3 services. */
 const maxLosses = 200;
 
 export function distinctLosses(arrangement: Arrangement): Losses {
@@ -55,7 +57,7 @@ export function distinctLosses(arrangement: Arrangement): Losses {
   return { bySize, isCut: false, isNarrowed };
 }
 
-/** Zones, and the sets that an obligation names. No other set stands for one of these. */
+/** The losses that an equivalent loss cannot replace: whole zones, and the sets that an obligation names. */
 export function namedLosses(arrangement: Arrangement): readonly Loss[] {
   const { layout, options, obligations } = arrangement;
   const zones = options.by === undefined ? firstTargets(layout, options).groups : [];
@@ -63,13 +65,13 @@ export function namedLosses(arrangement: Arrangement): readonly Loss[] {
     obligation.kind === 'together' ? [hosts] : [],
   );
   return [
-    // A zone may be larger than any other set.
+    // Zones bypass `lossesOf`, because a zone may have more machines than any other set is allowed.
     ...zones.flatMap((machines) => withEachLeader(arrangement, machines)),
     ...together.flatMap((machines) => lossesOf(arrangement, machines)),
   ];
 }
 
-/** The ways in which the options let these machines fail together. */
+/** The losses of these machines that the options allow, one for each choice of leader. */
 export function lossesOf(arrangement: Arrangement, machines: readonly string[]): readonly Loss[] {
   const { layout, options } = arrangement;
   return withEachLeader(arrangement, machines).filter(({ leader }) =>
@@ -86,7 +88,7 @@ export function hitsLeader({ machines, leader = '' }: Loss): boolean {
   return machines.includes(leader);
 }
 
-/** Equal for equivalent losses, also in swarms of different sizes. */
+/** A key that is equal for equivalent losses, even in swarms of different sizes. */
 export function lossKey(arrangement: Arrangement, loss: Loss): string {
   const signatures = loss.machines
     .map((name) => signatureOf(arrangement, name))
@@ -99,7 +101,7 @@ function signatureOf({ classes, needs }: Arrangement, machine: string): string {
   return `${classes.get(machine)} ${needs.map((need) => tasksOn(need, [machine]))}`;
 }
 
-/** What fails as one: a machine, or all machines with one value of `by`. */
+/** Machines that always fail together: a single machine, or all machines with one value of the label `by`. */
 type Unit = readonly string[];
 
 export function unitsOf({ layout, options }: Arrangement): readonly Unit[] {
@@ -107,7 +109,7 @@ export function unitsOf({ layout, options }: Arrangement): readonly Unit[] {
   return layout.machines.flatMap(({ name, isAlive }) => (isAlive ? [[name]] : []));
 }
 
-/** A machine that may be hit never stands in one group with a machine that may not. */
+/** Groups interchangeable units. A machine that may be hit is never grouped with one that may not. */
 function equivalentUnits(arrangement: Arrangement): readonly (readonly Unit[])[] {
   return groupsOf(unitsOf(arrangement), (unit) =>
     arrangement.options.by === undefined
@@ -116,7 +118,10 @@ function equivalentUnits(arrangement: Arrangement): readonly (readonly Unit[])[]
   );
 }
 
-/** Each way to take `size` items from the groups, if the items of a group are interchangeable. */
+/**
+ * Each way to take `size` items from the groups, if the items of a group are interchangeable. For example,
+ * the groups [a, b] and [c] give the pairs [a, c] and [a, b], but not [b, c].
+ */
 function* selections<T>(groups: readonly (readonly T[])[], size: number): Generator<readonly T[]> {
   if (size === 0) yield [];
   for (const [i, group] of groups.entries())
@@ -126,9 +131,9 @@ function* selections<T>(groups: readonly (readonly T[])[], size: number): Genera
 }
 
 /**
- * The steps that hand the leadership over, if necessary, and then inject the fault. Nodes lose every race in joining
- * an overlay from then on, because real ones lose some.
- * @param service the one whose container a kill hits
+ * The steps that hand the leadership over, if necessary, and then inject the fault. From the fault on, nodes
+ * lose every race in joining an overlay network (slow-side.ts), because real nodes lose some.
+ * @param service for `kill`: the service whose container is killed
  */
 export function lossSteps(
   { options, leaders, duration, hasOverlay }: Arrangement,
@@ -143,7 +148,7 @@ export function lossSteps(
     ...(lasts(kind) && { duration }),
     ...(service && { service }),
   };
-  // A running task does not need the registry, but its replacement does.
+  // Take the registry down during a crash: a running task does not need it, but a replacement task does.
   const takesRegistry = kind === 'crash' && kindsOf(options).includes('registry');
   const outage: ScheduledFault = { kind: 'registry', targets: [registryHost], start: 0, duration };
   const faults = takesRegistry ? [outage, fault] : [fault];

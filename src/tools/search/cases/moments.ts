@@ -1,4 +1,4 @@
-// The moments of a run at which a fault may matter: after each Raft commit, and each start or stop of a container.
+// Records the moments of a run at which a fault may matter: after each Raft commit, container start and stop.
 
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -41,7 +41,7 @@ export function watchMoments(swarm: Swarm): readonly Moment[] {
         .map((each) => [each.task.id, each]),
     );
   let before = running();
-  // Every manager applies a commit, and the first one counts.
+  // Every manager applies each commit. Only the first manager to apply it adds a moment.
   let committed = swarm.managers().reduce((latest, [, { store }]) => Math.max(latest, store.version), 0);
   swarm.watch({
     note: (_host, note) => {

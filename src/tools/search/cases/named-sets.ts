@@ -1,5 +1,7 @@
-// Levels 1, 2 and 5 for a tolerance search. Its answer names each set, so no set stands for an equivalent one. Shard
-// files hold these types and the names of these runs.
+// Lists the runs of a tolerance search, which finds out how many machines can fail before a property breaks.
+// They correspond to levels 1, 2 and 5 of a campaign (../plan.ts). But the answer names each failing set of
+// machines, so every set is run, even if it is equivalent to another. Shard files store these types and the
+// names of these runs, so both must stay compatible.
 
 import { countSequences, countSets, sequencesOf, setsOf } from '../../../lab/base/subsets.ts';
 import { scheduleText } from '../../../lab/session/faults/schedule.ts';
@@ -9,18 +11,19 @@ import { stepsText } from '../case.ts';
 import { leadersFor } from './failure-sets.ts';
 import type { Moment } from './moments.ts';
 
-/** What fails: machine names, or values of the label `by`. Sorted, or with `inTurn` in the order of their failure. */
+/** Machine names, or values of the label `by`, that fail. Sorted, or with `inTurn` in order of failure. */
 export type FailureSet = readonly string[];
 
 export interface NamedSets {
   readonly fault: FaultName;
-  /** Set if the members of a set fail one after the other. A fault that needs a repair then lasts `duration`. */
+  /** Set if a set's members fail one after the other. A fault that needs a repair then lasts `duration`. */
   readonly inTurn?: { readonly duration?: number };
+  /** The machines, or values of the label `by`, from which the sets are formed. */
   readonly candidates: readonly string[];
   /** The size of the largest sets. */
   readonly upTo: number;
   readonly seeds: readonly SeedPlan[];
-  /** Absent in the plans of earlier shards. */
+  /** Absent in the shard files of earlier releases. */
   readonly furtherPlacements?: readonly FurtherPlacement[];
 }
 
@@ -30,24 +33,24 @@ export interface SeedPlan extends Machines {
   readonly start: number;
   /** Absent unless moments are tried with this seed. */
   readonly moments?: readonly Moment[];
-  /** The swarm once it is quiet. Absent in the plans of earlier shards, whose sets all fail at `start`. */
-  readonly settled?: Settled;
+  /** The swarm once it is quiet. Absent in shards of earlier releases, whose sets all fail at `start`. */
+  readonly settled?: SettledSwarm;
 }
 
-/** A seed with which only some sets are tried, because it puts more tasks of a service on them. */
+/** An extra seed that is tried only with `sets`, because it puts more tasks of a service on those sets. */
 export interface FurtherPlacement extends SeedPlan {
   readonly sets: readonly FailureSet[];
 }
 
 interface Machines {
-  /** The machines of each candidate, in their order. */
+  /** The machines of each candidate, in the order of `candidates`. */
   readonly machines: readonly (readonly string[])[];
 }
 
-interface Settled extends Machines {
-  /** The managers to try as the leader, beginning with the one that leads. */
+interface SettledSwarm extends Machines {
+  /** The managers to try as the leader, beginning with the current leader. */
   readonly leaders: readonly string[];
-  /** Whether sets fail while the workload runs too. */
+  /** Whether the workload calls `lab faults begin`, so that sets also fail earlier, while it runs. */
   readonly isAfterWindow: boolean;
 }
 
@@ -55,16 +58,19 @@ export interface PlannedRun extends RunIdentity {
   readonly name: string;
   /** Absent for the run in which the set fails as soon as faults begin. */
   readonly moment?: Moment;
-  /** Whether a machine that fails last leads then. Absent unless its set is tried both ways. */
+  /** Whether the leader is among the machines that fail last. Absent unless the set is tried both ways. */
   readonly hitsLeader?: boolean;
 }
 
-/** Smallest first. */
+/** All sets to try, smallest first. */
 export function* setsIn({ candidates, upTo, inTurn }: NamedSets): Generator<FailureSet> {
   for (let size = 1; size <= upTo; size++) yield* (inTurn ? sequencesOf : setsOf)(candidates, size);
 }
 
-/** For each seed: when faults begin, alone at each moment, and in the quiet swarm with each of its leaders. */
+/**
+ * The runs of one set. With each seed, the set fails when faults begin during the workload, at each recorded
+ * moment (sets of one only), and in the quiet swarm under each choice of leader.
+ */
 export function runsOf(plan: NamedSets, set: FailureSet): readonly PlannedRun[] {
   const { seeds, inTurn, furtherPlacements = [] } = plan;
   const further = furtherPlacements.filter(({ sets }) => sets.some((other) => other.join() === set.join()));
@@ -101,7 +107,10 @@ function timedRun(plan: NamedSets, set: FailureSet, seedPlan: SeedPlan, moment?:
   return { seed, faults, name: runName({ seed, faults }) };
 }
 
-/** In a sequence, only the last step has its leader chosen. Each earlier one is the last of a shorter sequence. */
+/**
+ * The runs in which a set fails in the quiet swarm. In a sequence, the leader is varied only for the last
+ * failure, because each earlier failure is the last one of a shorter sequence, which has its own runs.
+ */
 function settledRuns(
   plan: NamedSets,
   set: FailureSet,
@@ -145,7 +154,7 @@ export function countMoments({ seeds }: NamedSets): number {
   return seeds.reduce((count, { moments = [] }) => count + moments.length, 0);
 }
 
-/** How many runs there are if no set is skipped, and none comes near a limit. */
+/** How many runs there are if no set is skipped, and no recovery comes near its time limit. */
 export function countRuns(plan: NamedSets): number {
   let count = 0;
   for (const set of setsIn(plan)) count += runsOf(plan, set).length;

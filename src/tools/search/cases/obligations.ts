@@ -1,5 +1,8 @@
-// Level 4: the obligations that the loss of a set does not meet (properties/obligation-table.ts). Most take several
-// faults, each aimed at the swarm as the one before has left it.
+// Level 4 of the fault search (../plan.ts). An obligation is something that must be tried before a property
+// counts as held (lab/properties/obligation-table.ts). This file meets the obligations that one crash of a
+// set of machines cannot. Most take several faults, each aimed at the swarm as the previous fault left it.
+// For example, to use up `max_attempts: 3` of a single replica, its container is killed four times, wherever
+// it runs.
 
 import type { OpenTarget } from '../../../lab/properties/obligations.ts';
 import { kindOfObligation, type ObligationKind, obligationKey } from '../../../lab/properties/result.ts';
@@ -22,14 +25,14 @@ const faultsFor: Partial<Record<ObligationKind, readonly FaultKind[]>> = {
   attempts: ['kill', 'restart', 'crash'],
 };
 
-/** A fault may fail to meet its obligation, as when the scheduler picks another machine. */
+/** Extra faults allowed, because a fault may miss its aim, as when the scheduler picks another machine. */
 const spareTries = 2;
 /** The most faults for one obligation, unless the user gives a number of rounds. */
 const maxRounds = 80;
-/** systemd refuses a fourth start of Docker within a minute. */
+/** The pause between restarts of the engine: systemd refuses a fourth start of Docker within a minute. */
 const restartInterval = 20 * second;
 
-/** The keys of the obligations that the options leave in reach. */
+/** The keys of the obligations for which the options allow a suitable fault and target. */
 export function obligationsInReach({ obligations, layout, options }: Arrangement): readonly string[] {
   const inReach = obligations.filter((target) => nextFault(target, layout, options, false) !== undefined);
   return [...new Set(inReach.map(({ obligation }) => obligationKey(obligation)))];
@@ -65,7 +68,7 @@ export function* meetObligation(session: Session, key: string, options: FaultOpt
   }
 }
 
-/** @param isLastTry a move then takes all other eligible machines, because the scheduler may prefer any of them */
+/** @param isLastTry to force a move, hit all other eligible machines: the scheduler may prefer any */
 function nextFault(
   { obligation, hosts, others }: OpenTarget,
   layout: Layout,

@@ -1,5 +1,6 @@
-// A node can wait 30 s to join an overlay, if it loses a race. A tolerance search reports both sides, so it repeats a
-// run that has had such a race with every one lost. A campaign's cases take the slow side at once (losses.ts).
+// A node that joins an overlay network can lose a race, and then waits 30 s. The slow side of a run is the
+// same run with every such race lost. A tolerance search reports both outcomes, so it repeats each run that
+// had a race on its slow side. A campaign's cases run only the slow side (losses.ts).
 
 import { joinRacesSince } from '../../../lab/observe/join-races.ts';
 import { parseSchedule, scheduleText } from '../../../lab/session/faults/schedule.ts';
@@ -9,14 +10,17 @@ import { runName } from '../../sweep/run-name.ts';
 import { readSteps, stepsText } from '../case.ts';
 import type { PlannedRun } from './named-sets.ts';
 
-/** Only the last fault counts. Each earlier one is the last of a shorter sequence. */
+/**
+ * Whether a node had a race since the last fault, and whether any was lost. Earlier faults need no check,
+ * because each is the last fault of a shorter sequence, which has its own runs.
+ */
 export function joinRaceOf({ swarm, faults }: Session): Pick<RunOutcome, 'joinRace'> {
   const last = faults.schedule.faults.at(-1);
   const races = last === undefined ? [] : joinRacesSince(swarm, (faults.beganAt ?? 0) + last.start);
   return races.length === 0 ? {} : { joinRace: races.some(({ isLost }) => isLost) ? 'lost' : 'won' };
 }
 
-/** The runs, and the slow side of each that has had a race and in which something has held. */
+/** Appends the slow side of each run that had a race and in which the workload or some property held. */
 export function withSlowSide(
   runs: readonly PlannedRun[],
   outcomes: ReadonlyMap<string, RunOutcome>,

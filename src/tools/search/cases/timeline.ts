@@ -1,4 +1,6 @@
-// Records what a workload checks and updates after faults begin. Times are in microseconds from there.
+// Records the timeline of a run without faults: where containers run, and when the workload checks or changes
+// something. workload.ts aims faults at those moments. Times are in microseconds since the moment at which
+// faults would begin: `lab faults begin`, or else the end of the workload.
 
 import { isUpdating } from '../../../lab/observe/quiescence.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
@@ -14,11 +16,11 @@ import { machineClasses } from '../machine-classes.ts';
 export interface PlacedContainer {
   readonly service: string;
   readonly machine: string;
-  /** Set while its service is being updated: whether it has the new spec. */
+  /** Set only during an update of the service: whether the container has the new spec. */
   readonly isNew?: boolean;
-  /** Set likewise: how many failed tasks the update puts up with. */
+  /** Set only during an update: how many failed tasks the update tolerates. */
   readonly toleratedFailures?: number;
-  /** Set likewise: how long ago its task was created. */
+  /** Set only during an update: how long ago the container's task was created. */
   readonly age?: number;
 }
 
@@ -32,20 +34,20 @@ export interface Timeline {
   readonly placements: readonly Placement[];
   /** When each assertion held, by its text. */
   readonly assertions: ReadonlyMap<string, readonly number[]>;
-  /** The first time of each assertion about machines or containers, and of a request to each host. */
+  /** The first occurrence of each assertion about machines or containers, and of a request to each host. */
   readonly firstChecks: ReadonlyMap<string, FirstCheck>;
   /** For how long the workload ran after faults began. */
   readonly length: number;
-  /** When it changed something. */
+  /** When the workload changed something. */
   readonly commands: readonly number[];
-  /** The swarm at the end, and its classes of machines. */
+  /** The swarm at the end, and its groups of interchangeable machines. */
   readonly layout: Layout;
   readonly classes: readonly (readonly string[])[];
 }
 
 export interface FirstCheck {
   readonly time: number;
-  /** Each is a set of machines that the check needs, apart from the single hosts of containers. */
+  /** The sets of machines that the check depends on. Single container hosts are in `placements`. */
   readonly needs: readonly (readonly string[])[];
 }
 
@@ -59,10 +61,10 @@ export function recordTimeline(session: Session): (length: number) => Timeline {
   const assertions = new Map<string, readonly number[]>();
   const firstChecks = new Map<string, FirstCheck>();
   const tracker = ContainerTracker.of(swarm);
-  let seen = -1;
+  let seenVersion = -1;
   const handled = (): void => {
-    if (tracker.version === seen) return;
-    seen = tracker.version;
+    if (tracker.version === seenVersion) return;
+    seenVersion = tracker.version;
     placements.push({ since: faults.elapsed, containers: placedContainers(swarm) });
   };
   handled();
@@ -87,7 +89,10 @@ export function recordTimeline(session: Session): (length: number) => Timeline {
   });
 }
 
-/** The leader, the node that it names, or all hosts of a service. The commands of a workload need the first machine. */
+/**
+ * The machines that a condition depends on: the leader, the node that it names, or all hosts of a service.
+ * The first machine is left out of a service's hosts, because the workload's commands run there.
+ */
 function machinesBehind(condition: Condition, swarm: Swarm): FirstCheck['needs'] {
   if (isAboutManagers(condition)) return [[swarm.leader() ?? '']];
   if (condition.kind === 'node') return [[condition.node]];

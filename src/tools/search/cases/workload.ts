@@ -1,5 +1,8 @@
-// Level 5: the moments of a running workload. What it checks and what it updates depends on single moments, so each
-// gets a run of its own, with one fault, or with as many as an update tolerates and one more.
+// Level 5 of the fault search (../plan.ts): faults while the workload, the user's script or scenario, still
+// runs. An assertion or a rolling update is vulnerable only at certain moments, which a run without faults
+// has recorded (timeline.ts). Each moment gets its own run with one fault, or with one more kill than an
+// update tolerates. For example, if a script asserts something about `web` 20 s after faults begin, one run
+// crashes a machine of `web` at 19 s.
 
 import { isUpdating } from '../../../lab/observe/quiescence.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
@@ -20,20 +23,23 @@ import { mayFailTogether, targetsAround } from '../fault-targets.ts';
 import { kindsOf } from '../random/rounds.ts';
 import type { FirstCheck, PlacedContainer, Placement, Timeline } from './timeline.ts';
 
-/** Times are in microseconds since faults began. */
+/** The fault of one run. `start` is in microseconds since faults began. */
 interface Aim {
   readonly kind: FaultKind;
   readonly start: number;
   readonly machines: readonly string[];
-  /** The one whose container a kill hits. */
+  /** For `kill`: the service whose container is killed. */
   readonly service?: string;
-  /** How many further new containers of its update are killed too. */
+  /** How many more new containers of the service's update are killed after the first. */
   readonly furtherKills?: number;
 }
 
-/** A fault this long before a check is in force at it, and Swarm has not reacted yet. */
+/** How long before a check a fault starts, so that it is in effect and Swarm has not reacted yet. */
 const leadTime = second;
-/** Within the shortest useful `monitor` of an update, and after the task was reported as running. */
+/**
+ * How long after a container starts a fault hits it: after the task was reported as running, and within the
+ * shortest useful `monitor` period of an update.
+ */
 const monitorTime = 200 * millisecond;
 /** An update that starts no container for this long is stuck. */
 const updateWait = 10 * minute;
@@ -50,34 +56,34 @@ const tooManyMoments: Gap = {
 };
 
 export async function workloadSchedules(
-  given: Timeline,
+  timeline: Timeline,
   { options, duration }: Arrangement,
   test: { readonly subject: Subject; readonly seed: string },
 ): Promise<{ readonly schedules: readonly string[]; readonly gaps: readonly Gap[] }> {
-  const { layout, length, assertions } = given;
+  const { layout, length, assertions } = timeline;
   const around = (machine: string): readonly string[] => targetsAround(machine, layout, options);
   const inReach = new Set(layout.machines.map(({ name }) => name).filter((name) => around(name).length > 0));
-  const placements = given.placements.map((each) => ({
+  const placements = timeline.placements.map((each) => ({
     ...each,
     containers: each.containers.filter(({ machine }) => inReach.has(machine)),
   }));
   const aimsAt = (times: readonly number[]): readonly Aim[] =>
-    checkAims(times, { ...given, placements }, options);
+    checkAims(times, { ...timeline, placements }, options);
   const moments = checkMoments([...assertions.values()], length);
   const isNew = (time: number): boolean => !moments.includes(time);
-  const firstChecks = [...given.firstChecks.values()];
+  const firstChecks = [...timeline.firstChecks.values()];
   const ofUpdates = updateAims(placements, options);
-  // Any other workload has ended when faults begin, and the other levels cover it.
+  // A workload that does nothing after faults begin has no moments to aim at. The other levels cover it.
   if (length === 0 && assertions.size + firstChecks.length + ofUpdates.length === 0)
     return { schedules: [], gaps: [] };
-  const needed = [...ofUpdates, ...aimsAt(moments)];
+  const essential = [...ofUpdates, ...aimsAt(moments)];
   const aims = [
-    ...needed,
+    ...essential,
     ...aimsAt(coveringMoments(length, duration).filter(isNew)),
     ...firstChecks.flatMap((check) => neededMachineAims(check, layout, options)),
     ...aimsAt(checkMoments([firstChecks.map(({ time }) => time)], length).filter(isNew)),
-    // A command needs the leader.
-    ...given.commands
+    // Crash the leader just before each command, because a command needs the leader.
+    ...timeline.commands
       .slice(0, maxCommands)
       .flatMap((time) => neededMachineAims({ time, needs: [[layout.leader ?? '']] }, layout, options)),
   ];
@@ -92,10 +98,10 @@ export async function workloadSchedules(
       (await checkSubject(test.subject, { seed: test.seed, faults: killsInTurn(aim, around) }));
     schedules.add(scheduleText(run ? run.run.session.faults.schedule : { faults: [fault] }));
   }
-  return { schedules: [...schedules], gaps: needed.length > maxRuns ? [tooManyMoments] : [] };
+  return { schedules: [...schedules], gaps: essential.length > maxRuns ? [tooManyMoments] : [] };
 }
 
-/** Just before a check, as many of the machines that it needs crash as may fail together. */
+/** Just before a check, crashes as many of the machines that the check needs as may fail together. */
 function neededMachineAims(
   { time, needs }: FirstCheck,
   layout: Layout,
@@ -106,13 +112,13 @@ function neededMachineAims(
     const machines: string[] = [];
     for (const machine of needed)
       if (mayFailTogether(layout, options, [...machines, machine])) machines.push(machine);
-    // The loss of one host of a service has a run already.
+    // Skip a service of which only one host may crash: `checkAims` covers that.
     if (machines.length < Math.min(needed.length, 2)) return [];
     return { kind: 'crash', start: Math.max(0, time - leadTime), machines };
   });
 }
 
-/** Just before the end of the workload and each assertion. The repetitions of an assertion come last. */
+/** The moments just before the workload ends and before each assertion. Repeats of an assertion come last. */
 function checkMoments(assertions: readonly (readonly number[])[], length: number): readonly number[] {
   if (assertions.length === 0 && length < leadTime) return [];
   const moments: number[] = [];
@@ -123,13 +129,16 @@ function checkMoments(assertions: readonly (readonly number[])[], length: number
   return moments;
 }
 
-/** A workload may check at any other time with `curl` or `test`. Faults of this duration cover it, or a long one evenly. */
+/**
+ * Start times for faults that together cover the whole workload, which may check something at any time with
+ * `curl` or `test`. If `maxCoveringFaults` faults of this duration are too few, they are spread evenly.
+ */
 function coveringMoments(length: number, duration: number): readonly number[] {
   const step = Math.max(duration, Math.ceil(length / maxCoveringFaults));
   return length < leadTime ? [] : Array.from({ length: Math.ceil(length / step) }, (_, i) => i * step);
 }
 
-/** At each moment, each service loses a machine of each class. */
+/** For each moment, enough faults that every service loses one machine of each class on which it runs. */
 function checkAims(
   moments: readonly number[],
   { placements, layout, classes }: Timeline,
@@ -148,8 +157,8 @@ function checkAims(
     const lost = new Set<string>();
     return containers.flatMap((container) => {
       if (lost.has(keyOf(container))) return [];
-      const alike = kind === 'kill' ? [container] : containers.filter((c) => c.machine === container.machine);
-      for (const each of alike) lost.add(keyOf(each));
+      const hit = kind === 'kill' ? [container] : containers.filter((c) => c.machine === container.machine);
+      for (const each of hit) lost.add(keyOf(each));
       return aimAt(container, kind, start);
     });
   });
@@ -159,7 +168,10 @@ function aimAt({ machine, service }: PlacedContainer, kind: FaultKind, start: nu
   return { kind, start, machines: [machine], ...(kind === 'kill' && { service }) };
 }
 
-/** The commands of a workload fail with the first machine, which is hit only for a service that has no other. */
+/**
+ * Leaves out the containers on the first machine, because the workload's commands run there and would fail. A
+ * service that runs nowhere else keeps its containers.
+ */
 function withoutOwnMachine(
   containers: readonly PlacedContainer[],
   { machines }: Layout,
@@ -170,8 +182,8 @@ function withoutOwnMachine(
 }
 
 /**
- * For each service: its first new task is lost before it has started, and again while the update monitors it, and an
- * old one is lost meanwhile.
+ * The faults for each rolling update, in separate runs: the first new task is lost before it has started,
+ * that task is lost while the update monitors it, and an old task is lost during the update.
  */
 function updateAims(placements: readonly Placement[], options: FaultOptions): readonly Aim[] {
   const allowed = (...kinds: readonly FaultKind[]): readonly FaultKind[] =>
@@ -208,20 +220,20 @@ function killsInTurn(
       return current === undefined || !isUpdating(current);
     };
     const isNew = ({ specVersion }: Task): boolean => specVersion === record()?.specVersion;
-    // An update counts one failure for each slot.
+    // Kill in each slot only once, because an update counts one failure per slot.
     const started = swarm.state()?.tasksOfService(record()?.id ?? '') ?? [];
-    const seen = new Set(
+    const usedSlots = new Set(
       started.filter((task) => isNew(task) && task.status.state >= TaskState.Running).map(({ slot }) => slot),
     );
     const next = () =>
       ContainerTracker.of(swarm)
         .list(service)
-        .find(({ task }) => isNew(task) && !seen.has(task.slot));
+        .find(({ task }) => isNew(task) && !usedSlots.has(task.slot));
     for (let kills = 0; kills < furtherKills; kills++) {
       yield* sleepUntil(swarm.world.now + updateWait, () => isOver() || next() !== undefined);
       const container = next();
       if (container === undefined || isOver()) return;
-      seen.add(container.task.slot);
+      usedSlots.add(container.task.slot);
       yield* kill([container.machine], injector.elapsed + monitorTime);
     }
   };

@@ -1,9 +1,11 @@
-// The set of machines whose loss does the most harm in an arrangement. It stands for all other sets where they cannot
-// all be tried: in further placements, with the seeds of a near miss, and in a swarm that has too many.
+// Picks the set of machines whose loss does the most harm to the test's properties. The fault search tries
+// only this set where it cannot try all sets: for further placements of the tasks, for the extra seeds of a
+// near miss (../near-misses.ts), and in a swarm that has too many sets.
 //
-// For each need, it starts from the fewest machines that break that need, and adds the most harmful further machine
-// for as long as the options allow one. The most harmful of these sets wins. For example, if two machines may fail,
-// and both replicas have come together on worker1, the result is worker1 and the leader.
+// The choice is greedy. For each need (such as the tasks of a service), it starts from the fewest machines
+// that break the need, and adds the most harmful further machine while the options allow one. The most
+// harmful of the resulting sets wins. For example, if two machines may fail, and both replicas run on
+// worker1, the result is worker1 and the leader.
 
 import { byDescending } from '../../../lab/base/order.ts';
 import { type Arrangement, type Need, tasksOn } from '../arrangement.ts';
@@ -11,7 +13,7 @@ import { hitsLeader, type Loss, lossesOf, unitsOf } from './losses.ts';
 
 type Unit = readonly string[];
 
-/** @param size the most machines, or values of `by` */
+/** @param size the most machines to lose, or the most values of the label `by` */
 export function worstLoss(arrangement: Arrangement, size: number): Loss | undefined {
   const { needs, rooms, leaders } = arrangement;
   const byHarm = byHarmIn(arrangement);
@@ -45,7 +47,11 @@ function fewestThatBreak(need: Need, units: readonly Unit[]): readonly Unit[] {
   return set;
 }
 
-/** The worst first. A service without room stays down, and one that is lost with the leader waits for an election. */
+/**
+ * Orders losses with the most harmful first. The criteria, in order: a service is left without room, and so
+ * stays down; some need is broken; the leader is lost, so recovery waits for an election; the number of
+ * broken needs; the share of needed tasks that is lost.
+ */
 export function byHarmIn({ needs, rooms }: Arrangement): (one: Loss, other: Loss) => number {
   const broken = ({ machines }: Loss): number =>
     needs.filter((need) => tasksOn(need, machines) > need.spare).length;

@@ -1,5 +1,7 @@
-// The further placements of a tolerance search: a further seed adds the sets that take more tasks of a service than
-// any set of their kind has before.
+// Tells a tolerance search which extra seeds are worth running. The seed decides where tasks are placed, so
+// the regular seeds may all miss the worst placement. An extra seed is run only with the sets of machines
+// that lose more tasks of a service than any comparable set has so far. For example, if no regular seed puts
+// both replicas on workers, and seed 9 puts them on worker1 and worker3, that pair is also tried with seed 9.
 
 import { allowedMachinesOf } from '../../../lab/observe/allowed-machines.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
@@ -9,11 +11,12 @@ import type { Layout } from '../../../lab/setup/layout.ts';
 import { type FailureSet, machinesOf, type NamedSets, type SeedPlan, setsIn } from './named-sets.ts';
 
 export interface Placement {
-  /** A property of the service. */
+  /** The text of a property that depends on the service. */
   readonly property: string;
   readonly service: string;
   /** The machine of each running task. */
   readonly tasks: readonly string[];
+  /** The machines on which the service may run. */
   readonly allowed: readonly string[];
 }
 
@@ -33,21 +36,25 @@ export function placementsIn({ swarm, properties }: Session): readonly Placement
   });
 }
 
-/** For each property and kind of set, the most tasks lost. Sets of a kind have the same size and as many managers. */
+/**
+ * Tracks the most tasks lost so far, and the most that could be lost, for each property, service and kind of
+ * set. Sets are of one kind if they have the same size and the same number of managers.
+ */
 export class WorstLosses {
   readonly #plan: NamedSets;
   readonly #losses = new Map<string, { seen: number; possible: number }>();
 
   constructor(plan: NamedSets) {
-    // Tasks move after the first step of a sequence.
+    // For sequences, consider only the first failure, because tasks move after it.
     this.#plan = plan.inTurn ? { ...plan, upTo: 1 } : plan;
   }
 
+  /** Whether the worst possible placement has been seen for every kind of set. */
   get isReached(): boolean {
     return [...this.#losses.values()].every(({ seen, possible }) => seen >= possible);
   }
 
-  /** @returns the sets that lose more than was seen before */
+  /** Records the placements of a seed. Returns the sets that lose more tasks than their kind did before. */
   add(seedPlan: SeedPlan, layout: Layout, placements: readonly Placement[]): readonly FailureSet[] {
     const worse = new Map<string, FailureSet>();
     for (const set of setsIn(this.#plan)) {
@@ -56,10 +63,10 @@ export class WorstLosses {
       for (const placement of placements) {
         const key = `${set.length} ${managers.length} ${placement.service} ${placement.property}`;
         const { seen = 0, possible = 0 } = this.#losses.get(key) ?? {};
-        const now = placement.tasks.filter((name) => lost.has(name)).length;
-        if (now > seen) worse.set(key, set);
+        const lostTasks = placement.tasks.filter((name) => lost.has(name)).length;
+        if (lostTasks > seen) worse.set(key, set);
         this.#losses.set(key, {
-          seen: Math.max(seen, now),
+          seen: Math.max(seen, lostTasks),
           possible: Math.max(possible, mostTasksOn(lost, placement)),
         });
       }
@@ -68,7 +75,10 @@ export class WorstLosses {
   }
 }
 
-/** The scheduler spreads the tasks of a service evenly, and chance decides which machines get one more. */
+/**
+ * The most tasks that can be on the lost machines. The scheduler spreads tasks evenly, and chance decides
+ * which machines get one more. For example, with 5 tasks on 3 machines, 2 machines have at most 4.
+ */
 function mostTasksOn(lost: ReadonlySet<string>, { tasks, allowed }: Placement): number {
   const machines = allowed.filter((name) => lost.has(name)).length;
   if (machines === 0) return 0;

@@ -1,6 +1,6 @@
-// Random faults come in rounds: a round hits some machines, one after the other, and then repairs them all. It
-// is generated as numbers that fit any swarm, in which 0 is the mildest choice, and gets its machines only when
-// it runs (fault-targets.ts).
+// Random faults come in rounds: a round hits some machines, one after the other, and then repairs them all. A
+// round is generated as numbers that fit any swarm, in which 0 is the mildest choice. It gets its machines
+// only when it runs (fault-targets.ts).
 
 import { defaultFaultKinds, type FaultKind, kindOf } from '../../../simulation/faults/kinds.ts';
 import { millisecond, second } from '../../../simulation/model/duration.ts';
@@ -8,8 +8,8 @@ import { Streams } from '../../../simulation/sim/random.ts';
 import { defaultRounds, type FaultOptions, parseDurationRange } from '../fault-options.ts';
 
 /**
- * What a fault is aimed at, by how often: any worker or manager, the leader, a machine that runs the service of
- * a property, or all machines of a zone.
+ * What a fault is aimed at: any worker or manager, the leader, a machine that runs the service of a property,
+ * or all machines of a zone. Repeated entries are more likely.
  */
 export const aims = [
   ...['worker', 'worker', 'worker', 'manager', 'manager', 'leader'],
@@ -61,7 +61,7 @@ export function randomRounds(seed: string, options: FaultOptions, maxPicks: numb
 
 /** Times are in microseconds. */
 export interface RoundTiming {
-  /** Of each pick, from the start of the round. */
+  /** When each fault starts, counted from the start of the round. */
   readonly starts: readonly number[];
   /** From the last start to the repair. `outlast` is longer than every limit of the properties. */
   readonly hold: number | 'outlast';
@@ -82,7 +82,7 @@ export function timingOf({ picks, length }: Round, { duration }: FaultOptions): 
   return { starts, hold };
 }
 
-/** A blip that Swarm does not notice, an outage that ends while it reacts, or one from which it has to recover. */
+/** A blip that Swarm misses, an outage that ends while Swarm reacts, or one that it must recover from. */
 function defaultHold(length: number): RoundTiming['hold'] {
   if (length < 25) return between(0, 5 * second, length / 25);
   return length < 65 ? between(5 * second, 55 * second, (length - 25) / 40) : 'outlast';
@@ -101,10 +101,10 @@ export interface FaultWindow {
   readonly commands: readonly number[];
 }
 
-/** How long after a command a round may start: within its Raft commit, or while its containers start and stop. */
+/** Delays from a command to a round: within its Raft commit, or while its containers start and stop. */
 const delays = [0, 2, 20, 100, 300, 1_000, 2_000, 4_000, 6_000].map((time) => time * millisecond);
 
-/** When a round starts at the earliest. Every other one is aimed at the moment just after a command. */
+/** The earliest start of a round. Half of the rounds are aimed at the moment just after a command. */
 export function startOf({ moment }: Round, { length, commands }: FaultWindow): number {
   const choice = Math.floor(moment / 2);
   if (moment % 2 === 1 && length > 0) return between(0, length, moment / (maxMoment + 1));

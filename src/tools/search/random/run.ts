@@ -1,4 +1,5 @@
-// One run of a workload under random faults.
+// Runs a test once under random faults, for the last level of the fault search (../plan.ts). The workload
+// (the user's script or scenario) decides when faults begin: at `lab faults begin`, or else when it ends.
 
 import type { FaultSource } from '../../../lab/session/faults/injector.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../../run/check-test.ts';
@@ -7,13 +8,13 @@ import type { FaultOptions } from '../fault-options.ts';
 import { type FaultWindow, type Round, randomRounds } from './rounds.ts';
 import { fromRounds } from './source.ts';
 
-/** Faults that begin when the workload has ended come just after its last command. */
+/** The window for a workload without `lab faults begin`: faults start just after its last command. */
 const afterWorkload: FaultWindow = { length: 0, commands: [] };
 
 /**
- * A workload that calls `lab faults begin` first runs without faults. That shows how long it takes and when its
- * commands come with this seed, and that a failure in the second run is due to the faults.
- * @param rounds default: those of the seed
+ * If the workload calls `lab faults begin`, it first runs without faults. That shows how long it takes and
+ * when its commands run with this seed, and that a failure in the second run is due to the faults.
+ * @param rounds default: the random rounds of the seed
  */
 export async function runUnderFaults(
   subject: Subject,
@@ -23,10 +24,10 @@ export async function runUnderFaults(
 ): Promise<CheckedRun> {
   const source = (window: FaultWindow): FaultSource =>
     fromRounds((maxPicks) => rounds ?? randomRounds(seed, options, maxPicks), options, window);
-  const unlessEarly: FaultSource = function* (injector, session) {
+  const onlyAfterWorkload: FaultSource = function* (injector, session) {
     if (!injector.isDuringWorkload) yield* source(afterWorkload)(injector, session);
   };
-  const first = await checkSubject(subject, { seed, faults: unlessEarly });
+  const first = await checkSubject(subject, { seed, faults: onlyAfterWorkload });
   if (!first.run.session.faults.isDuringWorkload || first.broken !== undefined) return first;
   const length = lengthOf(first.run);
   const window = { length, commands: commandTimes(first.run.session, length) };

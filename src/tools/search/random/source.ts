@@ -1,5 +1,6 @@
-// Level 7: runs random rounds of faults beside a workload. Each fault is aimed at the swarm as it is at that moment,
-// and the next round waits until the swarm has recovered.
+// Level 7 of the fault search (../plan.ts): injects random rounds of faults (rounds.ts) into a run. A round
+// hits some machines and then repairs them. Each fault gets its targets from the swarm as it is at that
+// moment, and the next round waits until the swarm has recovered.
 
 import { compareStrings } from '../../../lab/base/wording.ts';
 import { simplificationsInReach } from '../../../lab/observe/simplifications/in-reach.ts';
@@ -14,7 +15,7 @@ import { maxFaultsOf, RoundTargets, reachOf } from '../fault-targets.ts';
 import { recovery } from '../steps.ts';
 import { type FaultPick, type FaultWindow, kindsOf, type Round, startOf, timingOf } from './rounds.ts';
 
-/** Gives the rounds for a swarm in which one round may have this many faults. */
+/** Returns the rounds for a swarm in which one round may have up to `maxPicks` faults. */
 export type Rounds = (maxPicks: number) => readonly Round[];
 
 export function fromRounds(rounds: Rounds, options: FaultOptions, window: FaultWindow): FaultSource {
@@ -30,7 +31,8 @@ export function fromRounds(rounds: Rounds, options: FaultOptions, window: FaultW
       const picks = round.picks.slice(0, maxPicks);
       const { starts, hold } = timingOf({ ...round, picks }, options);
       const begin = Math.max(earliest, startOf(round, window));
-      // The workload may state its properties only after `lab faults begin`.
+      // Wait until just before the round to read the properties' limits and services, because the workload
+      // may state its properties after `lab faults begin`.
       if (begin > injector.elapsed + 1) yield* sleepUntil(swarm.world.now + begin - injector.elapsed - 1);
       const length = (starts.at(-1) ?? 0) + (hold === 'outlast' ? injector.outlastingTime : hold);
       const targets = new RoundTargets(options);
@@ -47,6 +49,7 @@ export function fromRounds(rounds: Rounds, options: FaultOptions, window: FaultW
   };
 }
 
+/** Reports the simplifications of the simulator that these kinds of fault could reach, even if none does. */
 export function listSimplifications({ swarm, notSimulated }: Session, options: FaultOptions): void {
   for (const each of simplificationsInReach(swarm, kindsOf(options)))
     notSimulated.add({ ...each, kind: 'simplification' });
@@ -68,7 +71,7 @@ function aimed(
   return { kind, targets, ...(service !== undefined && { service }) };
 }
 
-/** The services that a property names; all if none does. */
+/** The services that the properties name; all services if they name none. */
 function servicesUnderTest({ swarm, properties }: Session): readonly string[] {
   const names =
     swarm
@@ -80,7 +83,7 @@ function servicesUnderTest({ swarm, properties }: Session): readonly string[] {
   return named.length > 0 ? named : names;
 }
 
-/** The machines on which the managers know a task of these services to run. */
+/** The machines that run a task of these services, according to the managers. */
 function hostsOf({ swarm }: Session, services: readonly string[]): ReadonlySet<string> {
   const state = swarm.state();
   const tasks = services.flatMap(
