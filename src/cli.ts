@@ -6,7 +6,7 @@
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Option } from 'commander';
-import type { CampaignFlags } from './apps/cli/campaign/campaign.ts';
+import type { CampaignFlags } from './apps/cli/campaign/flags.ts';
 import { addProgramOptions, programOf } from './apps/cli/campaign/program-options.ts';
 import type { CheckFlags } from './apps/cli/check/check.ts';
 import { enableCompileCache } from './apps/cli/compile-cache.ts';
@@ -192,8 +192,8 @@ const selfTest = program
   .description('test swarmlab itself, on generated swarms with their own commands and faults')
   .addOption(propertyOption())
   .action(async (flags: CampaignFlags) => {
-    const { campaignCommand } = await import('./apps/cli/campaign/campaign.ts');
-    await judged(() => campaignCommand(undefined, flags));
+    const { selfTestCommand } = await import('./apps/cli/self-test/self-test.ts');
+    await judged(() => selfTestCommand(flags));
   });
 addSweepOptions(addReportOptions(addSeedOptions(selfTest), campaignJson));
 addCampaignMerge(selfTest);

@@ -2,9 +2,6 @@
 
 import { OutputFile } from '../../tools/io/output-file.ts';
 import { outputKinds } from '../../tools/io/output-kinds.ts';
-import type { CampaignReport } from '../../tools/report/campaign.ts';
-import type { ToleranceContext } from '../../tools/report/tolerance.ts';
-import type { ToleranceReport } from '../../tools/tolerance/result.ts';
 import { unfinished } from './junit-file.ts';
 import { reportingFailure } from './report-failure.ts';
 
@@ -49,7 +46,7 @@ export class HtmlFile {
     if (path === undefined) return undefined;
     const file = new OutputFile('--html', path, outputKinds.html);
     const title = ['swarmlab', ...words].join(' ');
-    file.writeDraft((await import('../../tools/report/page.ts')).errorHtml(title, unfinished));
+    file.writeDraft((await import('../../tools/report/html/page.ts')).errorHtml(title, unfinished));
     return new HtmlFile(file, title);
   }
 
@@ -62,15 +59,7 @@ export class HtmlFile {
     this.#file.write(text);
   }
 
-  readonly writeCampaign = async (summary: CampaignReport): Promise<void> => {
-    this.write(await (await import('../../tools/report/campaign.ts')).campaignHtml(summary));
-  };
-
-  async writeTolerance(report: ToleranceReport, context: ToleranceContext): Promise<void> {
-    this.write(await (await import('../../tools/report/tolerance.ts')).toleranceHtml(report, context));
-  }
-
   async writeError(message: string): Promise<void> {
-    this.write((await import('../../tools/report/page.ts')).errorHtml(this.#title, message));
+    this.write((await import('../../tools/report/html/page.ts')).errorHtml(this.#title, message));
   }
 }

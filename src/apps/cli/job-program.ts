@@ -2,17 +2,24 @@
 
 import process from 'node:process';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { type CampaignSpec, runJob } from '../../tools/campaign/spec.ts';
+import { type CampaignOptions, type CampaignSpec, runJob } from '../../tools/campaign/spec.ts';
 import type { Job } from '../../tools/jobs/job.ts';
 import type { JobReply } from '../../tools/jobs/job-process.ts';
 import type { SearchSpec } from '../../tools/tolerance/runs.ts';
 
-async function replyTo(job: Job<CampaignSpec | SearchSpec>): Promise<JobReply<unknown>> {
+/** The self-test has options, but no workload or project. */
+type AnyJob = Job<CampaignSpec | SearchSpec | CampaignOptions>;
+
+async function replyTo(job: AnyJob): Promise<JobReply<unknown>> {
   try {
     const { spec } = job;
-    if (!('added' in spec)) return { outcomes: await runJob({ ...job, spec }) };
-    const { runSearchJob } = await import('../../tools/tolerance/runs.ts');
-    return { outcomes: await runSearchJob({ ...job, spec }) };
+    if ('added' in spec) {
+      const { runSearchJob } = await import('../../tools/tolerance/runs.ts');
+      return { outcomes: await runSearchJob({ ...job, spec }) };
+    }
+    if ('workload' in spec || 'project' in spec) return { outcomes: await runJob({ ...job, spec }) };
+    const { runSelfTestJob } = await import('../../tools/self-test/strategy.ts');
+    return { outcomes: await runSelfTestJob({ ...job, spec }) };
   } catch (error) {
     if (error instanceof ScenarioFailure) return { error: error.message };
     throw error;
@@ -20,7 +27,7 @@ async function replyTo(job: Job<CampaignSpec | SearchSpec>): Promise<JobReply<un
 }
 
 let previous = Promise.resolve();
-process.on('message', (job: Job<CampaignSpec | SearchSpec>) => {
+process.on('message', (job: AnyJob) => {
   previous = previous.then(async () => {
     const reply = await replyTo(job);
     // The parent process may be gone.

@@ -9,12 +9,12 @@ import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { type SeenValues, watchValues, withoutValues } from '../../tools/report/hidden-values.ts';
-import type { CauseLink, PlaygroundLink } from '../../tools/report/playground-link.ts';
+import type { PlaygroundLink } from '../../tools/report/playground-link.ts';
 import { underSchedule } from '../../tools/report/rerun.ts';
-import { fileContent } from '../../tools/report/tolerance-content.ts';
 import type { Subject } from '../../tools/run/check-test.ts';
 import { planToVerdict } from '../../tools/run/plan.ts';
-import type { ToleranceReport } from '../../tools/tolerance/result.ts';
+import { causesOf } from '../../tools/tolerance/cause-groups.ts';
+import type { Counterexample, ToleranceReport } from '../../tools/tolerance/result.ts';
 
 interface LinkOptions {
   readonly skipsRepair?: boolean;
@@ -23,8 +23,8 @@ interface LinkOptions {
 }
 
 /**
- * The link to a workload under a fault schedule.
- * @param subject undefined if the workload is not at hand
+ * Makes the link to a workload under a fault schedule.
+ * @param subject undefined if the workload is not available
  */
 export async function linkToRun(
   address: string,
@@ -39,7 +39,10 @@ export async function linkToRun(
   return await linkToPlan(address, plan, { skipsRepair, isViolated: run.session.properties.hasFailed });
 }
 
-/** The plan is replayed with and without the values that reports hide. There is a link only if both fail alike. */
+/**
+ * A link must not contain secrets, so it holds the plan with placeholders for the values of files and variables. This
+ * replays the plan with and without those values, and returns a link only if both runs fail in the same way.
+ */
 export async function linkToPlan(
   address: string,
   given: Plan,
@@ -73,19 +76,23 @@ function failsAlike(one: PropertyFailure | undefined, other: PropertyFailure | u
   return one.property === other.property && one.never === other.never && Math.abs(one.at - other.at) < second;
 }
 
-/** @param subjects the test of each file; none after a merge */
+/** Each link costs three more runs. */
+const maxCauseLinks = 24;
+
+/**
+ * Makes the links for the counterexamples that the report of a tolerance search shows.
+ * @param address the address of the playground; without it there are no links
+ * @param subjects the workload of each file
+ */
 export async function causeLinks(
-  address: string,
+  address: string | undefined,
   { files }: ToleranceReport,
   subjects: readonly Subject[],
-): Promise<readonly CauseLink[]> {
-  const links: CauseLink[] = [];
+): Promise<ReadonlyMap<Counterexample, PlaygroundLink>> {
+  const links = new Map<Counterexample, PlaygroundLink>();
+  if (address === undefined) return links;
   for (const [i, file] of files.entries())
-    for (const { title, shown } of fileContent(file).causes)
-      links.push({
-        title: files.length > 1 ? `${file.file}: ${title}` : title,
-        replay: shown.example.replay,
-        link: await linkToRun(address, subjects[i], shown.example),
-      });
+    for (const { breakages } of causesOf(file).flat().slice(0, maxCauseLinks))
+      links.set(breakages[0].example, await linkToRun(address, subjects[i], breakages[0].example));
   return links;
 }

@@ -13,7 +13,7 @@ import type { OutputFile } from '../../tools/io/output-file.ts';
 import { loadSession, messageOf, saveSession, sessionOutput } from '../../tools/io/session-file.ts';
 import { clusterFromFile } from '../../tools/io/swarm-file.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
-import { caveatLines } from '../../tools/report/caveat-content.ts';
+import { caveatLines } from '../../tools/report/caveats.ts';
 import type { EngineAddress } from '../../tools/run/client.ts';
 import { caveatsMember } from '../../tools/sweep/caveats.ts';
 import { judgeSession } from '../../tools/sweep/judge-session.ts';

@@ -5,14 +5,12 @@ import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { count } from '../../lab/base/wording.ts';
 import { print, printError } from '../../tools/io/output.ts';
-import { type CauseLink, linkLine } from '../../tools/report/playground-link.ts';
-import { sectionLines } from '../../tools/report/text.ts';
-import { briefsText, diagnosed, type SearchContext } from '../../tools/report/tolerance-brief.ts';
-import { toleranceDetails, toleranceHints } from '../../tools/report/tolerance-content.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { answerOf, verdictOf } from '../../tools/tolerance/answer.ts';
 import { type PreparedSearch, prepareSearch } from '../../tools/tolerance/prepare.ts';
+import { diagnosed } from '../../tools/tolerance/report/diagnosis.ts';
+import { type SearchContext, searchText } from '../../tools/tolerance/report/report.ts';
 import type { ToleranceReport } from '../../tools/tolerance/result.ts';
 import { type ReviewedReport, reviewedReport } from '../../tools/tolerance/review.ts';
 import { searchResults } from '../../tools/tolerance/runs.ts';
@@ -21,12 +19,12 @@ import { defaultUpTo, type SearchOptions } from '../../tools/tolerance/search-op
 import { type ShardJson, searchFormat, searchId, shardJson } from '../../tools/tolerance/shards.ts';
 import { announcement } from '../../tools/tolerance/text.ts';
 import { caveatOptionsOf } from './caveat-flags.ts';
-import { type HtmlFlags, withHtmlFile } from './html-file.ts';
-import { layoutOf } from './layout.ts';
+import { type HtmlFile, type HtmlFlags, withHtmlFile } from './html-file.ts';
 import { causeLinks } from './links.ts';
 import { runSweep, type SweepFlags, type SweepRuns } from './run-sweep.ts';
 import { readShards } from './shard-files.ts';
 import { createStopControl, type StopControl } from './stop.ts';
+import { textOptionsOf } from './text-options.ts';
 
 export interface ToleranceFlags
   extends Omit<SearchOptions, 'properties'>,
@@ -77,12 +75,10 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
     const { report } = reviewed;
     const isDiagnosed = stop.received() === undefined && (flags.json !== true || html !== undefined);
     const failures = await failuresOf(report, isDiagnosed ? prepared : []);
-    const context = { required: flags.require, problems: reviewed.problems, failures };
-    printReport(report, context, flags, shard && shardJson(shard, id, searches));
     const subjects = prepared.map(({ runner }) => runner.subject);
-    const links = flags.playground === undefined ? [] : await causeLinks(flags.playground, report, subjects);
-    if (flags.json !== true) printLinks(links);
-    await html?.writeTolerance(report, { ...context, subjects, links });
+    const links = await causeLinks(flags.playground, report, subjects);
+    const context = { required: flags.require, problems: reviewed.problems, failures, subjects, links };
+    await printReport(report, context, { ...flags, htmlFile: html }, shard && shardJson(shard, id, searches));
     // The answer of a shard is never complete, so it is `merge` that passes or fails.
     if (shard === undefined) return exitCodeOf(reviewed, flags);
     return searches.every(({ problems }) => problems.length === 0) ? exitCodes.passed : exitCodes.failed;
@@ -109,8 +105,7 @@ export function toleranceMergeCommand(paths: readonly string[], flags: Tolerance
     const reviewed = reviewedReport(await Promise.all(answers));
     const { report } = reviewed;
     const context = { required: flags.require, problems: reviewed.problems };
-    printReport(report, context, flags);
-    await html?.writeTolerance(report, { ...context, subjects: [] });
+    await printReport(report, context, { ...flags, htmlFile: html });
     return exitCodeOf(reviewed, flags);
   });
 }
@@ -156,25 +151,17 @@ async function failuresOf(
   return new Map(found);
 }
 
-function printReport(
+async function printReport(
   report: ToleranceReport,
   context: SearchContext,
-  { json, verbose }: ToleranceFlags,
+  flags: ToleranceFlags & { readonly htmlFile: HtmlFile | undefined },
   shard?: ShardJson,
-): void {
-  if (json === true) {
-    print(JSON.stringify({ ...report, ...(shard && { shard }) }));
-    return;
-  }
-  print(briefsText(report, { ...context, hasDetails: verbose }, layoutOf(process.stdout)));
-  if (verbose === true)
-    print(['', toleranceDetails(report), '', ...toleranceHints(report)].join('\n').trimEnd());
-}
-
-function printLinks(links: readonly CauseLink[]): void {
-  const items = links.map(({ title, link }) => ({ title, lines: [linkLine(link)], command: undefined }));
-  if (items.length > 0)
-    print(['', ...sectionLines({ heading: 'In the playground', kind: 'runs', items })].join('\n'));
+): Promise<void> {
+  if (flags.json === true) print(JSON.stringify({ ...report, ...(shard && { shard }) }));
+  else print(searchText(report, context, textOptionsOf(process.stdout, flags)));
+  flags.htmlFile?.write(
+    await (await import('../../tools/tolerance/report/html.ts')).toleranceHtml(report, context),
+  );
 }
 
 function exitCodeOf(

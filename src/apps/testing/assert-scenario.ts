@@ -8,11 +8,11 @@ import { formatTime } from '../../lab/base/time.ts';
 import type { Seed } from '../../lab/base/validate.ts';
 import { boolean, checkedLater, seed as checkSeed, list, options } from '../../lab/base/validate.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
-import { row } from '../../tools/brief/brief.ts';
-import { failureLine } from '../../tools/brief/failure-entry.ts';
-import { eventSections } from '../../tools/campaign/report-text.ts';
 import { diagnose, type RunFailure } from '../../tools/fixes/diagnose.ts';
 import { type SystemOptions, systemChecks } from '../../tools/project/system.ts';
+import { eventLog } from '../../tools/report/event-log.ts';
+import { failureLine } from '../../tools/report/failure-entry.ts';
+import { row } from '../../tools/report/report.ts';
 import type { Run } from '../../tools/report/rerun.ts';
 import type { CheckedRun } from '../../tools/run/check-test.ts';
 import { checkTest } from '../../tools/run/check-test.ts';
@@ -24,7 +24,7 @@ import { judge } from '../../tools/sweep/judge.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, reviewed } from '../../tools/sweep/review.ts';
-import { errorText, runBrief, withPage } from './error-text.ts';
+import { errorText, runReport, withPage } from './error-text.ts';
 import { type AbortOptions, checkSignal, namedTarget, openSystem, type TestTarget } from './open-system.ts';
 import { TestProgress } from './progress.ts';
 import { printCaveats, problemsText } from './review-text.ts';
@@ -132,14 +132,14 @@ function errorOf(
   const headline = `${JSON.stringify(title)} with seed ${seed} at ${formatTime(session.swarm.world.now)}`;
   const repeat = `seeds: ${literalOf([seed])}, // an option of assertScenario()`;
   const hint = row('hint', thrown instanceof Rejection && thrown.remedy);
-  const brief = runBrief(headline, found, repeat, hint);
-  const details = (): string => eventSections(session, violation?.subject).join('\n\n');
+  const log = (): string => eventLog(session, violation?.subject);
+  const report = runReport(headline, found, { repeat, rows: hint, log });
   if (!(thrown instanceof Error) || Object.isFrozen(thrown) || violation !== undefined)
     return extended(
       verdictError,
-      errorText(problemLines(run).join('\n') || failureLine(found.failure), brief, details),
+      errorText(problemLines(run).join('\n') || failureLine(found.failure), report),
     );
-  return extended(thrown, errorText('', brief, details));
+  return extended(thrown, errorText('', report));
 }
 
 /** Adds to the message of an error. Some test runners print only the stack, which has its own copy. */

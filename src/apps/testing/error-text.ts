@@ -1,47 +1,48 @@
-// The message of the error with which a test fails. It starts with what was observed, unwrapped, because test
-// runners list that line and tests match it. The brief follows.
+// Formats the message of the error with which a test fails. The first line says what was observed. It is not wrapped,
+// because test runners list that line and users' tests match it. The report follows.
 
-import { type Brief, codeRow, type Row, verdictTags } from '../../tools/brief/brief.ts';
-import { failureEntry } from '../../tools/brief/failure-entry.ts';
-import { briefText, type Layout, plainLayout } from '../../tools/brief/text.ts';
 import type { RunFailure } from '../../tools/fixes/diagnose.ts';
 import { masked } from '../../tools/io/masks.ts';
 import { columnsOf, wantsVerboseErrors } from '../../tools/io/output.ts';
+import { failureEntry } from '../../tools/report/failure-entry.ts';
+import { codeRow, type Entry, type Report, type Row, verdictTags } from '../../tools/report/report.ts';
 import type { Run } from '../../tools/report/rerun.ts';
+import { reportText, type TextOptions } from '../../tools/report/text.ts';
 
 /** A test has no flags, so this variable takes the place of `--verbose`. */
 export const verboseHint = 'SWARMLAB_VERBOSE=1';
 
-/** A message has no colours. */
-export function errorLayout(): Layout {
-  return { ...plainLayout, columns: columnsOf() ?? plainLayout.columns };
+/** The message of an error has no colours. */
+export function errorTextOptions(isVerbose: boolean): TextOptions {
+  return { level: isVerbose ? 'full' : 'short', columns: columnsOf() };
 }
 
-/** @param details called only if the user asks for them */
-export function errorText(observed: string, brief: Brief, details: () => string): string {
-  const parts = [observed, briefText(brief, errorLayout())];
-  if (wantsVerboseErrors()) parts.push(details());
-  return masked(parts.join('\n\n'));
+export function errorText(observed: string, report: Report): string {
+  return masked(`${observed}\n\n${reportText(report, errorTextOptions(wantsVerboseErrors()))}`);
 }
 
-/**
- * @param name that of the run
- * @param rows what its entry shows between the remedy and `repeat`
- */
-export function runBrief(name: string, found: RunFailure, repeat?: string, rows: readonly Row[] = []): Brief {
+interface RunDetails extends Pick<Entry, 'log'> {
+  /** The code or command that repeats the run. */
+  readonly repeat?: string;
+  /** Further rows, which precede `repeat`. */
+  readonly rows?: readonly Row[];
+}
+
+/** Builds the report of one failed run. @param name the name of the run */
+export function runReport(name: string, found: RunFailure, { repeat, rows = [], log }: RunDetails): Report {
   const entry = failureEntry(found, undefined, []);
   return {
     verdict: verdictTags[found.failure.verdict ?? 'violated'],
     headline: `${name}. More: ${verboseHint}`,
-    entries: [{ ...entry, rows: [...entry.rows, ...rows, ...codeRow('repeat', repeat)] }],
+    entries: [{ ...entry, rows: [...entry.rows, ...rows, ...codeRow('repeat', repeat)], log }],
   };
 }
 
-/** Only a test that fails loads the code that draws a page. */
+/** Adds the HTML page of a failure. The code that draws it is loaded here, so that passing tests do not load it. */
 export async function withPage<Found extends RunFailure>(
   found: Found,
   title: string,
   run: Run,
 ): Promise<Found> {
-  return await (await import('../../tools/report/failure-page.ts')).withPage(found, title, run);
+  return await (await import('../../tools/report/html/failure-page.ts')).withPage(found, title, run);
 }

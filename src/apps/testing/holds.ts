@@ -11,7 +11,7 @@ import { fromSaved, savedOutcome } from '../../tools/campaign/saved.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
 import { stackOptionsIn } from '../../tools/project/system.ts';
 import type { Deployments } from '../../tools/project/workload.ts';
-import { caveatLines } from '../../tools/report/caveat-content.ts';
+import { caveatLines } from '../../tools/report/caveats.ts';
 import { checkSubject } from '../../tools/run/check-test.ts';
 import { type FaultCounts, faultCountsText, noFaults } from '../../tools/run/fault-counts.ts';
 import { boundText } from '../../tools/search/bound.ts';

@@ -3,17 +3,17 @@
 import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import { linesThatWrite } from '../../lab/session/plan/input.ts';
 import { withProperties } from '../../lab/session/plan/with-properties.ts';
-import { codeRow, lastOf, row } from '../../tools/brief/brief.ts';
-import { failureLine } from '../../tools/brief/failure-entry.ts';
-import { savedScriptCommand } from '../../tools/campaign/report.ts';
-import { scheduleReport } from '../../tools/campaign/report-text.ts';
+import { scheduleReport } from '../../tools/campaign/report/counterexample-text.ts';
+import { savedScriptCommand } from '../../tools/campaign/report/plan-text.ts';
 import { diagnose } from '../../tools/fixes/diagnose.ts';
+import { failureLine } from '../../tools/report/failure-entry.ts';
+import { codeRow, lastOf, row } from '../../tools/report/report.ts';
 import { type Run, underSchedule } from '../../tools/report/rerun.ts';
 import { checkSubject } from '../../tools/run/check-test.ts';
 import type { Review } from '../../tools/sweep/review.ts';
+import { clientReport } from '../client/report.ts';
 import type { SearchResult } from '../client/search.ts';
-import { findingText, searchBrief, summaryLines } from '../client/search-text.ts';
-import { errorText, runBrief, verboseHint, withPage } from './error-text.ts';
+import { errorText, runReport, verboseHint, withPage } from './error-text.ts';
 import { isPaced } from './plan-run.ts';
 import { saveCounterexample } from './regressions.ts';
 import { linesReplayText, replayText } from './replay.ts';
@@ -39,9 +39,10 @@ export async function planError(found: PlanCounterexample): Promise<Error> {
     ...row('kept', (await saveCounterexample(found)) && `in ${plan.regressions}`),
   ];
   const name = `${file} with seed ${seed}`;
-  const brief = runBrief(name, await withPage(diagnosed, name, run), replay, rows);
+  const log = (): string => scheduleReport(found, replay);
+  const report = runReport(name, await withPage(diagnosed, name, run), { repeat: replay, rows, log });
   const cause = checked.run.failure?.cause;
-  const text = errorText(failureLine(failure), brief, () => scheduleReport(found, replay));
+  const text = errorText(failureLine(failure), report);
   return new Error(text, cause === undefined ? {} : { cause });
 }
 
@@ -65,15 +66,7 @@ function replayOfLines({
 export function searchError(result: SearchResult & Review, replays: readonly string[]): Error {
   const { findings } = result;
   const observed = findings.map(({ position, failure }) => `run ${position}: ${failureLine(failure)}`);
-  const details = (): string =>
-    [...findings.map((each, i) => findingText(each, replays[i] ?? '')), summaryLines(result).join('\n')].join(
-      '\n\n',
-    );
-  const text = errorText(
-    observed.join('\n'),
-    searchBrief('the client', result, replays, verboseHint),
-    details,
-  );
+  const text = errorText(observed.join('\n'), clientReport('the client', result, replays, verboseHint));
   const cause = findings[0]?.checked.run.failure?.cause;
   return new Error(text, cause === undefined ? {} : { cause });
 }

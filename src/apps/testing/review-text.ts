@@ -1,8 +1,8 @@
-// The caveats of a test, in the error that fails it or beside its pass.
+// Formats caveats for failed and passed tests.
 
 import { masked } from '../../tools/io/masks.ts';
 import { printErrorOnce } from '../../tools/io/output.ts';
-import { caveatLines } from '../../tools/report/caveat-content.ts';
+import { caveatLines } from '../../tools/report/caveats.ts';
 import { withCaveatCount } from '../../tools/sweep/caveat-text.ts';
 import type { Review } from '../../tools/sweep/review.ts';
 

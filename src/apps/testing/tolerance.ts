@@ -5,13 +5,11 @@ import { Lab } from '../../lab/api/lab.ts';
 import { inFile, ScenarioFailure } from '../../lab/base/failure.ts';
 import { boolean, type Check, checkedLater, list, options, seed, text } from '../../lab/base/validate.ts';
 import { parseFaultKind, timeText } from '../../lab/session/faults/schedule.ts';
-import { eventSections } from '../../tools/campaign/report-text.ts';
 import { printError, printErrorOnce } from '../../tools/io/output.ts';
 import { type SystemOptions, systemChecks } from '../../tools/project/system.ts';
-import { caveatLines } from '../../tools/report/caveat-content.ts';
+import { caveatLines } from '../../tools/report/caveats.ts';
+import { eventLog } from '../../tools/report/event-log.ts';
 import { type Run, underSchedule } from '../../tools/report/rerun.ts';
-import { briefsText, type DiagnosedRun, diagnosed } from '../../tools/report/tolerance-brief.ts';
-import { toleranceDetails } from '../../tools/report/tolerance-content.ts';
 import { problemLines } from '../../tools/run/session-run.ts';
 import { caseOf } from '../../tools/search/case.ts';
 import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
@@ -21,12 +19,14 @@ import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { Sweep } from '../../tools/sweep/sweep.ts';
 import { answerOf } from '../../tools/tolerance/answer.ts';
 import { planSearch } from '../../tools/tolerance/prepare.ts';
+import { type DiagnosedRun, diagnosed } from '../../tools/tolerance/report/diagnosis.ts';
+import { searchText } from '../../tools/tolerance/report/report.ts';
 import type { Counterexample, FileTolerance, ToleranceReport } from '../../tools/tolerance/result.ts';
 import { reviewedReport } from '../../tools/tolerance/review.ts';
 import type { Runner } from '../../tools/tolerance/runs.ts';
 import { EverySet } from '../../tools/tolerance/search.ts';
 import type { SearchOptions } from '../../tools/tolerance/search-options.ts';
-import { errorLayout, errorText, runBrief, withPage } from './error-text.ts';
+import { errorText, errorTextOptions, runReport, withPage } from './error-text.ts';
 import {
   type AbortOptions,
   checkSignal,
@@ -124,8 +124,8 @@ export function toleranceText(
   report: ToleranceReport,
   { verbose = false }: { readonly verbose?: boolean } = {},
 ): string {
-  if (verbose) return toleranceDetails(report);
-  return briefsText(report, { failures, more: 'toleranceText(report, { verbose: true })' }, errorLayout());
+  const more = 'toleranceText(report, { verbose: true })';
+  return searchText(report, { failures, more }, errorTextOptions(verbose));
 }
 
 function printCaveatsOf({ file, caveats = [] }: FileTolerance): void {
@@ -176,14 +176,11 @@ async function repeat(runner: Runner, { seed, faults }: Pick<Replay, 'seed' | 'f
   const checked = await runner.check(caseOf(String(seed), faults));
   const { broken, run } = checked;
   const name = `the replay with seed ${seed}`;
-  if (broken !== undefined)
-    throw new ScenarioFailure(
-      errorText(
-        problemLines(run).join('\n'),
-        runBrief(name, await withPage({ failure: broken, checked }, name, runOf(runner, { seed, faults }))),
-        () => eventSections(run.session, broken.subject).join('\n\n'),
-      ),
-    );
+  if (broken !== undefined) {
+    const found = await withPage({ failure: broken, checked }, name, runOf(runner, { seed, faults }));
+    const report = runReport(name, found, { log: () => eventLog(run.session, broken.subject) });
+    throw new ScenarioFailure(errorText(problemLines(run).join('\n'), report));
+  }
   for (const each of outcomeOf(String(seed), checked).properties)
     if (each.verdict === 'held')
       printError(`${each.property}: held in the replay, with a longest outage of ${timeText(each.recovery)}`);

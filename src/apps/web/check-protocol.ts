@@ -1,9 +1,9 @@
 // The messages between the page and the worker that runs one stack check.
 
 import type { Language } from '../../lab/base/language.ts';
-import type { Row, Table } from '../../tools/brief/brief.ts';
 import type { Severity } from '../../tools/project/load/finding-records.ts';
 import type { UnsetVariable } from '../../tools/project/load/variables.ts';
+import type { Row, Table } from '../../tools/report/report.ts';
 import type { Change } from '../../tools/stack-check/fixes/change.ts';
 import type { Grid } from '../../tools/stack-check/grid/grid.ts';
 import type { Replay } from '../../tools/stack-check/grid/replay.ts';

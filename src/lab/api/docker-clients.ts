@@ -23,7 +23,7 @@ import { quoted, splitCommandLine } from '../base/shell-words.ts';
 import { formatTime, standardEpoch } from '../base/time.ts';
 import { list, text } from '../base/validate.ts';
 import { noteRead } from '../observe/cause/reads.ts';
-import { noteStaleTasks } from '../observe/stale-records.ts';
+import { noteStaleRead } from '../observe/stale-records.ts';
 import type { TaskView } from '../observe/views.ts';
 import { connect } from '../session/connect.ts';
 import type { Driver } from './driver.ts';
@@ -212,23 +212,27 @@ export class DockerClients {
   /** Takes the listed tasks of a service, and returns those to hand to the script. */
   watchListedTasks(service: string, tasks: readonly TaskView[]): readonly TaskView[] {
     if (this.#isPolling) return tasks;
-    if (this.#isReadOnly) noteStaleTasks(this.#driver.session, service, tasks);
+    if (this.#isReadOnly) noteStaleRead(this.#driver.session, { kind: 'tasks', service, tasks });
     return withWatchedStates(tasks, service, this.#driver.session);
   }
 
   #noteStaleReplicas(command: readonly string[]): void {
     if (this.#isPolling) return;
     const { session } = this.#driver;
-    for (const name of servicesWithListedReplicas(command, this.swarm))
-      noteStaleTasks(session, name, session.inspector.running(name));
+    for (const service of servicesWithListedReplicas(command, this.swarm))
+      noteStaleRead(session, { kind: 'tasks', service, tasks: session.inspector.running(service) });
   }
 
   #noteStaleStates(command: readonly string[], output: string): void {
     if (this.#isPolling || !/running/i.test(output)) return;
     const { session } = this.#driver;
     const listed = listedStates(command, this.swarm, session.inspector);
-    for (const [name, tasks] of listed.tasks)
-      noteStaleTasks(session, name, listed.hasDesiredState ? tasks : tasks.map(asDesired));
+    for (const [service, tasks] of listed.tasks)
+      noteStaleRead(session, {
+        kind: 'tasks',
+        service,
+        tasks: listed.hasDesiredState ? tasks : tasks.map(asDesired),
+      });
   }
 
   #onStderr(host: string, message: string): void {

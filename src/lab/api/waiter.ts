@@ -16,16 +16,7 @@ import { type AliveTask, aliveTasks, Inspector, isListedAsRunning } from '../obs
 import { noRestart, type PendingRestart, restartOfNode, restartUnder } from '../observe/restarts.ts';
 import { ContainerTracker } from '../observe/running.ts';
 import { stableLeader } from '../observe/stable-leader.ts';
-import {
-  noteFrozenContainers,
-  noteFrozenLeader,
-  noteFrozenManagers,
-  noteIsolatedTasks,
-  noteLostMajority,
-  noteStaleNodes,
-  noteStaleTasks,
-  noteUnnoticedLoss,
-} from '../observe/stale-records.ts';
+import { noteStaleRead, type Read } from '../observe/stale-records.ts';
 import { type NodeView, nodeStates, type TaskView, updateStates } from '../observe/views.ts';
 import { waitForCondition } from '../operations/conditions.ts';
 import type { Session } from '../session/session.ts';
@@ -44,7 +35,7 @@ interface WaitDiagnostics {
   readonly never?: () => string | undefined;
   /** What was still missing when the wait timed out. */
   readonly lacking?: () => string | undefined;
-  /** The wait goes on while it gives a reason. */
+  /** Returns a reason while a restart is in progress. The wait continues until it returns none. */
   readonly restart?: PendingRestart;
 }
 
@@ -68,14 +59,14 @@ export class Waiter extends Inspector {
   override tasks(service: string): readonly TaskView[] {
     const tasks = super.tasks(service);
     if (this.clients.isPolling) return tasks;
-    noteStaleTasks(this.driver.session, service, tasks);
+    this.#checkRead({ kind: 'tasks', service, tasks });
     return withWatchedStates(tasks, service, this.driver.session);
   }
 
   override running(service: string): readonly TaskView[] {
     const tasks = super.tasks(service).filter(isListedAsRunning);
     this.#noteRead('running', service);
-    if (!this.clients.isPolling) noteStaleTasks(this.driver.session, service, tasks);
+    if (!this.clients.isPolling) this.#checkRead({ kind: 'tasks', service, tasks });
     return tasks;
   }
 
@@ -90,6 +81,11 @@ export class Waiter extends Inspector {
     return condition?.countsUnhealthy === true ? aliveTasks(all) : healthy;
   }
 
+  #checkRead(read: Read): void {
+    noteStaleRead(this.driver.session, read);
+  }
+
+  /** Records a read as an assertion, so that a later fault that nothing checks gets a caveat. */
   #noteRead(method: string, service: string): void {
     if (this.clients.isPolling || this.clients.condition !== undefined) return;
     this.driver.session.properties.assertions.addRead({
@@ -99,31 +95,30 @@ export class Waiter extends Inspector {
   }
 
   override managers(): readonly string[] {
-    if (this.clients.condition !== undefined) noteFrozenManagers(this.driver.session);
+    if (this.clients.condition !== undefined) this.#checkRead({ kind: 'managers' });
     return super.managers();
   }
 
   override leader(): string | undefined {
-    const leader = super.leader();
-    if (leader !== undefined && this.clients.condition !== undefined) noteFrozenLeader(this.driver.session);
-    return leader;
+    if (this.clients.condition !== undefined) this.#checkRead({ kind: 'leader', allowsDelay: true });
+    return super.leader();
   }
 
   override nodes(): readonly NodeView[] {
     const nodes = super.nodes();
-    if (!this.clients.isPolling) noteStaleNodes(this.driver.session, nodes);
+    if (!this.clients.isPolling) this.#checkRead({ kind: 'nodes', nodes, allowsDelay: true });
     return nodes;
   }
 
   override containers(host: string): readonly string[] {
     const names = super.containers(host);
-    if (names.length > 0 && !this.clients.isPolling) noteFrozenContainers(this.driver.session, host);
+    if (names.length > 0 && !this.clients.isPolling) this.#checkRead({ kind: 'containers', machine: host });
     return names;
   }
 
   override converged(service?: string): boolean {
     const isConverged = super.converged(service);
-    if (isConverged && !this.clients.isPolling) noteIsolatedTasks(this.driver.session, service);
+    if (isConverged && !this.clients.isPolling) this.#checkRead({ kind: 'converged', service });
     return isConverged;
   }
 
@@ -187,7 +182,7 @@ export class Waiter extends Inspector {
   untilLeader<T extends string>(limit: Duration<T> | '2m' = '2m'): string {
     const never = () => leaderBlocker(this.#swarm);
     this.#waitUntil('a leader', () => this.leader() !== undefined, limit, { never });
-    noteLostMajority(this.driver.session);
+    this.#checkRead({ kind: 'leader' });
     return this.leader() ?? '';
   }
 
@@ -222,7 +217,7 @@ export class Waiter extends Inspector {
       never,
       restart: restartOfNode(this.#swarm, name, status),
     });
-    if (status === 'ready') noteUnnoticedLoss(this.driver.session, name);
+    this.#checkRead({ kind: 'nodes', nodes: [{ name, status }] });
   }
 
   /** Waits until the update status of a service has this state. */

@@ -1,4 +1,9 @@
-// The caveat of a test that has relied on the managers' records while they were out of date.
+// Compares what a test has read from the managers' records with what really runs, and adds the caveat `stale-records`
+// if they differ. The managers notice a fault only after a delay, and never while they lack a quorum.
+//
+// Each read implies claims about machines, and `differenceFrom` checks each claim against the simulated world. For
+// example, a test crashes worker1 and at once asserts that `lab.running('web')` has 3 tasks. That read claims that the
+// container of each listed task runs. The container on worker1 does not, so the assertion has passed by accident.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { hasDaemon } from '../../simulation/faults/actions.ts';
@@ -11,133 +16,123 @@ import { electableManagers } from './quiescence.ts';
 import { runsOn } from './running.ts';
 import type { NodeView, TaskView } from './views.ts';
 
-interface Run {
+export interface ReadingRun {
   readonly swarm: Swarm;
   readonly notSimulated: NotSimulatedList;
 }
 
-/** A report that is on its way to a leader does not count. */
-export function noteStaleTasks(
-  { swarm, notSimulated }: Run,
-  service: string,
-  tasks: readonly TaskView[],
-): void {
-  const leader = swarm.leader();
-  const canReport = (machine: string): boolean =>
-    leader !== undefined && hasDaemon(swarm, machine) && !swarm.world.isCut(machine, leader);
-  for (const { id, node, state, desired } of tasks) {
-    if (state !== 'running' || desired !== 'running' || !isMachine(swarm, node)) continue;
-    const isAlive = runsOn(swarm.world, node, id);
-    const isEngineStopping = swarm.memoryOf(node)?.shutdown !== undefined;
-    if ((isAlive && !isEngineStopping) || canReport(node)) continue;
-    if (isAlive) {
-      notSimulated.add({
-        ...staleRecords,
-        subject: service,
-        locations: [node],
-        what: `the test read the managers' tasks of ${service} while the engine of one was stopping`,
-        remedy: `first wait until ${service} has converged`,
-      });
-      continue;
+/** What a test has read, or has found to be true. */
+export type Read = {
+  /**
+   * Set if the test allows for the time that the managers need to notice a fault, as a property with a limit does. A
+   * difference then counts only while they have no quorum, because they cannot correct their records.
+   */
+  readonly allowsDelay?: boolean;
+} & (
+  | { readonly kind: 'tasks'; readonly service: string; readonly tasks: readonly TaskView[] }
+  | { readonly kind: 'nodes'; readonly nodes: readonly Pick<NodeView, 'name' | 'status'>[] }
+  | { readonly kind: 'containers'; readonly machine: string }
+  | { readonly kind: 'converged'; readonly service: string | undefined }
+  | { readonly kind: 'leader' | 'managers' }
+);
+
+/** What must be true of one machine for a read to be up to date. */
+type Claim = { readonly machine: string; readonly service?: string } & (
+  | { readonly that: 'task runs'; readonly task: string }
+  | { readonly that: 'machine runs' | 'engine runs' | 'reaches the managers' | 'has a majority' }
+);
+
+export const staleRecords = { kind: 'simplification', id: 'stale-records', isIncidental: true } as const;
+
+export function noteStaleRead({ swarm, notSimulated }: ReadingRun, read: Read): void {
+  for (const claim of claimsOf(swarm, read)) {
+    const { machine, service } = claim;
+    // The record of a removed node has its ID in place of a machine's name.
+    const difference = swarm.world.hasHost(machine) ? differenceFrom(swarm, claim) : undefined;
+    if (difference === undefined) continue;
+    if (read.allowsDelay && leaderBlocker(swarm) === undefined) return;
+    const [subject, remedy] = wordsOf(read.kind, service);
+    notSimulated.add({
+      ...staleRecords,
+      ...(service !== undefined && { subject: service }),
+      locations: [machine],
+      what: `the test relied on ${subject} while ${difference}`,
+      remedy,
+    });
+  }
+}
+
+function claimsOf(swarm: Swarm, read: Read): readonly Claim[] {
+  switch (read.kind) {
+    case 'tasks':
+      return read.tasks
+        .filter(({ state, desired }) => state === 'running' && desired === 'running')
+        .map(({ id, node }) => ({ that: 'task runs', machine: node, service: read.service, task: id }));
+    case 'nodes':
+      return read.nodes
+        .filter(({ status }) => status === 'ready')
+        .map(({ name }) => ({ that: 'engine runs', machine: name }));
+    case 'containers':
+      return [{ that: 'machine runs', machine: read.machine }];
+    case 'converged':
+      return placementsOf(swarm, read.service).map((placed) => ({ that: 'reaches the managers', ...placed }));
+    case 'managers':
+      return swarm.managers().map(([machine]) => ({ that: 'machine runs', machine }));
+    case 'leader': {
+      const machine = swarm.leader();
+      // A leader without a majority steps down by itself after a delay. A frozen leader never does.
+      return machine === undefined
+        ? []
+        : [{ that: read.allowsDelay ? 'machine runs' : 'has a majority', machine }];
     }
-    notSimulated.add({
-      ...staleRecords,
-      subject: service,
-      locations: [node],
-      what: `the test read the managers' tasks of ${service} while they listed a dead one as running`,
-      remedy: `count what really runs, with lab.alive('${service}') or the condition ${service}.running`,
-    });
   }
 }
 
-/** With a quorum, the time until a node is marked down is what a test of its status is about. */
-export function noteStaleNodes({ swarm, notSimulated }: Run, nodes: readonly NodeView[]): void {
-  if (leaderBlocker(swarm) === undefined) return;
-  for (const { name, status } of nodes) {
-    if (status !== 'ready' || !isMachine(swarm, name) || hasDaemon(swarm, name)) continue;
-    notSimulated.add({
-      ...staleRecords,
-      locations: [name],
-      what: 'the test read the status of nodes without a quorum, when a lost machine stays ready',
-      remedy: 'also require `has quorum`',
-    });
-  }
-}
-
-/** For a wait until a node is ready, which ends at once if the managers have not yet noticed its loss. */
-export function noteUnnoticedLoss({ swarm, notSimulated }: Run, machine: string): void {
-  if (hasDaemon(swarm, machine)) return;
-  notSimulated.add({
-    ...staleRecords,
-    locations: [machine],
-    what: 'a wait for a ready node ended while its engine was not running',
-    remedy: 'first wait until the node is down',
-  });
-}
-
-/** For a wait or an assertion that has found a leader. One without a majority takes a while to step down. */
-export function noteLostMajority({ swarm, notSimulated }: Run): void {
-  const leader = swarm.leader();
-  if (leader === undefined) return;
-  const members = swarm.managerOf(leader)?.members.size ?? 0;
-  if (countReachedMembers(swarm, leader) >= majority(members)) return;
-  notSimulated.add({
-    ...staleRecords,
-    locations: [leader],
-    what: 'the test found a leader that had lost its majority and not yet stepped down',
-    remedy: 'use the condition `has quorum`',
-  });
-}
-
-/** For a test that has counted the managers, or found a leader. */
-export function noteFrozenManagers({ swarm, notSimulated }: Run): void {
-  for (const [host] of swarm.managers()) {
-    if (!swarm.world.isPaused(host)) continue;
-    notSimulated.add({
-      ...staleRecords,
-      locations: [host],
-      what: 'the test counted a frozen manager as running',
-      remedy: 'use the condition `has quorum`, or check the status of its node',
-    });
-  }
-}
-
-/** For a property that has found a leader. A frozen one never steps down, and without a majority no other replaces it. */
-export function noteFrozenLeader(run: Run): void {
-  const { swarm } = run;
-  const leader = swarm.leader();
-  if (leader !== undefined && swarm.world.isPaused(leader) && leaderBlocker(swarm) !== undefined)
-    noteFrozenManagers(run);
-}
-
-/** For a test that has found containers on a machine. */
-export function noteFrozenContainers({ swarm, notSimulated }: Run, machine: string): void {
-  if (!swarm.world.isPaused(machine)) return;
-  notSimulated.add({
-    ...staleRecords,
-    locations: [machine],
-    what: 'the test counted the containers of a frozen machine',
-    remedy: 'count what really runs, with lab.alive',
-  });
-}
-
-/** For a wait or an assertion that has found a service converged. @param service default: all */
-export function noteIsolatedTasks({ swarm, notSimulated }: Run, service: string | undefined): void {
+/** Returns the ready nodes on which a service has running tasks. @param only default: all services */
+function placementsOf(
+  swarm: Swarm,
+  only: string | undefined,
+): readonly { machine: string; service: string }[] {
   const state = swarm.state();
-  if (state === undefined) return;
-  for (const { id, description, status } of state.list('node')) {
-    const machine = description?.hostname;
-    if (machine === undefined || status.state !== 'ready' || !isCutFromManagers(swarm, machine)) continue;
-    for (const task of state.tasksOfNode(id)) {
-      const { name } = task.serviceAnnotations;
-      if ((service ?? name) !== name || !shouldRun(task) || task.status.state !== TaskState.Running) continue;
-      notSimulated.add({
-        ...staleRecords,
-        subject: name,
-        locations: [machine],
-        what: `${name} counted as converged before the managers noticed that one of its nodes was cut off`,
-        remedy: 'first wait until the node is down',
-      });
+  return (state?.list('node') ?? []).flatMap(({ id, description, status }) => {
+    if (description === undefined || status.state !== 'ready') return [];
+    const tasks = state
+      ?.tasksOfNode(id)
+      .filter((task) => shouldRun(task) && task.status.state === TaskState.Running);
+    return [...new Set(tasks?.map((task) => task.serviceAnnotations.name))]
+      .filter((service) => (only ?? service) === service)
+      .map((service) => ({ machine: description.hostname, service }));
+  });
+}
+
+/** Says how the world differs from a claim. Returns undefined if the claim is true. */
+function differenceFrom(swarm: Swarm, claim: Claim): string | undefined {
+  const { machine } = claim;
+  if (swarm.world.isPaused(machine)) return 'a machine was frozen';
+  switch (claim.that) {
+    case 'machine runs':
+      return undefined;
+    case 'engine runs':
+      return hasDaemon(swarm, machine) ? undefined : 'the engine of a ready node was not running';
+    case 'task runs': {
+      // A node that can report the end of a task does so within moments, so that difference does not count.
+      const leader = swarm.leader();
+      if (leader !== undefined && hasDaemon(swarm, machine) && !swarm.world.isCut(machine, leader))
+        return undefined;
+      if (!runsOn(swarm.world, machine, claim.task)) return 'a dead task was listed as running';
+      return swarm.memoryOf(machine)?.shutdown === undefined
+        ? undefined
+        : 'the engine of a task was stopping';
+    }
+    case 'reaches the managers':
+      return isCutFromManagers(swarm, machine)
+        ? 'the managers had not noticed that a node was cut off'
+        : undefined;
+    case 'has a majority': {
+      const members = swarm.managerOf(machine)?.members.size ?? 0;
+      return countReachedMembers(swarm, machine) >= majority(members)
+        ? undefined
+        : 'it had lost its majority';
     }
   }
 }
@@ -150,41 +145,26 @@ function isCutFromManagers(swarm: Swarm, machine: string): boolean {
   return others.length > 0 && !others.some(([host]) => isConnected(host));
 }
 
-/** The IDs of the services that have had a failed or rejected task. */
-const failedServices = new WeakMap<Swarm, Set<string>>();
-
-export function watchFailedTasks(swarm: Swarm): void {
-  const services = new Set<string>();
-  failedServices.set(swarm, services);
-  swarm.watch({
-    noteKinds: ['store.changed'],
-    note: (_, note) => {
-      if (note.kind !== 'store.changed') return;
-      for (const event of note.events) {
-        if (event.kind !== 'task' || event.action !== 'update') continue;
-        const { serviceId, status } = event.after;
-        if (status.state === TaskState.Failed || status.state === TaskState.Rejected) services.add(serviceId);
-      }
-    },
-  });
-}
-
-/** For an assertion that has found no failure in the task history. */
-export function noteForgottenFailure({ swarm, notSimulated }: Run, service: string): void {
-  const id = swarm.state()?.findByName('service', service)?.id;
-  if (id === undefined || !failedServices.get(swarm)?.has(id)) return;
-  notSimulated.add({
-    ...staleRecords,
-    subject: service,
-    locations: [service],
-    what: `the test read the task history after a failed task of ${service} was dropped from it`,
-    remedy: `state the property "never failed ${service}"`,
-  });
-}
-
-const staleRecords = { kind: 'simplification', id: 'stale-records', isIncidental: true } as const;
-
-/** The view of a removed node has its ID as the name. */
-function isMachine(swarm: Swarm, name: string): boolean {
-  return swarm.machines.some((machine) => machine.name === name);
+/** Returns what the test has relied on, and what it should do instead. */
+function wordsOf(
+  kind: Read['kind'],
+  service: string | undefined,
+): readonly [subject: string, remedy: string] {
+  switch (kind) {
+    case 'tasks':
+      return [
+        `the managers' tasks of ${service}`,
+        `count what really runs, with lab.alive('${service}') or the condition ${service}.running`,
+      ];
+    case 'nodes':
+      return ['the status of nodes', 'first wait until the node is down, or also require `has quorum`'];
+    case 'containers':
+      return ['a list of containers', 'count what really runs, with lab.alive'];
+    case 'converged':
+      return [`${service} having converged`, 'first wait until the node is down'];
+    case 'managers':
+      return ['the list of managers', 'use the condition `has quorum`'];
+    case 'leader':
+      return ['the leader', 'use the condition `has quorum`'];
+  }
 }

@@ -5,6 +5,7 @@ import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { cachedUntilChange } from '../observe/blockers.ts';
+import { noteForgottenFailure } from '../observe/forgotten-failures.ts';
 import {
   noRestart,
   type PendingRestart,
@@ -12,13 +13,7 @@ import {
   restartOfTasks,
   restartUnder,
 } from '../observe/restarts.ts';
-import {
-  noteForgottenFailure,
-  noteFrozenManagers,
-  noteIsolatedTasks,
-  noteLostMajority,
-  noteUnnoticedLoss,
-} from '../observe/stale-records.ts';
+import { noteStaleRead } from '../observe/stale-records.ts';
 import type { Condition } from '../properties/conditions/condition.ts';
 import { commandProbe } from '../properties/conditions/in-command.ts';
 import { parseCondition, parseProperty } from '../properties/conditions/parse.ts';
@@ -98,7 +93,8 @@ export function* waitForCondition(session: Session, words: readonly string[], li
   const what = `"${words.join(' ')}"`;
   if (restart() !== undefined) throw new WaitFailure(inspector.time, what, timeout, restart());
   if (isTrue(probe)) {
-    if (condition.kind === 'node' && condition.state === 'ready') noteUnnoticedLoss(session, condition.node);
+    if (condition.kind === 'node' && condition.state === 'ready')
+      noteStaleRead(session, { kind: 'nodes', nodes: [{ name: condition.node, status: 'ready' }] });
     else noteStaleRecords(condition, session);
     noteUnnoticedFault(condition, session);
     return;
@@ -109,10 +105,10 @@ export function* waitForCondition(session: Session, words: readonly string[], li
 
 /** Adds a caveat if a condition is true only because it does not show a fault yet. */
 function noteUnnoticedFault(condition: Condition, session: Session): void {
-  if (condition.kind === 'leader') noteLostMajority(session);
-  if (condition.kind === 'managers') noteFrozenManagers(session);
-  if (condition.kind === 'converged') noteIsolatedTasks(session, condition.service);
-  if (condition.kind === 'all converged') noteIsolatedTasks(session, undefined);
+  const { kind } = condition;
+  if (kind === 'leader' || kind === 'managers') noteStaleRead(session, { kind });
+  if (kind === 'converged') noteStaleRead(session, { kind, service: condition.service });
+  if (kind === 'all converged') noteStaleRead(session, { kind: 'converged', service: undefined });
 }
 
 function restartBefore(condition: Condition, { swarm }: Session): PendingRestart {

@@ -1,6 +1,5 @@
 // Which kinds of fault have hit which machines in a campaign.
 
-import { listOf } from '../../lab/base/wording.ts';
 import type { ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import { type FaultKind, faultKindRecords, usualName } from '../../simulation/faults/kinds.ts';
 import type { Inventory } from './gaps.ts';
@@ -40,12 +39,4 @@ export function coverageTable(
       return { machines: members, faults: columns.map((column) => column.filter(hits).length) };
     }),
   };
-}
-
-/** The heading and the rows as text, with `-` for a hole. */
-export function coverageCells({ columns, rows }: CoverageTable): readonly (readonly string[])[] {
-  return [
-    ['', ...columns],
-    ...rows.map(({ machines, faults }) => [listOf(machines, 2), ...faults.map((n) => String(n || '-'))]),
-  ];
 }

@@ -1,5 +1,6 @@
-// The `--json` output of a campaign: a line for each seed, then a summary line. Shards write it, and
-// `swarmlab campaign merge` reads it.
+// Writes and reads the `--json` output of a campaign. Each line is a JSON object. There is one line for each seed,
+// `{"seed":"7","passed":true,...}`, and a summary line at the end, `{"seeds":20,...}`. Each shard writes such a file, and
+// `swarmlab campaign merge` reads them. The reader skips other lines, so it accepts a whole CI log.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
@@ -7,10 +8,13 @@ import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { checkPlan } from '../../lab/session/plan/read.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { withKeysRenamed } from '../io/json-keys.ts';
+import { notSimulatedIn } from '../run/not-simulated.ts';
+import { caveatsMember } from '../sweep/caveats.ts';
 import { damagedText, type Output, type ShardFormat, type SummaryLine } from '../sweep/merge.ts';
 import type { Observation, RunVerdict } from '../sweep/outcome.ts';
 import { type SeedOutcome, verdictOfFailure } from './outcome.ts';
 import { isRunRecord, type RunRecord } from './record.ts';
+import { type CampaignSummary, totalsOf } from './summary.ts';
 
 export const campaignFormat: ShardFormat<SeedOutcome, RunRecord> = {
   command: 'swarmlab campaign --json',
@@ -18,15 +22,38 @@ export const campaignFormat: ShardFormat<SeedOutcome, RunRecord> = {
   read: readOutput,
 };
 
-/** The line of a seed, or of a run of a client program. */
+/** Formats the line of one run. The released format has the key `promise` for the violated property. */
 export function outcomeLine<Outcome extends { readonly broken?: PropertyFailure }>(outcome: Outcome): string {
   const broken = outcome.broken && withKeysRenamed(outcome.broken, { property: 'promise' });
   return JSON.stringify({ ...outcome, broken });
 }
 
+/** @param wall wall-clock time in milliseconds; undefined for a merge */
+export function summaryLine(summary: CampaignSummary, wall: number | undefined): string {
+  const { outcomes, seeds, cases, passed, failedSeeds, verdict, faults, run, properties, gaps } = summary;
+  // Only a shard lists its cases, because the output of a merge is not merged again.
+  const listsCases = run !== undefined && 'shard' in run && cases.length > 0;
+  return JSON.stringify({
+    seeds: seeds.length,
+    passed,
+    failed: failedSeeds,
+    runs: outcomes.length,
+    ...totalsOf(summary),
+    wallMilliseconds: wall === undefined ? undefined : Math.round(wall),
+    verdict,
+    faults,
+    ...run,
+    ...(gaps && { properties, notTested: gaps }),
+    ...notSimulatedIn(outcomes),
+    ...caveatsMember(summary.caveats),
+    // `case` is the first key, because `nextResult` would split the line at an object that starts with `seed`.
+    ...(listsCases && { cases: cases.map((each) => ({ case: each.case, ...each })) }),
+  });
+}
+
 /**
- * When files are concatenated, a result that is cut off shares its line with the first result of the next
- * file.
+ * Matches where the object of a seed or a summary starts. One line can hold two objects: if a shard was killed in the
+ * middle of a line and the files were concatenated, the first object of the next file continues that line.
  */
 const nextResult = /(?=\{"seed":"(?:[^"\\]|\\.)*","passed":|\{"seeds":\d)/;
 
@@ -37,7 +64,7 @@ function readOutput(text: string): Output<SeedOutcome, RunRecord> {
   for (const [i, line] of text.split('\n').entries()) {
     for (const part of line.split(nextResult)) {
       if (!/^\{"seeds?":/.test(part)) continue;
-      const result = resultIn(part);
+      const result = parseResult(part);
       if (result === undefined) damaged.push({ line: i + 1, seed: /^\{"seed":"([^"\\]*)"/.exec(part)?.[1] });
       else if ('seed' in result) outcomes.push(result);
       else summaries.push(result);
@@ -54,7 +81,8 @@ export function readOutcomes(text: string, file: string): readonly SeedOutcome[]
   return outcomes;
 }
 
-function resultIn(text: string): SeedOutcome | SummaryLine<RunRecord> | undefined {
+/** Parses the object of a seed or a summary. Returns undefined if it is cut off or malformed. */
+function parseResult(text: string): SeedOutcome | SummaryLine<RunRecord> | undefined {
   try {
     const data = parsedLine(text);
     if (isOutcome(data)) return withVerdicts(data);
@@ -74,7 +102,7 @@ function parsedLine(text: string): unknown {
   return { ...data, broken: withKeysRenamed(data.broken, { promise: 'property' }) };
 }
 
-/** The line of a seed, as any release has written it. */
+/** The line of a seed in any release. Earlier releases lack some of today's keys. */
 type SeedLine = Omit<SeedOutcome, 'run' | 'properties' | 'workload'> &
   Partial<Pick<SeedOutcome, 'run' | 'workload'>> & { readonly properties?: readonly Observation[] };
 
@@ -107,7 +135,10 @@ function isFaultCounts(data: unknown): boolean {
   return [data.total, data.leader, ...Object.values(data.byKind)].every(Number.isInteger);
 }
 
-/** Releases up to 0.4.0 wrote only the first failure of a seed, which left its other properties unjudged. */
+/**
+ * Adds the verdicts that a line of release 0.4.0 or earlier lacks. Those releases recorded only the first failure of a
+ * seed. So the other properties of a failed seed become "not judged", and all properties of a passed seed have held.
+ */
 function withVerdicts(line: SeedLine): SeedOutcome {
   const { seed, broken, properties = [] } = line;
   const verdictOf = (isBroken: boolean): RunVerdict =>

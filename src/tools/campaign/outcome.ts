@@ -4,8 +4,6 @@ import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { CheckedRun } from '../run/check-test.ts';
-import type { CoveragePoint } from '../self-test/coverage.ts';
-import type { Result } from '../self-test/result.ts';
 import {
   type Failure,
   held,
@@ -25,7 +23,7 @@ export interface SeedOutcome extends RunOutcome {
   /** A hash of those events. Runs with the same digest were identical. */
   readonly digest: string;
   /** The rare situations that the run reached. Only the self-test records them. */
-  readonly marks: readonly CoveragePoint[];
+  readonly marks: readonly string[];
   /** Only in the self-test: the exemptions without which the swarm would not count as settled. */
   readonly exemptions?: readonly string[];
   /** Set if the search chose its faults: the name of that case. */
@@ -38,12 +36,12 @@ export interface SeedOutcome extends RunOutcome {
   readonly plan?: Plan;
 }
 
-/** Whether the run replays a saved counterexample. Any other run is a case, or is named after its seed. */
+/** Whether the run replays a saved counterexample. Other runs are cases, or have their seed as their name. */
 export function isSaved(outcome: SeedOutcome): boolean {
   return outcome.run !== outcome.seed && outcome.case === undefined;
 }
 
-/** A seed passes only if its cases do. So the first case that has failed takes the place of a run that has passed. */
+/** A seed passes only if its cases pass too. If its random run has passed, this returns its first failed case instead. */
 export function withFailedCase(outcome: SeedOutcome, cases: readonly SeedOutcome[]): SeedOutcome {
   const failed = cases.find(({ seed, passed }) => seed === outcome.run && !passed);
   return outcome.passed && failed !== undefined ? { ...failed, run: outcome.run } : outcome;
@@ -63,25 +61,6 @@ export function seedOutcome(seed: string, checked: CheckedRun): SeedOutcome {
     ...outcomeOf(seed, checked),
     ...(broken && { broken }),
     ...(plan && { plan }),
-  };
-}
-
-/** The outcome of a seed of the self-test. Its generated plan brings its own properties and faults, so it succeeds or fails as a whole. */
-export function outcomeOfGenerated(seed: string, result: Result): SeedOutcome {
-  const { broken, plan, time, events, digest, marks, exemptions, faults } = result;
-  return {
-    seed,
-    passed: broken === undefined,
-    time,
-    events,
-    digest,
-    marks,
-    ...(exemptions && { exemptions }),
-    run: seed,
-    faults,
-    properties: [],
-    workload: verdictOfFailure(broken),
-    ...(broken && { broken, plan }),
   };
 }
 

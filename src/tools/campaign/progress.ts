@@ -1,14 +1,19 @@
 // The progress line of a campaign.
 
 import { formatTime } from '../../lab/base/time.ts';
-import { type CoveragePoint, coveragePoints } from '../self-test/coverage.ts';
 import type { SeedOutcome } from './outcome.ts';
 
 export class Tally {
-  readonly #reached = new Set<CoveragePoint>();
+  readonly #reached = new Set<string>();
+  readonly #coveragePoints: number | undefined;
   #seeds = 0;
   #failed = 0;
   #time = 0;
+
+  /** @param coveragePoints how many rare situations the runs can record in their `marks` */
+  constructor(coveragePoints?: number) {
+    this.#coveragePoints = coveragePoints;
+  }
 
   add(outcome: SeedOutcome): void {
     this.#seeds += 1;
@@ -24,10 +29,7 @@ export class Tally {
       ...(this.#failed > 0 ? [`${this.#failed} failed`] : []),
       `${((this.#seeds * 1_000) / wall).toFixed(1)} a second`,
       `${formatTime(this.#time).replace(/\..*/, '')} virtual`,
-      // Only generated swarms report coverage points.
-      ...(this.#reached.size > 0
-        ? [`${this.#reached.size} of ${coveragePoints.length} coverage points`]
-        : []),
+      ...(this.#coveragePoints ? [`${this.#reached.size} of ${this.#coveragePoints} coverage points`] : []),
     ].join(', ');
   }
 }

@@ -4,29 +4,24 @@ import { createHash } from 'node:crypto';
 import { inFile } from '../../lab/base/failure.ts';
 import { release } from '../../lab/base/release.ts';
 import { masked } from '../io/masks.ts';
-import type { Assumption } from '../project/assumptions.ts';
 import { withShownValues } from '../project/hide-values.ts';
 import type { StackOptions } from '../project/load/files.ts';
-import type { ProjectAddress } from '../project/routes/addresses.ts';
 import { openSource, optionsOf, readSource, type SourceSpec } from '../project/source.ts';
-import { WorkloadFiles } from '../run/workload-files.ts';
+import type { WorkloadFiles } from '../run/workload-files.ts';
+import { areDefaults } from '../search/fault-options.ts';
 import { runBaseline } from './baseline.ts';
-import type { Inventory } from './gaps.ts';
+import type { RunRecord } from './record.ts';
 import type { CampaignOptions, CampaignSpec } from './spec.ts';
 
 export interface PreparedCampaign {
   readonly spec: CampaignSpec;
   readonly files: WorkloadFiles;
-  /** A hash of the release, the files and the options: the same for all shards. */
-  readonly id: string;
-  /** Absent if whole swarms are generated. */
-  readonly inventory?: Inventory;
-  readonly guesses?: readonly Assumption[] | undefined;
-  readonly addresses?: readonly ProjectAddress[] | undefined;
+  /** The part of the summary line that all shards share. Its `campaign` is a hash of the release, files and options. */
+  readonly record: Pick<RunRecord, 'campaign' | 'file' | 'test' | 'guesses' | 'addresses'>;
 }
 
 /**
- * @param file without it and without `stack.swarm`, whole swarms are generated
+ * @param file undefined to test only the services of `stack.swarm`
  * @throws ScenarioFailure for a file or an option with which the campaign would test nothing
  */
 export async function prepareCampaign(
@@ -34,13 +29,7 @@ export async function prepareCampaign(
   given: CampaignOptions,
   stack: StackOptions = {},
 ): Promise<PreparedCampaign> {
-  const name = file ?? stack.swarm;
-  if (name === undefined)
-    return {
-      spec: given,
-      files: new WorkloadFiles({ listings: [], texts: [] }),
-      id: hashOf([release, given]),
-    };
+  const name = file ?? stack.swarm ?? '';
   const { spec: source, files } = readSource(file, stack);
   // The workload of a stack states the given properties itself.
   const { subject, deployments } = openSource(source, files, true);
@@ -49,15 +38,25 @@ export async function prepareCampaign(
     throw inFile(name, error);
   });
   const options = { ...given, properties: baseline.properties };
-  const id = hashOf([release, options, sourceHash(source), files.data.texts]);
-  return {
-    spec: { ...options, ...source },
-    files,
-    id,
-    inventory: baseline.inventory,
-    guesses: await deployments?.guesses(),
-    addresses: await deployments?.addresses(),
+  const { properties, invariants, faults } = options;
+  const [guesses, addresses] = [await deployments?.guesses(), await deployments?.addresses()];
+  const sourceOptions = optionsOf(source);
+  const record = {
+    campaign: hashOf([release, options, sourceHash(source), files.data.texts]),
+    file: name,
+    test: {
+      properties,
+      invariants,
+      source: sourceHash(source),
+      inventory: baseline.inventory,
+      ...(faults.targets && { targets: faults.targets }),
+      ...(!areDefaults(faults) && { faults }),
+      ...(sourceOptions && { stack: sourceOptions }),
+    },
+    ...(guesses && { guesses }),
+    ...(addresses && { addresses }),
   };
+  return { spec: { ...options, ...source }, files, record };
 }
 
 /** A hash of a source that does not depend on where its file is. */
@@ -67,7 +66,7 @@ export function sourceHash(spec: SourceSpec): string {
   return hashOf(project === undefined ? content : [withShownValues(project), content]);
 }
 
-/** Hashes the data as it is printed, so that a reader can check it and cannot test guesses of a secret against it. */
+/** Hashes data with its secret values masked, so that nobody can test guesses of a secret against the hash. */
 export function hashOf(data: unknown): string {
   return createHash('sha256')
     .update(masked(JSON.stringify(data)))

@@ -1,10 +1,9 @@
-// The result of a campaign: the judgement of its seeds, and what its faults have left out. Every report of a
-// campaign prints this.
+// The result of a campaign: the verdict over all its runs, and the faults that it has left out. Every format of the
+// report is built from this summary.
 
 import { count } from '../../lab/base/wording.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { boundText } from '../search/bound.ts';
-import { coveragePoints, coveragePointText } from '../self-test/coverage.ts';
 import { type Caveat, caveatsOf } from '../sweep/caveats.ts';
 import type { PropertyEvidence } from '../sweep/evidence.ts';
 import { injectedText } from '../sweep/evidence-text.ts';
@@ -17,33 +16,34 @@ import { isSaved, type SeedOutcome, withFailedCase } from './outcome.ts';
 import type { RunRecord } from './record.ts';
 
 export interface CampaignRuns {
-  /** Those of the saved counterexamples and of the seeds. */
+  /** The outcomes of the saved counterexamples and of the random seeds. */
   readonly outcomes: readonly SeedOutcome[];
+  /** The outcomes of the cases, which are the runs whose faults the search has chosen. */
   readonly cases?: readonly SeedOutcome[];
   /** Why runs are missing. */
   readonly problems: readonly Gap[];
-  /** Its summary line; for a merge, what those of the shards have in common. Absent in files of release 0.2.0. */
+  /** What was run. For a merge, it has the fields that all shards share. Absent in files of release 0.2.0. */
   readonly run: RunRecord | Pick<RunRecord, 'file' | 'test' | 'guesses' | 'addresses' | 'search'> | undefined;
 }
 
 export interface CampaignSummary extends Judgement<SeedOutcome>, Pick<CampaignRuns, 'run'> {
-  /** Those of `outcomes` that have a line in `--json`: the saved counterexamples and the seeds. */
+  /** The outcomes that have a line in `--json`: the saved counterexamples and the seeds. */
   readonly seeds: readonly SeedOutcome[];
-  /** The other ones. */
+  /** The outcomes of the cases that have no line of their own. */
   readonly cases: readonly SeedOutcome[];
-  /** How many seeds passed. None has if no fault tested anything. */
+  /** The number of seeds that passed. It is 0 if no fault tested any property. */
   readonly passed: number;
   /** In a shard, this includes the seeds of its failed cases. */
   readonly failedSeeds: readonly string[];
   /** Such as `98 passed, 2 failed`. */
   readonly counts: string;
-  /** How far the search got, as a sentence without its last full stop. Only for a whole campaign that has passed. */
+  /** What the search has tried, without a final full stop. Set only if a whole campaign has passed. */
   readonly bound: string | undefined;
-  /** The seeds, the faults and the coverage, a line for each. */
+  /** Lines that list the seeds and the injected faults. */
   readonly facts: readonly string[];
   /** Undefined if it is not known what the faults have left out, as for generated swarms. */
   readonly gaps: Gaps | undefined;
-  /** The faults that lie outside it, a line for each kind. */
+  /** Lines that list the faults which this campaign does not try. */
   readonly scope: readonly string[];
   readonly caveats: readonly Caveat[];
 }
@@ -52,7 +52,7 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
   const { problems, run } = given;
   const isPart = run !== undefined && 'shard' in run && run.shard.of > 1;
   const ordered = inOrder(given);
-  // Generated swarms also test commands, but a file of the user's proves nothing without a fault.
+  // A user's workload cannot pass without a fault. The self-test can, because it also tests commands.
   const plan = {
     runs: [...new Set(ordered.map((each) => each.run))],
     isUnderFaults: run?.file !== undefined,
@@ -97,18 +97,14 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
       ...(problems.length > 0 ? ['INCOMPLETE'] : []),
     ].join(', '),
     bound,
-    facts: [
-      ...(bound === undefined ? [] : [`${bound}.`]),
-      ...faultLines(judgement, seeds),
-      ...(run?.file === undefined ? coverageLines(outcomes) : []),
-    ],
+    facts: [...(bound === undefined ? [] : [`${bound}.`]), ...faultLines(judgement, seeds)],
     gaps,
     scope: inventory && gaps ? gapLines(gaps, inventory) : [],
     caveats: caveatsOf(judgement, run?.guesses),
   };
 }
 
-/** The saved counterexamples, the cases, and the random runs. A report shows the first that fails in each way. */
+/** Orders the runs as saved counterexamples, cases and random runs, because a report shows the first that fails. */
 function inOrder({ outcomes, cases = [] }: CampaignRuns): readonly SeedOutcome[] {
   const lines = outcomes.map((each) => withFailedCase(each, cases)).sort(bySeed);
   const shown = lines.filter((each) => each.case !== undefined);
@@ -126,7 +122,7 @@ function bySeed(one: SeedOutcome, other: SeedOutcome): number {
   return one.seed === other.seed ? 0 : compareSeeds(one.seed, other.seed);
 }
 
-/** The judge names the slowest run, and the JSON has promised a seed. */
+/** Replaces the name of the slowest case with its seed, because the released JSON has a seed there. */
 function withSeedOfCase(evidence: PropertyEvidence, outcomes: readonly SeedOutcome[]): PropertyEvidence {
   const { recovery } = evidence;
   const slowest = outcomes.find((each) => each.case !== undefined && each.case === recovery?.seed);
@@ -152,7 +148,7 @@ function faultLines(
   ];
 }
 
-/** Counts the runs whose workload ended with its own machine. Undefined if there is none. */
+/** Reports the runs whose script stopped because its own machine was lost. Undefined if there are none. */
 export function ownMachineText(outcomes: readonly RunOutcome[]): string | undefined {
   const [machine, ...more] = outcomes.flatMap(({ lostOwnMachine }) => lostOwnMachine ?? []);
   if (machine === undefined) return undefined;
@@ -167,21 +163,10 @@ function savedLines(outcomes: readonly SeedOutcome[]): readonly string[] {
   return [`Saved counterexamples, run first: ${counts}${stale > 0 ? `, ${stale} stale` : ''}`];
 }
 
-function coverageLines(outcomes: readonly SeedOutcome[]): readonly string[] {
-  const reached = new Set(outcomes.flatMap((outcome) => outcome.marks));
-  const missed = coveragePoints.filter((point) => !reached.has(point)).map(coveragePointText);
-  return [
-    ...(missed.length > 0 ? [`Coverage points that no seed reached: ${missed.join('; ')}`] : []),
-    ...(outcomes.some(({ exemptions }) => exemptions !== undefined)
-      ? [exemptionCountsText(outcomes.flatMap(({ exemptions = [] }) => exemptions))]
-      : []),
-  ];
-}
-
-/** @param applied the names of the exemptions that each seed needed */
-export function exemptionCountsText(applied: readonly string[]): string {
-  const counts = [...new Set(applied)]
-    .sort((a, b) => (a < b ? -1 : 1))
-    .map((name) => `${name} ${applied.filter((other) => other === name).length}`);
-  return `Seeds that needed an exemption: ${counts.join('; ') || 'none'}`;
+/** The number of events and the virtual time of all runs together. */
+export function totalsOf({ outcomes }: CampaignSummary): { readonly events: number; readonly time: number } {
+  return {
+    events: outcomes.reduce((sum, { events }) => sum + events, 0),
+    time: outcomes.reduce((sum, { time }) => sum + time, 0),
+  };
 }

@@ -16,17 +16,17 @@ import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { parseSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { AsyncProgram } from '../../lab/shell/async-programs.ts';
-import { verdictTags } from '../brief/brief.ts';
-import { failureEntry } from '../brief/failure-entry.ts';
-import { briefText, plainLayout } from '../brief/text.ts';
 import { runBaseline } from '../campaign/baseline.ts';
 import { type Counterexample, counterexampleOf, failedRunOf } from '../campaign/counterexample.ts';
 import { firstFailures } from '../campaign/first-failures.ts';
-import { faultLinesOf, scheduleReport } from '../campaign/report-text.ts';
+import { faultLinesOf, scheduleReport } from '../campaign/report/counterexample-text.ts';
 import { campaignStrategy, runnerOf } from '../campaign/strategy.ts';
 import { summaryOf } from '../campaign/summary.ts';
 import { diagnose } from '../fixes/diagnose.ts';
 import { Deployments } from '../project/workload.ts';
+import { failureEntry } from '../report/failure-entry.ts';
+import { verdictTags } from '../report/report.ts';
+import { reportText } from '../report/text.ts';
 import type { Subject } from '../run/check-test.ts';
 import { checkTest } from '../run/check-test.ts';
 import { planToVerdict } from '../run/plan.ts';
@@ -41,7 +41,8 @@ import { type Catalogue, english } from '../stack-check/catalogue/english.ts';
 import { checkStack } from '../stack-check/check.ts';
 import { fixStack } from '../stack-check/fixes/check-with-fixes.ts';
 import type { Watched } from '../stack-check/grid/replay.ts';
-import { reportText } from '../stack-check/report/text.ts';
+import { localizeResult } from '../stack-check/localize.ts';
+import { stackReport } from '../stack-check/report/report.ts';
 import { verdictOf } from '../stack-check/result.ts';
 import { findingReplay, numberedFinding, showFinding } from '../stack-check/show.ts';
 import { hasFailed } from '../sweep/outcome.ts';
@@ -67,8 +68,8 @@ interface Request {
   readonly properties: readonly string[];
   readonly seeds: readonly string[];
   readonly isVerbose: boolean;
-  /** The width of the report. */
-  readonly columns: number;
+  /** The width of the terminal. Undefined in a pipe. */
+  readonly columns: number | undefined;
 }
 
 interface Report {
@@ -97,7 +98,7 @@ export async function* campaignProgram(
     const onProgress = (text: string): void => {
       if (errors.screen !== undefined) errors.print(`${text}\n`);
     };
-    const columns = output.screen?.columns() ?? plainLayout.columns;
+    const columns = output.screen?.columns();
     const request = {
       ...flags,
       columns,
@@ -217,13 +218,13 @@ async function failureText(
 ): Promise<string> {
   const { checked, failure } = found;
   const replay = `bash ${counterexampleFile}`;
-  const brief = {
+  const entry = failureEntry(await diagnose(subject, checked, failure, {}), replay);
+  const report = {
     verdict: verdictTags[failure.verdict ?? 'violated'],
     headline: `${file}, seed ${checked.run.session.beginning.seed}`,
-    entries: [failureEntry(await diagnose(subject, checked, failure, {}), replay)],
+    entries: [{ ...entry, log: () => scheduleReport(found, replay) }],
   };
-  const text = briefText(brief, { ...plainLayout, columns });
-  return isVerbose ? `${text}\n\n${scheduleReport(found, replay)}` : text;
+  return reportText(report, { level: isVerbose ? 'full' : 'short', columns });
 }
 
 /** Whether only the end of a run shows the violation. A shell has none. */
@@ -249,17 +250,9 @@ async function checkStackFile(
     await showFinding(result, show, noColour, print, catalogue);
     return 0;
   }
-  print(
-    reportText(await fixStack(stack, result, {}), {
-      file,
-      args: quoted(file),
-      paint: noColour,
-      catalogue,
-      isVerbose,
-      columns,
-      lackingFlags: ['--diff', '--html FILE'],
-    }),
-  );
+  const fixed = localizeResult(await fixStack(stack, result, {}), catalogue);
+  const options = { file, args: quoted(file), lackingFlags: ['--diff', '--html FILE', '--play'] };
+  print(reportText(stackReport(fixed, options, catalogue), { level: isVerbose ? 'full' : 'short', columns }));
   return verdictOf(result) === 'held' ? 0 : 1;
 }
 

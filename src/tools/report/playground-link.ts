@@ -1,16 +1,11 @@
 // The link that opens a counterexample or a finding in a playground.
 
-/** `missing` says why there is none. */
+/** `missing` says why there is no link. */
 export type PlaygroundLink = { readonly url: string } | { readonly missing: string };
+
+/** `name` says what the link opens, such as `Seed 7` or `Finding 2`. */
+export type NamedLink = PlaygroundLink & { readonly name: string };
 
 export function linkLine(link: PlaygroundLink): string {
   return 'url' in link ? link.url : `There is no link, because ${link.missing}.`;
-}
-
-/** That of a cause in a tolerance search. */
-export interface CauseLink {
-  readonly title: string;
-  /** The command that repeats its run. */
-  readonly replay: string;
-  readonly link: PlaygroundLink;
 }

@@ -1,42 +1,258 @@
-// The sections of a report, for a terminal.
+// Renders a report as text: wraps its prose and tables, colours it, and fits the short level on one screen.
+//
+//   FAILED  shop: 1 error                  the verdict and the headline, which the table of addresses may follow
+//
+//   error 1  db starts without its data    an entry, with a tag and a title
+//     when  worker1 is lost                a row of that entry, with a label and a text
 
-import { aligned } from '../../lab/base/wording.ts';
-import { addressRows, tableNotes } from '../project/routes/answers.ts';
-import { printable } from '../stack-check/report/format.ts';
-import type { Section } from './content.ts';
+import { type Colour, noColour, type Paint } from '../../lab/base/screen.ts';
+import { widthOf, wrapped } from '../../lab/base/wrap.ts';
+import { masked } from '../io/masks.ts';
+import { linkLine } from './playground-link.ts';
+import { printable } from './printable.ts';
+import {
+  atMost,
+  type Entry,
+  entriesAt,
+  type Level,
+  listRows,
+  type Report,
+  type Row,
+  type Section,
+  type Table,
+  type Tag,
+} from './report.ts';
 
-const maxProperties = 20;
-
-export function sectionLines(section: Section): readonly string[] {
-  if (section.items.length === 0) return [];
-  return [`${section.heading}:`, ...indented(bodyLines(section))].map(printable);
+export interface TextOptions {
+  /** Default: `short`. */
+  readonly level?: Level;
+  /** Default: no colours. */
+  readonly paint?: Paint;
+  /** The width at which prose wraps. Default: 100 at the short level. The full level does not wrap, to suit grep. */
+  readonly columns?: number | undefined;
 }
 
-function bodyLines(section: Section): readonly string[] {
+interface Layout {
+  readonly paint: Paint;
+  readonly columns: number;
+}
+
+const plainLayout: Layout = { paint: noColour, columns: 100 };
+const unwrapped: Layout = { paint: noColour, columns: Number.POSITIVE_INFINITY };
+
+/** A short report is shortened further if it has more lines than this in the plain layout. */
+const maxLines = 40;
+const maxProperties = 20;
+const gap = '  ';
+/** In characters. No text is wrapped more narrowly. */
+const minCellWidth = 10;
+const colours: Readonly<Record<Tag['tone'], Colour>> = { good: 'green', bad: 'red', partial: 'yellow' };
+
+export function reportText(report: Report, { level = 'short', paint, columns }: TextOptions = {}): string {
+  const defaults = level === 'short' ? plainLayout : unwrapped;
+  const layout = { paint: paint ?? defaults.paint, columns: columns ?? defaults.columns };
+  const shown = { ...report, entries: entriesAt(level, report.entries) };
+  return (level === 'short' ? shortLines(shortened(shown), layout) : fullLines(shown, layout)).join('\n');
+}
+
+/** Renders the headline and the table, for a command that prints them before it knows the rest of the report. */
+export function reportHead({ verdict, headline, addresses }: Report, options: TextOptions): string {
+  return reportText({ verdict, headline, addresses, entries: [] }, options);
+}
+
+/** Renders the lines of `reportText` that follow `reportHead`. */
+export function reportBody(report: Report, options: TextOptions): string {
+  return reportText(report, options).slice(reportHead(report, options).length + 1);
+}
+
+/** Returns a paragraph for each link to the playground. Links are long, so they follow the report at every level. */
+export function linkParagraphs({ entries }: Report): readonly string[] {
+  return entries.flatMap(({ link }) =>
+    link === undefined ? [] : `\n${printable(`${link.name} in the playground: ${linkLine(link)}`)}`,
+  );
+}
+
+/**
+ * Shortens the entries from the last to the second, until the report fits on a screen. The first entry is the worst
+ * cause and keeps its rows. If it is only a question, it is shortened too, after all others.
+ */
+function shortened(report: Report): Report {
+  const shorter = withShorterForms(report, [...report.entries.keys()].slice(1).reverse());
+  return report.entries[0]?.isQuestion ? withShorterForms(shorter, [0]) : shorter;
+}
+
+/** Gives the entries at `indexes` their first shorter form, then their second, and so on, until the report fits. */
+function withShorterForms(report: Report, indexes: readonly number[]): Report {
+  const entries = [...report.entries];
+  const result = { ...report, entries };
+  const formCount = Math.max(0, ...entries.map(({ shorter = [] }) => shorter.length));
+  for (let form = 0; form < formCount; form++) {
+    for (const i of indexes) {
+      if (shortLines(result, plainLayout).length <= maxLines) return result;
+      const entry = entries[i];
+      const rows = entry?.shorter?.[form]?.filter(({ only }) => only !== 'full');
+      if (entry !== undefined && rows !== undefined) entries[i] = { ...entry, rows };
+    }
+  }
+  return result;
+}
+
+function shortLines(report: Report, layout: Layout): readonly string[] {
+  const { verdict, headline, addresses, entries, notes = [], footer = [] } = report;
+  return separated([
+    titleLines({ tag: verdict, title: headline }, layout),
+    tableLines(addresses?.short ?? [], layout),
+    entries.flatMap((entry, i) => entryLines(entry, entries[i - 1], layout)),
+    rowLines(notes, layout),
+    footerLines(footer, layout),
+  ]);
+}
+
+function fullLines(report: Report, layout: Layout): readonly string[] {
+  const { verdict, headline, addresses, entries, facts = [], sections = [], hints = [] } = report;
+  const prose = (text: string): readonly string[] => proseLines(text, layout.columns);
+  return separated([
+    titleLines({ tag: verdict, title: headline }, layout),
+    [...tableLines(addresses?.full ?? [], layout), ...rowLines(listRows('', addresses?.notes ?? []), layout)],
+    ...entries.flatMap((entry) => [entryLines(entry, undefined, layout), entry.log?.()?.split('\n') ?? []]),
+    facts.flatMap(prose),
+    ...sections.map((section) => sectionLines(section, layout)),
+    hints.flatMap((hint) => [...prose(hint.text), ...codeLines(hint, layout).map((line) => gap + line)]),
+  ]);
+}
+
+/** Puts an empty line between paragraphs. */
+function separated(paragraphs: readonly (readonly string[])[]): readonly string[] {
+  return paragraphs.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines])).slice(1);
+}
+
+export function sectionLines(section: Section, layout: Layout = unwrapped): readonly string[] {
+  const { heading, items } = section;
+  if (items.length === 0) return [];
+  // A Chinese heading takes a full-width colon.
+  const colon = widthOf(heading.slice(-1)) > 1 ? '：' : ':';
+  return [...proseLines(heading + colon, layout.columns), ...sectionBody(section, layout)];
+}
+
+function sectionBody(section: Section, layout: Layout): readonly string[] {
+  const list = (texts: readonly string[], start = gap): readonly string[] =>
+    texts.flatMap((text) => hanging(start, proseLines(text, layout.columns - start.length)));
   switch (section.kind) {
     case 'list':
-      return section.items;
-    case 'verdicts':
-      return shortened(section.items.map(({ property, observed }) => `${property}: ${observed}`));
-    case 'runs':
-      return section.items.flatMap(({ title, lines, command }) => [
-        title,
-        ...indented(lines.concat(command ?? [])),
-      ]);
-    case 'addresses':
-      return [...aligned(addressRows(section.items, section.faults), 2), ...tableNotes(section.items)];
+      return list(section.items);
+    case 'bullets':
+      return list(section.items, `${gap}- `);
+    case 'entries':
+      return section.items.flatMap((entry) => entryLines(entry, undefined, layout));
+    case 'verdicts': {
+      const lines = section.items.map(({ property, observed }) => `${property}: ${observed}`);
+      return list(atMost(maxProperties + 1, lines));
+    }
     case 'table':
-    case 'counts':
-      return aligned([section.columns, ...section.items], 2);
+      return tableLines([section.columns, ...section.items], layout);
+    case 'grid': {
+      const { columns, items, legend } = section;
+      const headings = (columns[0] ?? []).map((_, i) => ['', ...columns.map((lines) => lines[i] ?? '')]);
+      const rows = items.map(({ name, cells }) => [name, ...cells.map(({ text }) => text)]);
+      return [...tableLines([...headings, ...rows], unwrapped), ...list(legend ? [legend] : [])];
+    }
   }
 }
 
-function shortened(lines: readonly string[]): readonly string[] {
-  return lines.length > maxProperties
-    ? [...lines.slice(0, maxProperties), `and ${lines.length - maxProperties} more`]
-    : lines;
+function footerLines(parts: readonly string[], { columns }: Layout): readonly string[] {
+  const line = parts.join(' ');
+  const texts = parts.length > 1 && widthOf(line) <= columns ? [line] : parts;
+  return texts.flatMap((text) => proseLines(text, columns));
 }
 
-function indented(lines: readonly string[]): readonly string[] {
-  return lines.map((line) => `  ${line}`);
+/** An empty line separates two entries, unless both have only a title. */
+function entryLines(entry: Entry, previous: Entry | undefined, layout: Layout): readonly string[] {
+  const lines = [...titleLines(entry, layout), ...rowLines(entry.rows, layout)];
+  const isApart = previous !== undefined && (previous.rows.length > 0 || entry.rows.length > 0);
+  return isApart ? ['', ...lines] : lines;
+}
+
+function titleLines(
+  { tag, title }: Pick<Entry, 'tag' | 'title'>,
+  { paint, columns }: Layout,
+): readonly string[] {
+  const start = tag === undefined ? gap : paint(colours[tag.tone], tag.text) + gap;
+  const lines = proseLines(title, columns - widthOf(start)).map((line) => paint('bold', line));
+  return hanging(start, lines);
+}
+
+function rowLines(rows: readonly Row[], layout: Layout): readonly string[] {
+  const { paint, columns } = layout;
+  const labelWidth = Math.max(0, ...rows.map(({ label }) => widthOf(label)));
+  return rows.flatMap((row) => {
+    const { label, text } = row;
+    const start = gap + paint('dim', padded(label, labelWidth)) + gap;
+    const pasted = codeLines(row, layout);
+    if (text === '') return hanging(start, pasted);
+    const prose = proseLines(text, columns - widthOf(start));
+    return hanging(start, [...prose, ...pasted.map((line) => gap + line)]);
+  });
+}
+
+function codeLines({ code }: Row, { paint }: Layout): readonly string[] {
+  return (code?.lines ?? []).map((line) => paint('cyan', printable(line)));
+}
+
+function tableLines(table: Table, { paint, columns }: Layout): readonly string[] {
+  const widths = columnWidths(table, columns);
+  return table.flatMap((row, index) => {
+    const cells = widths.map((width, i) => ({ width, lines: proseLines(row[i] ?? '', width) }));
+    const [first, ...others] = cells;
+    // A first cell that is too wide for its column gets a line of its own.
+    if (first?.lines.some((line) => widthOf(line) > first.width))
+      for (const cell of others) cell.lines = [...first.lines.map(() => ''), ...cell.lines];
+    const height = Math.max(...cells.map(({ lines }) => lines.length));
+    return Array.from({ length: height }, (_, i) => {
+      const line = cells.map(({ width, lines }) => gap + padded(lines[i] ?? '', width)).join('');
+      return paint(index === 0 ? 'dim' : undefined, line.trimEnd());
+    });
+  });
+}
+
+/**
+ * Narrows the widest column, a character at a time, until the table fits or each is as narrow as its longest word. If
+ * that is not enough, the first column gives up the rest: a cell that is too wide for it gets a line of its own.
+ */
+function columnWidths(table: Table, terminalWidth: number): readonly number[] {
+  const columns = (table[0] ?? []).map((_, i) => {
+    const texts = table.map((row) => printable(row[i] ?? ''));
+    const narrowed = texts.flatMap((text) => proseLines(text, minCellWidth));
+    return { width: Math.max(...texts.map(widthOf)), minWidth: Math.max(...narrowed.map(widthOf)) };
+  });
+  let excess = columns.reduce((sum, { width }) => sum + gap.length + width, 0) - terminalWidth;
+  while (excess > 0) {
+    const [widest] = columns
+      .filter(({ width, minWidth }) => width > minWidth)
+      .sort((a, b) => b.width - a.width);
+    if (widest === undefined) break;
+    widest.width -= 1;
+    excess -= 1;
+  }
+  const [first] = columns;
+  if (first !== undefined && excess > 0 && first.width - excess >= minCellWidth) first.width -= excess;
+  return columns.map(({ width }) => width);
+}
+
+/**
+ * Wraps a text. Secret values are masked first, because wrapping would split them. Each line is escaped
+ * again afterwards, because wrapping can move `::` to its start, which GitHub Actions would take as a command.
+ */
+function proseLines(text: string, columns: number): readonly string[] {
+  return wrapped(printable(masked(text)), Math.max(minCellWidth, columns))
+    .split('\n')
+    .map(printable);
+}
+
+/** The first line follows `start`, and the others are aligned with it. */
+function hanging(start: string, lines: readonly string[]): readonly string[] {
+  return lines.map((line, i) => (i === 0 ? start : ' '.repeat(widthOf(start))) + line);
+}
+
+function padded(text: string, width: number): string {
+  return text + ' '.repeat(Math.max(0, width - widthOf(text)));
 }

@@ -56,8 +56,6 @@ export function playCommandLine(replay: string): string | undefined {
   return replay.startsWith('swarmlab run ') ? replay.replace('run', 'play') : undefined;
 }
 
-export const playHint = 'To watch a run in the playground, write `swarmlab play` in place of `swarmlab run`.';
-
 /** The hint about `--export` for a report; undefined unless a file is named like a script or a stack file. */
 export function exportHint(...files: readonly (string | undefined)[]): string | undefined {
   return files.some((file) => /\.(?:sh|bash|ya?ml)$/.test(file ?? ''))

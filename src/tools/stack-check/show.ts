@@ -11,13 +11,13 @@ import { Terminals } from '../../lab/shell/terminals.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { formatDuration, millisecond, parseDuration } from '../../simulation/model/duration.ts';
 import type { StoreEvent } from '../../simulation/store/event.ts';
+import { printable } from '../report/printable.ts';
 import { planToVerdict, play } from '../run/plan.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
 import type { Finding } from './finding.ts';
 import { findingProperties } from './finding-properties.ts';
 import type { Watched } from './grid/replay.ts';
 import { localizeFinding } from './localize.ts';
-import { printable } from './report/format.ts';
 import type { StackProperty, StackResult } from './result.ts';
 import { type DataPlace, dataPlacesOf, withWrites } from './sample-data.ts';
 

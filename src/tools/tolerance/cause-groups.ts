@@ -4,7 +4,7 @@
 import { type Group, groupsOf } from '../../lab/base/groups.ts';
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
 import { compareSets } from './plan.ts';
-import type { Counterexample, PropertyTolerance, SearchScope } from './result.ts';
+import type { Counterexample, FileTolerance, PropertyTolerance, SearchScope } from './result.ts';
 import { groupSequences, groupSets } from './set-groups.ts';
 
 /** A property, and one of the minimal sets that break it. */
@@ -33,6 +33,14 @@ export function causeGroups(
     .flatMap(splitByBrokenProperties)
     .sort(compareGroups)
     .map((breakages) => ({ sets: describeSets(breakages, scope), breakages }));
+}
+
+/** Joins the groups whose sets, of any size, fail in the same way. A report counts each result as one cause. */
+export function causesOf({ properties, search }: FileTolerance): readonly Group<CauseGroup>[] {
+  return groupsOf(causeGroups(properties, search), ({ breakages: [{ example }] }) => [
+    example.set.length === 0,
+    example.causeKind ?? example.cause,
+  ]);
 }
 
 /** Equal for breakages with the same cause. */

@@ -9,7 +9,7 @@ import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { cli } from '../../built.ts';
 import { isInstalled } from '../../installed.ts';
 import { nodeFlags } from '../../node-flags.ts';
-import { unwrapped } from '../../tools/brief/unwrapped.ts';
+import { unwrapped } from '../../tools/report/unwrapped.ts';
 
 const page = readFileSync('docs/guides/programs.md', 'utf8');
 const [setup = '', flawed = '', command = '', corrected = ''] = Array.from(

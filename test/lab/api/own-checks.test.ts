@@ -135,4 +135,4 @@ test('a condition has a caveat if its leader is frozen for good', () =>
       (lab) => lab.pause('manager1'),
       (lab) => lab.wait('1s'),
     ),
-  ).rejects.toThrow('frozen manager'));
+  ).rejects.toThrow('a machine was frozen'));

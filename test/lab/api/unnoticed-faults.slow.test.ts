@@ -66,7 +66,7 @@ describe.each<[string, Step]>([
 
 test('a count of managers has a caveat if one of them is frozen', async () => {
   const count: Step = (lab) => lab.expect('managers 3');
-  await expect(run((lab) => lab.pause('manager3'), count)).rejects.toThrow('frozen manager');
+  await expect(run((lab) => lab.pause('manager3'), count)).rejects.toThrow('a machine was frozen');
   await run((lab) => lab.pause('worker2'), count);
 });
 
@@ -135,7 +135,9 @@ test('the property `tasks` has a caveat if the time to notice a loss can decide 
 
 test('the property `leader` has a caveat if its leader is frozen for good', async () => {
   const state: Step = (lab) => lab.property('leader within 1m');
-  await expect(run(state, (lab) => lab.pause('manager1', 'manager2'))).rejects.toThrow('frozen manager');
+  await expect(run(state, (lab) => lab.pause('manager1', 'manager2'))).rejects.toThrow(
+    'a machine was frozen',
+  );
   await run(state, (lab) => lab.pause('manager1'));
 });
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { explanationText, type Lab, runScenario } from '../../../src/index.ts';
 import { assertScenario } from '../../../src/testing.ts';
-import { unwrapped } from '../../tools/brief/unwrapped.ts';
+import { unwrapped } from '../../tools/report/unwrapped.ts';
 import { commandsOnScripts } from '../../tools/sweep/commands.ts';
 
 const { run } = commandsOnScripts();

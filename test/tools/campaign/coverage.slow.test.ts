@@ -3,7 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { type CampaignFlags, campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
+import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
+import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
 import type { Gaps } from '../../../src/tools/campaign/gaps.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { firstFailingRun, flaws, runBudget } from '../../bench/flaws.ts';

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { firstFailures, firstOfEachCause } from '../../../src/tools/campaign/first-failures.ts';
 import { outcomeLine, readOutcomes } from '../../../src/tools/campaign/json-lines.ts';
-import { junitText } from '../../../src/tools/campaign/junit.ts';
 import type { SeedOutcome } from '../../../src/tools/campaign/outcome.ts';
+import { junitText } from '../../../src/tools/campaign/report/junit.ts';
 import { summaryOf } from '../../../src/tools/campaign/summary.ts';
 import { held } from '../../../src/tools/sweep/outcome.ts';
 

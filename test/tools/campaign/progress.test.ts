@@ -5,7 +5,7 @@ import type { SeedOutcome } from '../../../src/tools/campaign/outcome.ts';
 import { Tally } from '../../../src/tools/campaign/progress.ts';
 
 test('a line has the seeds, what failed, the speed, the virtual time and the coverage points', () => {
-  const tally = new Tally();
+  const tally = new Tally(18);
   const outcome: SeedOutcome = {
     seed: '1',
     run: '1',

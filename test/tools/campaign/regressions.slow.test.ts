@@ -3,7 +3,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type CampaignFlags, campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
+import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
+import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
 import { mergeCommand } from '../../../src/apps/cli/campaign/merge.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { temporaryFolder } from '../tolerance/files.ts';

@@ -17,7 +17,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { planOf } from '../../../src/apps/testing/generators.ts';
 import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { withProperties } from '../../../src/lab/session/plan/with-properties.ts';
-import { reportOf } from '../../../src/tools/campaign/report.ts';
+import { reportOf } from '../../../src/tools/campaign/report/plan-text.ts';
 import { needs } from '../../installed.ts';
 
 let temporary: string;

@@ -155,7 +155,7 @@ test('the ID of a campaign follows its options and the files that it reads', asy
         'lab cluster --managers 1 --workers 0\ndocker stack deploy -c id.yml shop',
         options,
       )
-    ).id;
+    ).record.campaign;
   };
   const ids = [
     await idWith('nginx'),

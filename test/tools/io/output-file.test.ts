@@ -16,7 +16,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { suiteText } from '../../../src/tools/io/junit.ts';
 import { OutputFile } from '../../../src/tools/io/output-file.ts';
 import { outputKinds } from '../../../src/tools/io/output-kinds.ts';
-import { errorHtml } from '../../../src/tools/report/page.ts';
+import { errorHtml } from '../../../src/tools/report/html/page.ts';
 import { reportSarif } from '../../../src/tools/stack-check/report/sarif.ts';
 import { needs } from '../../installed.ts';
 

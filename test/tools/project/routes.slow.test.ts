@@ -12,7 +12,8 @@ import { openProject } from '../../../src/tools/project/project.ts';
 import { addressesOf } from '../../../src/tools/project/routes/addresses.ts';
 import { addressRows } from '../../../src/tools/project/routes/answers.ts';
 import { routingAssumptions } from '../../../src/tools/project/routes/routes.ts';
-import { stackHtml } from '../../../src/tools/report/stack.ts';
+import { reportHtml } from '../../../src/tools/report/html/report.ts';
+import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
 import type { TrialGroup } from '../../../src/tools/stack-check/result.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { isFullRun } from '../../full-run.ts';
@@ -269,7 +270,7 @@ test('a route marks every pinned service, although requests break at the first',
     `cache: { image: redis, ${pin} }`,
   );
   const result = await check(text, ['machine lost'], { managers: 3, workers: 1 });
-  const markup = stackHtml({ ...result, findings: [], fixedText: '' }, { file: '', args: '' });
+  const markup = await reportHtml('', stackReport({ ...result, findings: [] }, { file: '' }));
   expect(new Set(markup.match(/(?<=hop broken"><code>)\w+/g))).toEqual(new Set(['db', 'cache']));
 });
 
@@ -292,7 +293,7 @@ test.each([
   expect([address, answer]).toEqual(['http://a.test', cell]);
   // The other commands name the machine, which their commands for a replay need.
   const row = /http:\/\/a.test +down with worker\d \(db\)/;
-  expect(stackHtml({ ...result, findings: [], fixedText: '' }, { file: '', args: '' })).toMatch(
+  expect(await reportHtml('', stackReport({ ...result, findings: [] }, { file: '' }))).toMatch(
     /edge<.*web<.*hop broken"><code>db</s,
   );
   const file = folderWith({

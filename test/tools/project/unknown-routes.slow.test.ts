@@ -5,12 +5,12 @@ import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { toleranceText } from '../../../src/apps/testing/tolerance.ts';
 import { tolerance } from '../../../src/testing.ts';
-import { briefText } from '../../../src/tools/brief/text.ts';
 import { tableNotes } from '../../../src/tools/project/routes/answers.ts';
+import { reportText } from '../../../src/tools/report/text.ts';
 import { english } from '../../../src/tools/stack-check/catalogue/english.ts';
 import { fixesFor } from '../../../src/tools/stack-check/fixes/remedies.ts';
 import { GridBuilder } from '../../../src/tools/stack-check/grid/grid.ts';
-import { stackBrief } from '../../../src/tools/stack-check/report/brief.ts';
+import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
 import { isFullRun } from '../../full-run.ts';
 import { checkAndFix, graded } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
@@ -106,7 +106,9 @@ test.each([
   const stacks = load(services, { settings });
   expect(JSON.stringify(stacks)).not.toContain('hunter2');
   const result = await check(stacks, 'machine lost', { managers: 3, workers: 1 });
-  expect(stackBrief(result, 'shop.yml').table?.[1]).toContain(`down with worker1 (${hop})`);
+  expect(stackReport(result, { file: 'shop.yml' }).addresses?.short[1]).toContain(
+    `down with worker1 (${hop})`,
+  );
 });
 
 test('of two routers for one address, the row is about the one that wins', async () => {
@@ -295,9 +297,9 @@ test('aliases leave room for other sites, and a long address keeps the table in 
   const hosts = Array.from({ length: 11 }, (_, i) => `Host(\`${'a'.repeat(70)}${i}.test\`)`);
   const wiki = pinned('routers.k.rule=Host(`wiki.test`)', 'services.k.loadbalancer.server.port=80');
   const stacks = load({ edge, web: site(`routers.w.rule=${hosts.join(' || ')}`), wiki });
-  const brief = stackBrief(await check(stacks, 'deploy', { workers: 1 }), 'shop.yml');
-  expect(brief.table?.[2]?.[0]).toBe('http://wiki.test');
-  const widths = briefText(brief)
+  const brief = stackReport(await check(stacks, 'deploy', { workers: 1 }), { file: 'shop.yml' });
+  expect(brief.addresses?.short[2]?.[0]).toBe('http://wiki.test');
+  const widths = reportText(brief)
     .split('\n')
     .map(({ length }) => length);
   expect(Math.max(...widths)).toBeLessThanOrEqual(100);

@@ -2,18 +2,18 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { campaignHtml, countPairs } from '../../../src/tools/campaign/report/html.ts';
+import { campaignReport } from '../../../src/tools/campaign/report/report.ts';
 import { subjectOf } from '../../../src/tools/campaign/spec.ts';
 import { summaryOf } from '../../../src/tools/campaign/summary.ts';
-import { campaignHtml, countPairs } from '../../../src/tools/report/campaign.ts';
-import { campaignBrief } from '../../../src/tools/report/campaign-brief.ts';
-import { campaignContent } from '../../../src/tools/report/campaign-content.ts';
-import { binsOf } from '../../../src/tools/report/histogram.ts';
-import { html } from '../../../src/tools/report/html.ts';
-import { pairKey } from '../../../src/tools/report/pair-grid.ts';
-import { rerun, underSchedule } from '../../../src/tools/report/rerun.ts';
-import { colours } from '../../../src/tools/report/style.ts';
-import { recordTimeline, type Timeline } from '../../../src/tools/report/timeline.ts';
-import { timelineChart } from '../../../src/tools/report/timeline-chart.ts';
+import { binsOf } from '../../../src/tools/report/html/histogram.ts';
+import { html } from '../../../src/tools/report/html/html.ts';
+import { pairKey } from '../../../src/tools/report/html/pair-grid.ts';
+import { rerunChart } from '../../../src/tools/report/html/rerun-chart.ts';
+import { colours } from '../../../src/tools/report/html/style.ts';
+import { recordTimeline, type Timeline } from '../../../src/tools/report/html/timeline.ts';
+import { timelineChart } from '../../../src/tools/report/html/timeline-chart.ts';
+import { underSchedule } from '../../../src/tools/report/rerun.ts';
 import { filesBeside, readWorkload } from '../../../src/tools/run/workload-file.ts';
 import { held } from '../../../src/tools/sweep/outcome.ts';
 import { gridsOf, pinned, reportWriter, textOf } from './reports.ts';
@@ -74,7 +74,10 @@ describe('a timeline', () => {
   });
 
   test('is not drawn from a run that ends otherwise', async () => {
-    const { chart } = await rerun(underSchedule(subject(pinned), '1', 'none'), () => true);
+    const chart = await rerunChart({
+      run: underSchedule(subject(pinned), '1', 'none'),
+      isExpected: () => true,
+    });
     expect(textOf(chart.markup)).toContain('did not fail in the same way');
   });
 
@@ -180,13 +183,7 @@ test('10,000 seeds on 100 machines give a small file, whose grid has the machine
   const inventory = { machines, managers: [], domains: [] };
   const run = { file: 'large.sh', test: { properties: [], invariants: false, inventory } };
   const summary = summaryOf({ outcomes, problems: [], run });
-  const markup = await campaignHtml({
-    ...summary,
-    subject: undefined,
-    ...campaignContent(summary, () => undefined),
-    findings: [],
-    brief: campaignBrief(summary, []),
-  });
+  const markup = await campaignHtml(campaignReport(summary, [], { replayOf: () => undefined }), summary);
   expect(markup.length).toBeLessThan(50_000);
   expect(gridsOf(markup)[1]?.at(-1)).toBe(`worker99${' ✕'.repeat(30)}`);
   expect(textOf(markup)).toMatch(

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { Session } from '../../../src/lab/session/session.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
-import { caveatLines } from '../../../src/tools/report/caveat-content.ts';
+import { caveatLines } from '../../../src/tools/report/caveats.ts';
 import { checkTest } from '../../../src/tools/run/check-test.ts';
 import { notSimulatedIn, strictProblem } from '../../../src/tools/run/not-simulated.ts';
 import { runScenario } from '../../../src/tools/run/scenario.ts';

@@ -7,7 +7,7 @@ import { workloadDifferences } from '../../../src/lab/properties/conditions/unse
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
 import { withProperties } from '../../../src/lab/session/plan/with-properties.ts';
 import { differencesOf } from '../../../src/simulation/invariants/harness/convergence.ts';
-import { exemptionCountsText } from '../../../src/tools/campaign/summary.ts';
+import { exemptionCountsText } from '../../../src/tools/self-test/facts.ts';
 import { runAndCheck } from '../../../src/tools/self-test/run-plan.ts';
 import { selfTestProperty } from '../../../src/tools/self-test/self-test.ts';
 import { runLines } from '../../lab/properties/run.ts';

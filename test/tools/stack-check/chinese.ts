@@ -1,10 +1,9 @@
 // Finds what a Chinese report of a stack check has left in English.
 
-import { noColour } from '../../../src/lab/base/screen.ts';
 import { chinese } from '../../../src/tools/stack-check/catalogue/chinese.ts';
 import type { ResultWithFixes } from '../../../src/tools/stack-check/fixes/fixed-result.ts';
-import { reportText } from '../../../src/tools/stack-check/report/text.ts';
 import { englishWords } from '../../lab/explain/chinese.ts';
+import { reportText } from './report-text.ts';
 
 /** Lines of code, names with hyphens, and the errors of tasks. */
 const kept = [
@@ -16,8 +15,6 @@ const kept = [
 export function chineseReport(result: ResultWithFixes): string {
   return reportText(result, {
     file: 'shop.yml',
-    args: 'shop.yml',
-    paint: noColour,
     isVerbose: true,
     catalogue: chinese,
   });

@@ -1,11 +1,10 @@
 // A cell of the table gives the worse answer with its condition, and names no machine that swarmlab has invented.
 
 import { expect, test } from 'vitest';
-import { noColour } from '../../../src/lab/base/screen.ts';
+import { reportBody, reportHead, reportText } from '../../../src/tools/report/text.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { fixStack } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
-import { stackBrief } from '../../../src/tools/stack-check/report/brief.ts';
-import { reportBody, reportHead, reportText } from '../../../src/tools/stack-check/report/text.ts';
+import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
 import { check, load, onManagers, socket } from '../project/sites.ts';
 
 const stacksOf = (services: object) =>
@@ -14,8 +13,9 @@ const stacksOf = (services: object) =>
     { 'shop.yml': JSON.stringify({ services, volumes: { rows: {} }, secrets: { url: { external: true } } }) },
   );
 const cellOf = async (services: object) =>
-  stackBrief(await check(stacksOf(services), 'machine lost', { managers: 3, workers: 1 }), 'shop.yml')
-    .table?.[1]?.[1];
+  stackReport(await check(stacksOf(services), 'machine lost', { managers: 3, workers: 1 }), {
+    file: 'shop.yml',
+  }).addresses?.short[1]?.[1];
 
 const api = { image: 'app:1', ports: ['80:80'] };
 const db = (constraint: string) => ({
@@ -71,7 +71,7 @@ test('a label that several machines are assumed to have is a condition', async (
     managers: 1,
     workers: 2,
   });
-  expect(stackBrief(result, 'shop.yml').table?.[1]?.[1]).toBe(
+  expect(stackReport(result, { file: 'shop.yml' }).addresses?.short[1]?.[1]).toBe(
     'down with the node=one machine (api), if only one machine has the label node=one',
   );
 });
@@ -81,9 +81,11 @@ test('the table is known before the fixes, and nobody is asked for an exit code'
   const settings = { managers: 1, workers: 0, groups: new Set(['engine restart'] as const) };
   const result = await checkStack(stacks, settings);
   const fixed = await fixStack(stacks, result, settings);
-  const options = { file: 'shop.yml', args: 'shop.yml', paint: noColour };
-  const text = reportText(fixed, options);
-  expect(`${reportHead(result, options)}\n${reportBody(fixed, options)}`).toBe(text);
+  const options = { file: 'shop.yml' };
+  const text = reportText(stackReport(fixed, options));
+  expect(
+    `${reportHead(stackReport(result, options), {})}\n${reportBody(stackReport(fixed, options), {})}`,
+  ).toBe(text);
   expect(text).toContain('api can stay stopped after an engine restart');
   expect(text).not.toContain('stop_code');
 });

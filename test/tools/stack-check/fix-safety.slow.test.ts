@@ -7,15 +7,15 @@ import { applyPatch } from 'diff';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { noColour } from '../../../src/lab/base/screen.ts';
 import { parseDuration } from '../../../src/simulation/model/duration.ts';
+import { reportMarkdown } from '../../../src/tools/report/markdown.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { unifiedDiff } from '../../../src/tools/stack-check/report/diff.ts';
-import { reportMarkdown } from '../../../src/tools/stack-check/report/markdown.ts';
-import { reportText } from '../../../src/tools/stack-check/report/text.ts';
+import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
 import { isFullRun } from '../../full-run.ts';
 import { isInstalled } from '../../installed.ts';
 import { checkAndFix } from './checks.ts';
+import { reportText } from './report-text.ts';
 import { type GeneratedStack, stackFiles } from './stack-generator.ts';
 
 const numRuns = Number(process.env.SWARMLAB_FIX_RUNS ?? (isFullRun ? 8 : 4));
@@ -76,8 +76,10 @@ const hasDocker = isInstalled(
 async function expectSafeFixes({ text, writers }: GeneratedStack): Promise<number> {
   const file = { stack: 'shop', text, env: new Map() };
   const result = await checkAndFix(file, settings);
-  const report = reportText(result, { file: 'shop.yml', args: 'shop.yml', paint: noColour, isVerbose: true });
-  expect(report + reportMarkdown(result, 'shop.yml')).not.toMatch(/undefined|NaN|\[object/);
+  const report = reportText(result, { file: 'shop.yml', isVerbose: true });
+  expect(report + reportMarkdown(stackReport(result, { file: 'shop.yml' }))).not.toMatch(
+    /undefined|NaN|\[object/,
+  );
   const { fixedText } = result;
   const fixed = result.findings.filter(({ fix }) => fix !== undefined);
   if (fixed.length === 0) {

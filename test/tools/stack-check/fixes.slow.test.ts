@@ -1,10 +1,9 @@
 // Fixes are verified: with all proposed fixes applied, a stack has no findings.
 
 import { expect, test } from 'vitest';
-import { noColour } from '../../../src/lab/base/screen.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { reportText } from '../../../src/tools/stack-check/report/text.ts';
 import { checkAndFix } from './checks.ts';
+import { reportText } from './report-text.ts';
 
 const text = `
 services:
@@ -70,7 +69,7 @@ configs:
     file: ./site.conf
 `);
   expect((await checkStack({ ...stack, text: result.fixedText }, {})).findings).toEqual([]);
-  const report = reportText(result, { file: 'shop.yml', args: 'shop.yml', paint: noColour, isVerbose: true });
+  const report = reportText(result, { file: 'shop.yml', isVerbose: true });
   expect(report).toContain('docker node update --label-add shop_db=yes NODE');
   expect(report).toContain('remove the bind mount at /etc/nginx/site.conf from site');
 });

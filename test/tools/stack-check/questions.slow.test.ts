@@ -1,7 +1,6 @@
 // The questions about the swarm: what the files show, what is asked, and that the printed answers settle it.
 
 import { describe, expect, test } from 'vitest';
-import { noColour } from '../../../src/lab/base/screen.ts';
 import { generateSetup } from '../../../src/tools/project/cluster/cluster.ts';
 import { noSettings, readSettings } from '../../../src/tools/project/load/settings.ts';
 import { openStack } from '../../../src/tools/project/load/stack-file.ts';
@@ -10,11 +9,11 @@ import { chinese } from '../../../src/tools/stack-check/catalogue/chinese.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { commonFolders } from '../../../src/tools/stack-check/report/common-folders.ts';
 import { questionsOf } from '../../../src/tools/stack-check/report/questions.ts';
-import { reportText } from '../../../src/tools/stack-check/report/text.ts';
 import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
 import { loaded } from '../project/in-memory.ts';
 import { graded, postgres } from './checks.ts';
 import { englishLines } from './chinese.ts';
+import { reportText } from './report-text.ts';
 
 /** A stack for each text, named `a`, `b` and so on. */
 const stacksOf = (...texts: readonly string[]) =>
@@ -28,7 +27,7 @@ const site = (keys = '') => `services: { web: { image: nginx, ports: ['80:80'], 
 const check = (texts: readonly string[], yaml = '', groups: readonly TrialGroup[] = ['machine drained']) =>
   checkStack(stacksOf(...texts), { ...readSettings(yaml, 'swarmlab.yml'), groups: new Set(groups) });
 const topics = (result: StackResult) => questionsOf(result).map(({ topic }) => topic);
-const options = { file: 'a.yml', args: '.', paint: noColour };
+const options = { file: 'a.yml' };
 const reportOf = (result: StackResult) => reportText({ ...result, fixedText: '' }, options);
 /** The lines below `answers`, with their indentation. */
 const printedAnswers = (result: StackResult) =>

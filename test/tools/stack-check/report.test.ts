@@ -1,12 +1,12 @@
 // All formats of a report show the same result.
 
 import { expect, test } from 'vitest';
-import { noColour } from '../../../src/lab/base/screen.ts';
+import { reportMarkdown } from '../../../src/tools/report/markdown.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { reportJson } from '../../../src/tools/stack-check/report/json.ts';
 import { errorJunit, reportJunit } from '../../../src/tools/stack-check/report/junit.ts';
-import { reportMarkdown } from '../../../src/tools/stack-check/report/markdown.ts';
-import { reportText } from '../../../src/tools/stack-check/report/text.ts';
+import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
+import { reportText } from './report-text.ts';
 
 const text = `services:
   files: { image: example/files, volumes: ["/srv/a\\e[31m&lt;:/x"] }
@@ -20,8 +20,6 @@ const result = { ...checked, fixedText: text };
 test('the verbose text has the worst finding first, with its line, and fits a terminal', () => {
   const report = reportText(result, {
     file: 'shop.yml',
-    args: 'shop.yml',
-    paint: noColour,
     columns: 80,
     isVerbose: true,
   });
@@ -35,11 +33,11 @@ test('the verbose text has the worst finding first, with its line, and fits a te
 });
 
 test('Markdown shows severities, and names as they are', () => {
-  expect(reportMarkdown(result, 'shop.yml').match(/^### \d\. \w+/gm)).toEqual([
+  expect(reportMarkdown(stackReport(result, { file: 'shop.yml' })).match(/^### \d\. \w+/gm)).toEqual([
     '### 1. error',
     '### 2. warning',
   ]);
-  expect(reportMarkdown(result, 'shop.yml')).toContain('/srv/a\\\\x1b\\[31m\\&lt;');
+  expect(reportMarkdown(stackReport(result, { file: 'shop.yml' }))).toContain('/srv/a\\\\x1b\\[31m\\&lt;');
 });
 
 test('JSON has the verdict, the roles and the released keys', () => {

@@ -4,11 +4,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { noColour } from '../../../src/lab/base/screen.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { reportText } from '../../../src/tools/stack-check/report/text.ts';
 import { checkAndFix } from './checks.ts';
 import { chineseReport, englishLines } from './chinese.ts';
+import { reportText } from './report-text.ts';
 
 const filesIn = (folder: string) => {
   const place = join(import.meta.dirname, folder);
@@ -33,9 +32,7 @@ test.each(filesIn('weak'))('%s has the expected findings, each with a fix or adv
   expect(englishLines(chineseReport(result))).toEqual([]);
   for (const finding of result.findings)
     expect(finding).toHaveProperty(adviceOnly.includes(file) ? 'advice' : 'fix');
-  expect(reportText(result, { file: 'shop.yml', args: 'shop.yml', paint: noColour })).not.toMatch(
-    /undefined|NaN|it reveals/,
-  );
+  expect(reportText(result, { file: 'shop.yml' })).not.toMatch(/undefined|NaN|it reveals/);
 });
 
 test.each(filesIn('sound'))('%s has no findings', async (_, text) => {

@@ -1,6 +1,7 @@
 // The commands that are sweeps, run in this process on a script.
 
-import { type CampaignFlags, campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
+import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
+import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
 import type { RunFlags } from '../../../src/apps/cli/run/flags.ts';
 import { runCommand } from '../../../src/apps/cli/run/run.ts';
 import { type ToleranceFlags, toleranceCommand } from '../../../src/apps/cli/tolerance.ts';

@@ -1,4 +1,4 @@
-// `swarmlab campaign merge`: reads the results of shards and reports them as one campaign.
+// `swarmlab campaign merge` and `swarmlab self-test merge`: read the results of shards and report them as one.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { campaignFormat } from '../../../tools/campaign/json-lines.ts';
@@ -11,11 +11,14 @@ import { printError } from '../../../tools/io/output.ts';
 import { requireOwnScenario } from '../../../tools/jobs/job.ts';
 import { readSource } from '../../../tools/project/source.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
+import { selfTestFacts } from '../../../tools/self-test/facts.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { type HtmlFlags, withHtmlFile } from '../html-file.ts';
 import { openJunit } from '../junit-file.ts';
+import { planReplayer } from '../self-test/plan-replayer.ts';
 import { readShards } from '../shard-files.ts';
 import { printReport, type ReportFlags } from './report.ts';
+import { scheduleReplayer } from './schedule-replayer.ts';
 
 /**
  * @param paths result files, or folders that contain them
@@ -34,27 +37,34 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
       ...(first.search && { search: first.search }),
     };
     const cases = records.flatMap((each) => each.cases ?? []);
-    const hasSchedules = [...outcomes, ...cases].some(
-      ({ passed, schedule }) => !passed && schedule !== undefined,
-    );
-    const subject = first && hasSchedules ? subjectIn(first) : undefined;
+    const summary = summaryOf({ outcomes, cases, problems, run });
+    const failed = [...outcomes, ...cases].filter(({ passed }) => !passed);
+    const isSelfTest = run?.file === undefined;
+    const hasPlans = isSelfTest || failed.some(({ schedule }) => schedule === undefined);
+    const subject = first && !hasPlans && failed.length > 0 ? subjectIn(first) : undefined;
     const { regressions } = flags;
-    const savesTo =
-      regressions !== undefined && run?.file ? new Regressions(regressions, run.file) : undefined;
+    const saving =
+      regressions !== undefined && run?.file
+        ? { regressions: new Regressions(regressions, run.file), subject }
+        : undefined;
     const { strict, failOn } = flags;
     const caveatOptions = await caveatOptionsOf(run?.file, { ...run?.test?.stack, strict, failOn });
-    return await printReport(summaryOf({ outcomes, cases, problems, run }), {
-      ...flags,
-      ...caveatOptions,
-      html,
-      junitFile,
-      subject,
-      savesTo,
-    });
+    return await printReport(
+      { summary },
+      {
+        ...flags,
+        ...caveatOptions,
+        html,
+        junitFile,
+        saving,
+        replayer: hasPlans ? planReplayer(run?.test) : scheduleReplayer(summary, subject),
+        ...(isSelfTest && { verbose: true, facts: selfTestFacts(outcomes) }),
+      },
+    );
   });
 }
 
-/** The workload of the shards, if its file is here as it was when they ran. */
+/** Opens the workload of the shards. Returns undefined if its file is missing, or has changed since they ran. */
 function subjectIn({ file, test }: RunRecord): Subject | undefined {
   if (file === undefined || test === undefined) return undefined;
   try {

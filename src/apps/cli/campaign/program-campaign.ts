@@ -5,31 +5,29 @@ import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { count } from '../../../lab/base/wording.ts';
-import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
-import { briefText } from '../../../tools/brief/text.ts';
 import { outcomeLine } from '../../../tools/campaign/json-lines.ts';
 import { suiteText } from '../../../tools/io/junit.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import type { Assumption } from '../../../tools/project/assumptions.ts';
 import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { openSource, readSource } from '../../../tools/project/source.ts';
+import { reportText } from '../../../tools/report/text.ts';
 import type { ClientOptions, HostProgram } from '../../../tools/run/client.ts';
-import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { caveatsMember, caveatsOf } from '../../../tools/sweep/caveats.ts';
 import { type Review, reviewed } from '../../../tools/sweep/review.ts';
 import type { ClientOutcome } from '../../client/findings.ts';
 import { checkProgram } from '../../client/options.ts';
 import { programWorkload } from '../../client/program.ts';
+import { clientReport } from '../../client/report.ts';
 import { ClientSearch, type SearchResult } from '../../client/search.ts';
-import { countsText, findingText, searchBrief, summaryLines } from '../../client/search-text.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { openJunit } from '../junit-file.ts';
-import { layoutOf } from '../layout.ts';
 import { reportingFailure } from '../report-failure.ts';
-import { painted, runSweep } from '../run-sweep.ts';
+import { runSweep } from '../run-sweep.ts';
 import { createStopControl, type StopControl } from '../stop.ts';
-import { type CampaignFlags, faultOptionsOf } from './campaign.ts';
+import { textOptionsOf } from '../text-options.ts';
+import { type CampaignFlags, campaignOptionsOf } from './flags.ts';
 
 export interface ProgramFlags
   extends Omit<CampaignFlags, 'seeds'>,
@@ -67,16 +65,11 @@ export function programCampaign(
         const isOnlyRun = result.outcomes.length === 1 || stop.signal.aborted;
         const isUnsure = !isOnlyRun && (await search.isFlaky(finding));
         const remark = isUnsure && !stop.signal.aborted ? unreliable : '';
-        const replay = remark + replayOf(finding.outcome);
-        replays.push(replay);
-        if (flags.verbose === true) print(`${findingText(finding, replay)}\n`);
+        replays.push(remark + replayOf(finding.outcome));
       }
-      if (flags.json === true || flags.verbose === true)
-        printSummary(result, flags, performance.now() - start);
-      else
-        print(
-          briefText(searchBrief(command.join(' '), result, replays, '--verbose'), layoutOf(process.stdout)),
-        );
+      const report = clientReport(command.join(' '), result, replays, '--verbose');
+      if (flags.json === true) print(summaryLine(result, performance.now() - start));
+      else print(reportText(report, textOptionsOf(process.stdout, flags)));
       for (const line of [...result.warnings, ...result.problems.map(({ message }) => message)])
         printError(line);
       return result.verdict === 'held' ? exitCodes.passed : exitCodes.failed;
@@ -95,7 +88,7 @@ async function prepare(
   given: ProgramFlags & HostProgram,
   signal: AbortSignal,
 ): Promise<{ readonly search: ClientSearch; readonly guesses: readonly Assumption[] | undefined }> {
-  const { property = [], invariants = false, strict = false, seeds, queue } = given;
+  const { strict = false, seeds, queue } = given;
   if (queue !== undefined)
     throw new UsageError(
       'the workers of a queue never start a program: use --processes for several runs at once',
@@ -108,8 +101,7 @@ async function prepare(
   asUsageError(() =>
     checkProgram(given, given, (key) => (key === 'command' ? 'the command after --' : flagOf(key))),
   );
-  for (const line of property) asUsageError(() => checkProperty('--property', line));
-  const faults = asUsageError(() => faultOptionsOf(given));
+  const { properties: property, faults, invariants } = campaignOptionsOf(given);
   const { faults: text } = given;
   const schedule = text === undefined ? undefined : asUsageError(() => parseSchedule('--faults', text));
   const { spec, files } = readSource(file, given, { isRedeployed: true, ignoresCommands: true });
@@ -202,32 +194,18 @@ function junitText(
 }
 
 /** @param wall wall-clock time, milliseconds */
-function printSummary(result: SearchResult & Review, { json }: ProgramFlags, wall: number): void {
+function summaryLine(result: SearchResult & Review, wall: number): string {
   const { verdict, outcomes, failed, requests, faults, properties, notes, problems, caveats } = result;
-  if (json === true) {
-    const counts = {
-      runs: outcomes.length,
-      passed: outcomes.length - failed.length,
-      failed: failed.map(({ run }) => run),
-    };
-    const notTested = [...problems, ...notes].map(({ message }) => message);
-    print(
-      JSON.stringify({
-        ...counts,
-        verdict,
-        requests,
-        faults,
-        properties,
-        notTested,
-        ...caveatsMember(caveats),
-        wallMilliseconds: Math.round(wall),
-      }),
-    );
-  } else {
-    const counts = painted(verdict, countsText(result));
-    print(
-      withCaveatCount(`${count(outcomes.length, 'run')}: ${counts} (${(wall / 1000).toFixed(1)} s)`, caveats),
-    );
-    for (const line of summaryLines(result)) print(line);
-  }
+  return JSON.stringify({
+    runs: outcomes.length,
+    passed: outcomes.length - failed.length,
+    failed: failed.map(({ run }) => run),
+    verdict,
+    requests,
+    faults,
+    properties,
+    notTested: [...problems, ...notes].map(({ message }) => message),
+    ...caveatsMember(caveats),
+    wallMilliseconds: Math.round(wall),
+  });
 }

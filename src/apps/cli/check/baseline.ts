@@ -7,9 +7,9 @@ import { print } from '../../../tools/io/output.ts';
 import type { OutputFile } from '../../../tools/io/output-file.ts';
 import { readBytes } from '../../../tools/project/load/files.ts';
 import { readSettings, type Settings } from '../../../tools/project/load/settings.ts';
+import { printable } from '../../../tools/report/printable.ts';
 import { baselineChanges, withEntries } from '../../../tools/stack-check/acceptance.ts';
-import { printable } from '../../../tools/stack-check/report/format.ts';
-import { findingsSummary } from '../../../tools/stack-check/report/text.ts';
+import { findingsSummary } from '../../../tools/stack-check/report/content.ts';
 import type { StackResult } from '../../../tools/stack-check/result.ts';
 
 /**

@@ -2,7 +2,9 @@
 
 import { printError } from '../../../tools/io/output.ts';
 import { isProject } from '../../../tools/project/load/files.ts';
-import { type CampaignFlags, campaignCommand } from '../campaign/campaign.ts';
+import { campaignCommand } from '../campaign/campaign.ts';
+import type { CampaignFlags } from '../campaign/flags.ts';
+import { selfTestCommand } from '../self-test/self-test.ts';
 import { type StackFlags, stackCommand, swarmCommand } from './stack.ts';
 
 export type CheckFlags = Omit<CampaignFlags, 'failOn'> & StackFlags;
@@ -24,11 +26,6 @@ export async function checkCommand(file: string | undefined, flags: CheckFlags):
   const failOn = flags.failOn === 'caveat' ? flags.failOn : undefined;
   if (failOn !== flags.failOn)
     printError(`warning: --fail-on ${flags.failOn} applies only to stack files and is ignored`);
-  return await campaignCommand(file, {
-    ...flags,
-    failOn,
-    swarm: undefined,
-    name: undefined,
-    envFile: undefined,
-  });
+  const campaignFlags = { ...flags, failOn, swarm: undefined, name: undefined, envFile: undefined };
+  return await (file === undefined ? selfTestCommand(campaignFlags) : campaignCommand(file, campaignFlags));
 }

@@ -27,7 +27,9 @@ import { type StackFile, sourcesOf } from '../../../tools/project/load/stack-fil
 import { openProject, stackFilesOf } from '../../../tools/project/project.ts';
 import { untagged } from '../../../tools/project/services/images.ts';
 import { serviceCalled } from '../../../tools/project/services/names.ts';
-import { linkLine } from '../../../tools/report/playground-link.ts';
+import { fenced, reportMarkdown } from '../../../tools/report/markdown.ts';
+import { printable } from '../../../tools/report/printable.ts';
+import { linkParagraphs, reportBody, reportHead, reportText } from '../../../tools/report/text.ts';
 import { type CheckSettings, checkStack } from '../../../tools/stack-check/check.ts';
 import { estimateOf } from '../../../tools/stack-check/estimate.ts';
 import { fixStack } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
@@ -35,15 +37,8 @@ import type { ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-res
 import { unusedAcceptanceText } from '../../../tools/stack-check/report/content.ts';
 import { unifiedDiff } from '../../../tools/stack-check/report/diff.ts';
 import { stepsBesideEdits } from '../../../tools/stack-check/report/fix-steps.ts';
-import { fenced, printable } from '../../../tools/stack-check/report/format.ts';
 import { errorJson, reportJson } from '../../../tools/stack-check/report/json.ts';
-import { reportMarkdown } from '../../../tools/stack-check/report/markdown.ts';
-import {
-  reportBody,
-  reportHead,
-  reportText,
-  type TextOptions,
-} from '../../../tools/stack-check/report/text.ts';
+import { stackReport } from '../../../tools/stack-check/report/report.ts';
 import {
   type FailOn,
   type StackResult,
@@ -53,8 +48,8 @@ import {
 import { showFinding } from '../../../tools/stack-check/show.ts';
 import { review } from '../../../tools/sweep/review.ts';
 import { HtmlFile, type HtmlFlags } from '../html-file.ts';
-import { layoutOf } from '../layout.ts';
 import type { PageFlags } from '../play.ts';
+import { textOptionsOf } from '../text-options.ts';
 import { saveBaseline } from './baseline.ts';
 import { type CiFlags, CiReports } from './ci.ts';
 import { refuseOtherStack } from './fixed-file.ts';
@@ -200,9 +195,11 @@ async function runCheck(
     else if (baseline)
       await saveBaseline(baseline, result, (accept) => checkStack(subject.stacks, { ...settings, accept }));
     if (!hasReport) return exitCodes.passed;
-    const options = textOptions(path, files, flags);
+    const options = { file: path, args: repeatedArgs(files, flags) };
+    const layout = textOptionsOf(process.stdout, flags);
+    // The search for fixes takes long, so the default report prints its verdict and table first.
     const hasHead = json !== true && markdown !== true && flags.verbose !== true;
-    if (hasHead) print(reportHead(result, options));
+    if (hasHead) print(reportHead(stackReport(result, options), layout));
     const withFixes = await fixStack(subject.stacks, result, {
       ...settings,
       onTrial: progress.startSearch(result),
@@ -218,13 +215,15 @@ async function runCheck(
       playground === undefined
         ? []
         : await (await import('./playground.ts')).findingLinks(playground, result);
-    html?.write((await import('../../../tools/report/stack.ts')).stackHtml(withFixes, { ...options, links }));
+    const report = stackReport(withFixes, { ...options, links });
+    const title = `swarmlab check ${options.args}`;
+    html?.write(await (await import('../../../tools/report/html/report.ts')).reportHtml(title, report));
     if (json === true) print(reportJson(withFixes));
-    else if (hasHead) print(reportBody(withFixes, options));
-    else print(markdown === true ? reportMarkdown(withFixes, path) : reportText(withFixes, options));
-    if (json !== true)
-      for (const [i, link] of links.entries())
-        print(`\nFinding ${i + 1} in the playground: ${printable(linkLine(link))}`);
+    else {
+      const text =
+        markdown === true ? reportMarkdown(report) : (hasHead ? reportBody : reportText)(report, layout);
+      print([text, ...linkParagraphs(report)].join('\n'));
+    }
     ci?.write(withFixes, settings);
     if ((diff ?? fixed) !== undefined && edits.length > 0 && json !== true)
       printSteps(withFixes, markdown === true);
@@ -282,7 +281,7 @@ function attributed(error: UnfitSetting, file: string, flags: StackFlags): Scena
   return found === undefined ? error : new StackRejection(found.place, error.message);
 }
 
-/** They come before a diff, where `patch` and `git apply` skip them. */
+/** Prints the steps of the fixes that are not edits. They precede the diff, where `patch` and `git apply` skip them. */
 function printSteps(result: ResultWithFixes, isMarkdown: boolean): void {
   const text = stepsBesideEdits(result).map(printable).join('\n');
   if (text !== '') print(`\n${isMarkdown ? fenced('sh', text) : text}`);
@@ -296,9 +295,9 @@ function printDiff({ path, bytes }: Original, edited: Uint8Array, isMarkdown: bo
   process.stdout.write(bytesOfText(`\n${isMarkdown ? fenced('diff', text) : text}\n`));
 }
 
-/** The numbers of the findings depend on these flags, so printed commands repeat them. */
-function textOptions(path: string, files: readonly string[], flags: StackFlags): TextOptions {
-  const { swarm, name, envFile, property, survive, failOn, verbose = false } = flags;
+/** Returns the arguments on which the numbers of the findings depend, for the commands that a report prints. */
+function repeatedArgs(files: readonly string[], flags: StackFlags): string {
+  const { swarm, name, envFile, property, survive, failOn } = flags;
   const repeated = Object.entries({
     swarm,
     name,
@@ -308,16 +307,7 @@ function textOptions(path: string, files: readonly string[], flags: StackFlags):
     survive,
     'fail-on': failOn,
   }).flatMap(([flag, values]) => [values ?? []].flat().map((value) => `--${flag} ${quoted(value)}`));
-  const { stdout } = process;
-  const { paint, columns } = layoutOf(stdout);
-  return {
-    file: path,
-    args: [...files.map((file) => `${flags.composeFile ? '-c ' : ''}${quoted(file)}`), ...repeated].join(' '),
-    paint,
-    isVerbose: verbose,
-    // In a pipe, the verbose report has one fact on each line, for grep.
-    ...((stdout.isTTY || !verbose) && { columns }),
-  };
+  return [...files.map((file) => `${flags.composeFile ? '-c ' : ''}${quoted(file)}`), ...repeated].join(' ');
 }
 
 /** @param values by the name of the flag or setting; undefined if it is not given */

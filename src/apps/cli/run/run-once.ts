@@ -16,13 +16,12 @@ import { limitHeapGrowth } from '../../../tools/io/heap-growth.ts';
 import { outcomeText, painter, print, printError, StreamWriter } from '../../../tools/io/output.ts';
 import { startProgress } from '../../../tools/io/run-progress.ts';
 import { messageOf } from '../../../tools/io/session-file.ts';
-import { caveatLines } from '../../../tools/report/caveat-content.ts';
+import { caveatLines } from '../../../tools/report/caveats.ts';
 import type { CheckedRun, CheckOptions } from '../../../tools/run/check-test.ts';
 import type { ScriptOutcome } from '../../../tools/run/session-run.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { type Caveat, caveatsMember } from '../../../tools/sweep/caveats.ts';
 import type { Review } from '../../../tools/sweep/review.ts';
-import { failureReport } from './brief.ts';
 import type { RunFlags } from './flags.ts';
 import {
   judgeRuns,
@@ -35,6 +34,7 @@ import {
   runProgram,
 } from './program.ts';
 import { isScenario, type Runnable } from './programs.ts';
+import { failureReport } from './report.ts';
 
 /** A run that has ended, with all that is printed about it. */
 interface FinishedRun {

@@ -7,6 +7,11 @@ import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
+import { followOutages, type Outages } from '../../../tools/export/outages.ts';
+import { diagnose } from '../../../tools/fixes/diagnose.ts';
+import { print, printError } from '../../../tools/io/output.ts';
+import { caveatLines } from '../../../tools/report/caveats.ts';
+import { causeKey, failureEntry } from '../../../tools/report/failure-entry.ts';
 import {
   codeRow,
   type Entry,
@@ -15,20 +20,15 @@ import {
   numbered,
   row,
   verdictTags,
-} from '../../../tools/brief/brief.ts';
-import { causeKey, failureEntry } from '../../../tools/brief/failure-entry.ts';
-import { briefText } from '../../../tools/brief/text.ts';
-import { followOutages, type Outages } from '../../../tools/export/outages.ts';
-import { diagnose } from '../../../tools/fixes/diagnose.ts';
-import { print, printError } from '../../../tools/io/output.ts';
-import { caveatLines } from '../../../tools/report/caveat-content.ts';
+} from '../../../tools/report/report.ts';
+import { reportText } from '../../../tools/report/text.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
 import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { caveatsMember } from '../../../tools/sweep/caveats.ts';
 import { hasFailed } from '../../../tools/sweep/outcome.ts';
-import { layoutOf } from '../layout.ts';
 import { painted, runSweep } from '../run-sweep.ts';
+import { textOptionsOf } from '../text-options.ts';
 import type { RunFlags } from './flags.ts';
 import {
   judgeRuns,
@@ -189,15 +189,15 @@ async function printFailures(failed: readonly SeedsOutcome[], flags: RunFlags): 
   const [first] = failed;
   if (first === undefined) return;
   const causes = groupsOf(failed, ({ request, cause }) => [request.program.name, cause]);
-  const entries: Entry[] = [];
-  for (const alike of causes.slice(0, maxDetailedFailures)) entries.push(await entryOf(alike, flags));
+  const entries: Entry[][] = [];
+  for (const cause of causes.slice(0, maxDetailedFailures))
+    entries.push([{ ...(await entryOf(cause, flags)), log: () => failuresLog(cause, flags) }]);
   const headline = `${first.request.file}: ${count(failed.length, 'run')}, ${count(causes.length, 'cause')}`;
-  const brief = { verdict: verdictTags.violated, headline, entries: numbered(entries) };
-  printError(`${briefText(brief, layoutOf(process.stderr))}\n`);
-  if (flags.verbose) printEachFailure(failed, flags);
+  const report = { verdict: verdictTags.violated, headline, entries: numbered(entries) };
+  printError(`${reportText(report, textOptionsOf(process.stderr, flags))}\n`);
 }
 
-/** Runs the first seed again, because a sweep keeps no worlds. */
+/** Describes one cause. It runs the first seed again to diagnose it, because a sweep does not keep its worlds. */
 async function entryOf(alike: Group<SeedsOutcome>, flags: RunFlags): Promise<Entry> {
   const [{ request, output, problems }] = alike;
   const { program } = request;
@@ -227,13 +227,17 @@ function replayOf({ file, seed }: RunRequest, flags: RunFlags): string {
   return runCommandLine(file === flags.swarm ? undefined : file, { ...flags, seed });
 }
 
-function printEachFailure(failed: readonly SeedsOutcome[], flags: RunFlags): void {
-  for (const { request, result, output, problems } of failed.slice(0, maxDetailedFailures)) {
+/** Lists each failed run with its output and the command that repeats it. */
+function failuresLog(failed: readonly SeedsOutcome[], flags: RunFlags): string {
+  const shown = failed.slice(0, maxDetailedFailures).flatMap(({ request, result, output, problems }) => {
     const { program } = request;
     const lines = [...(program.title === undefined ? [result.failure, output] : []), ...problems];
-    printError(`${program.name}, seed ${result.seed}: ${lines.filter((line) => line !== '').join('\n')}`);
-    printError(`  replay: ${replayOf(request, flags)}`);
-  }
+    const text = lines.filter((line) => line !== '').join('\n');
+    return [`${program.name}, seed ${result.seed}: ${text}`, `  replay: ${replayOf(request, flags)}`];
+  });
   const rest = failed.slice(maxDetailedFailures).map(({ result }) => result.seed);
-  if (rest.length > 0) printError(`and ${rest.length} more, with seeds ${[...new Set(rest)].join(',')}`);
+  return [
+    ...shown,
+    ...(rest.length > 0 ? [`and ${rest.length} more, with seeds ${rest.join(',')}`] : []),
+  ].join('\n');
 }

@@ -10,11 +10,11 @@ import type { Finding } from '../../../tools/stack-check/finding.ts';
 import { fixedFiles, promoted } from '../../../tools/stack-check/fixes/apply.ts';
 import type { Fix, ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
 import type { GridBuilder } from '../../../tools/stack-check/grid/grid.ts';
-import { stackBrief } from '../../../tools/stack-check/report/brief.ts';
 import { headline, sections } from '../../../tools/stack-check/report/content.ts';
 import { unifiedDiff } from '../../../tools/stack-check/report/diff.ts';
 import { causeRows, findingRows } from '../../../tools/stack-check/report/finding-rows.ts';
 import { questionsOf } from '../../../tools/stack-check/report/questions.ts';
+import { stackReport } from '../../../tools/stack-check/report/report.ts';
 import { type StackResult, verdictOf } from '../../../tools/stack-check/result.ts';
 import type { CheckForm, CheckReport, FileFix, ReportedFinding } from '../check-protocol.ts';
 
@@ -34,7 +34,7 @@ export function reportOf(result: StackResult, context: ReportContext): CheckRepo
   return {
     verdict: verdictOf(result),
     headline: [headline(result, t)[0], t.simulated(tried, managers, workers)],
-    addresses: stackBrief(result, '', t).table ?? [],
+    addresses: stackReport(result, { file: '' }, t).addresses?.short ?? [],
     form: formOf(result, context),
     findings: result.findings.map((finding) => ({
       ...reported(finding, builder),

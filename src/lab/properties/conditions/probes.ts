@@ -8,7 +8,7 @@ import { ManagerChanges } from '../../observe/manager-changes.ts';
 import { servicePrograms } from '../../observe/programs.ts';
 import { servicesOnPath } from '../../observe/request-routes.ts';
 import { ContainerTracker } from '../../observe/running.ts';
-import { noteFrozenLeader } from '../../observe/stale-records.ts';
+import { noteStaleRead } from '../../observe/stale-records.ts';
 import type { PropertyHost } from '../host.ts';
 import { type Condition, isAboutRequests } from './condition.ts';
 import { dataHistoryProbe, dataMarkerProbe, describedData } from './keeps-data.ts';
@@ -142,7 +142,7 @@ function leaderProbe(node: string | undefined, host: PropertyHost): Probe {
   const holds = (): boolean => {
     const leader = swarm.leader();
     if (leader === undefined || (node ?? leader) !== leader) return false;
-    noteFrozenLeader(host);
+    noteStaleRead(host, { kind: 'leader', allowsDelay: true });
     return true;
   };
   return {

@@ -13,7 +13,7 @@ import {
   pausedUpdateBlocker,
 } from '../../observe/blockers.ts';
 import { ManagerChanges } from '../../observe/manager-changes.ts';
-import { noteStaleNodes, noteStaleTasks } from '../../observe/stale-records.ts';
+import { noteStaleRead } from '../../observe/stale-records.ts';
 import { replacementLimit } from '../default-limits.ts';
 import type { PropertyHost } from '../host.ts';
 import { type Condition, type ConditionOf, conditionOf, nodeOf } from './condition.ts';
@@ -40,16 +40,16 @@ export function noteStaleRecords(condition: Condition, host: PropertyHost): void
   const { inspector, swarm } = host;
   const state = swarm.state();
   if (state === undefined) return;
-  if (condition.kind === 'node')
-    noteStaleNodes(
-      host,
-      inspector.nodes().filter(({ name }) => name === condition.node),
-    );
+  if (condition.kind === 'node') {
+    const nodes = inspector.nodes().filter(({ name }) => name === condition.node);
+    // A test of a node's status is about the time that the managers need to notice its loss.
+    noteStaleRead(host, { kind: 'nodes', nodes, allowsDelay: true });
+  }
   if (condition.kind !== 'tasks' && condition.kind !== 'image' && condition.kind !== 'failed') return;
   if (state.findByName('service', condition.service) === undefined) return;
   const only = nodeOf(condition);
   const tasks = inspector.running(condition.service).filter(({ node }) => (only ?? node) === node);
-  noteStaleTasks(host, condition.service, tasks);
+  noteStaleRead(host, { kind: 'tasks', service: condition.service, tasks });
 }
 
 export function nodeProbe(condition: ConditionOf<'node'>, host: PropertyHost): Probe {

@@ -1,6 +1,6 @@
 // Problems as workflow commands, which GitHub Actions shows at their lines in a pull request.
 
-import { printable } from './format.ts';
+import { printable } from '../../report/printable.ts';
 import type { Problem } from './problems.ts';
 
 /** GitHub shows this many annotations of each severity for one step, and drops the others silently. */

@@ -2,7 +2,7 @@
 // Its lines say what was assumed, so that pasting it unedited hides no finding. The alternatives are comments.
 
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
-import type { Entry } from '../../brief/brief.ts';
+import type { Entry } from '../../report/report.ts';
 import type { Catalogue } from '../catalogue/english.ts';
 import type { Change } from '../fixes/change.ts';
 import { compactLines, fragmentOf, pairText } from '../fixes/yaml-fragment.ts';
@@ -35,7 +35,6 @@ export function answersEntry(questions: readonly Question[], t: Catalogue): read
       tag: { text: t.label('answers'), tone: 'partial' },
       title: t.confirmGuesses(),
       rows: [{ label: '', text: '', code: { language: 'yaml', lines } }],
-      isAnswers: true,
     },
   ];
 }

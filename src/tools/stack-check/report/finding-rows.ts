@@ -1,15 +1,18 @@
-// One finding with its fix as labelled rows, which each format lays out in its own way. For another language than
-// English, pass its catalogue, and a result from `localizeResult`.
+// Describes one finding and its fix in full, as labelled rows. The full report, SARIF and the playground share them.
+// For a language other than English, pass its catalogue and a result from `localizeResult`.
 
-import { type Row, row } from '../../brief/brief.ts';
 import { placeText } from '../../project/load/locate.ts';
+import { type Row, row } from '../../report/report.ts';
 import { acceptChanges } from '../acceptance.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { Change } from '../fixes/change.ts';
-import type { FindingWithFix, Fix, ResultWithFixes } from '../fixes/fixed-result.ts';
+import type { FindingWithFix, Fix } from '../fixes/fixed-result.ts';
 import { changeLines } from '../fixes/yaml-fragment.ts';
 import type { StackResult } from '../result.ts';
+
+/** The result of a check, before or after the search for fixes. */
+export type Result = Omit<StackResult, 'findings'> & { readonly findings: readonly FindingWithFix[] };
 
 type YamlWriter = (changes: readonly Change[]) => readonly string[];
 
@@ -25,7 +28,7 @@ function yamlRow(
 /** @param file the path of the stack file, for a finding that has none */
 export function findingRows(
   finding: FindingWithFix,
-  result: ResultWithFixes,
+  result: Result,
   file: string,
   t: Catalogue = english,
 ): readonly Row[] {
@@ -36,7 +39,7 @@ export function findingRows(
   ];
 }
 
-/** What happens and why, and what that rests on. */
+/** Says what happens and why. For a warning, it adds the guesses on which it rests, and how to correct them. */
 export function causeRows(finding: Finding, t: Catalogue = english): readonly Row[] {
   const { name, when, why, also, alsoBreaks, sameCause, severity } = finding;
   const others = sameCause.filter((other) => other.name === name).map(({ service }) => service);
@@ -65,11 +68,7 @@ export function causeRows(finding: Finding, t: Catalogue = english): readonly Ro
   ];
 }
 
-export function fixRows(
-  finding: FindingWithFix,
-  result: ResultWithFixes,
-  t: Catalogue = english,
-): readonly Row[] {
+export function fixRows(finding: FindingWithFix, result: Result, t: Catalogue = english): readonly Row[] {
   const { fix, holds, advice, unfixed = [] } = finding;
   if (fix === undefined) return [...row(t.label('fix'), t.noFix()), ...row(t.label('advice'), advice)];
   const first = result.findings.findIndex((other) => other.fix === fix);
@@ -84,7 +83,7 @@ export function fixRows(
   ];
 }
 
-/** What the user has to do, step by step. */
+/** Returns the steps of a fix: commands to run, YAML to merge into each file, and entries to remove. */
 export function fixSteps(
   { commands, changes, label }: Fix,
   { stack, isNameGuessed }: StackResult,
@@ -115,7 +114,7 @@ export function fixSteps(
   ];
 }
 
-/** The same change to several services is shown once. */
+/** Shows the changes to one file. If several services get the same change, it is shown once. */
 function mergeRow(changes: readonly Change[], file: string, t: Catalogue, write: YamlWriter): readonly Row[] {
   const services = [...new Set(changes.map(({ at }) => at[1] ?? ''))];
   const bodies = services.map((name) =>
@@ -131,9 +130,9 @@ function mergeRow(changes: readonly Change[], file: string, t: Catalogue, write:
     : yamlRow('', t.mergeInto(file, ''), changes, write);
 }
 
-/** How to accept the findings. Undefined without any. */
-export function acceptRow({ findings }: StackResult, t: Catalogue = english): Row | undefined {
-  return yamlRow('', t.toAccept(), acceptChanges(findings, 'say why'))[0];
+/** Shows the entries of `swarmlab.yml` that would accept the findings. */
+export function acceptRows({ findings }: StackResult, t: Catalogue): readonly Row[] {
+  return yamlRow('', t.toAccept(), acceptChanges(findings, 'say why'));
 }
 
 /** Rows as lines of text, without colours or wrapping. */

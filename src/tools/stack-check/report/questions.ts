@@ -1,12 +1,12 @@
 // The questions of a check: the guesses on which its verdicts rest, each with the settings that answer it.
 
 import type { Group } from '../../../lab/base/groups.ts';
-import { atMost } from '../../brief/brief.ts';
 import type { Size } from '../../project/cluster/machines.ts';
 import { isOneMachine } from '../../project/cluster/size.ts';
 import { findingRecords } from '../../project/load/finding-records.ts';
 import type { AddressAnswer } from '../../project/routes/answers.ts';
 import { isIn } from '../../project/services/storage.ts';
+import { atMost } from '../../report/report.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { type Finding, type Guess, occurrences, servicesIn } from '../finding.ts';
 import type { Change } from '../fixes/change.ts';

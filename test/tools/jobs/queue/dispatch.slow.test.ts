@@ -14,6 +14,7 @@ import { type CampaignSpec, runJob, seedResults } from '../../../../src/tools/ca
 import { type QueuedSweep, runOnQueue } from '../../../../src/tools/jobs/queue/dispatch.ts';
 import { runWorker } from '../../../../src/tools/jobs/queue/worker.ts';
 import { scenarioHash } from '../../../../src/tools/run/workload-file.ts';
+import { runSelfTestJob } from '../../../../src/tools/self-test/strategy.ts';
 import { cli } from '../../../built.ts';
 import { needs } from '../../../installed.ts';
 import { defaults, noFiles } from '../../campaign/harness.ts';
@@ -21,7 +22,9 @@ import { hasRedis, kill, killAll, startWorker, TestRedis } from './programs.ts';
 
 const drawn = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, i) => String(from + i));
 
-const jobOf = (spec: CampaignSpec) => (seeds: readonly string[]) => ({ spec, files: noFiles, runs: seeds });
+const jobOf =
+  <Spec>(spec: Spec) =>
+  (seeds: readonly string[]) => ({ spec, files: noFiles, runs: seeds });
 
 /** Each seed takes long enough for a test to step in. */
 const idle: CampaignSpec = { ...defaults, workload: { kind: 'script', file: 'idle.sh', text: 'sleep 30m' } };
@@ -71,13 +74,14 @@ describe.skipIf(!hasRedis)('a queue', () => {
     return { outcomes: outcomes.sort(bySeed), said, trouble };
   }
 
-  test('two campaigns at once have the outcomes of local ones', async () => {
+  test('a self-test and a campaign at once have the outcomes of local ones', async () => {
     const one = drawn(1, 2);
+    const selfTest = { ...defaults, project: undefined };
     const other = drawn(6, 9);
-    const runs = [run(one, { jobOf: jobOf(defaults) }), run(other, { jobOf: jobOf(broken) })];
+    const runs = [run(one, { jobOf: jobOf(selfTest) }), run(other, { jobOf: jobOf(broken) })];
     await startWorker(redis.address, 2);
     const [first, second] = await Promise.all(runs);
-    expect(first?.outcomes).toEqual(await locally(one, defaults));
+    expect(first?.outcomes).toEqual(await runSelfTestJob(jobOf(selfTest)(one)));
     expect(second?.outcomes).toEqual(await locally(other, broken));
     expect(second?.outcomes.at(-1)).toMatchObject({
       passed: false,

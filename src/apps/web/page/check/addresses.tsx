@@ -1,7 +1,7 @@
 // The table of addresses that the command prints first.
 
 import type { JSX } from 'preact';
-import type { Table } from '../../../../tools/brief/brief.ts';
+import type { Table } from '../../../../tools/report/report.ts';
 
 export function Addresses({
   table: [headings = [], ...rows],

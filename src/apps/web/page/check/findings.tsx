@@ -1,7 +1,7 @@
 // The findings of the stack check with their fixes, and the fixes that have been applied.
 
 import type { JSX } from 'preact';
-import type { Row } from '../../../../tools/brief/brief.ts';
+import type { Row } from '../../../../tools/report/report.ts';
 import type { FileFix, ReportedFinding } from '../../check-protocol.ts';
 import { texts } from '../texts/texts.ts';
 import { applyFix, type Check, play, undoFix } from './run.ts';

@@ -1,9 +1,9 @@
 // English messages for the headline, the table and the labels of a report.
 
 import { count } from '../../../../lab/base/wording.ts';
-import { verdictTags } from '../../../brief/brief.ts';
 import type { Severity } from '../../../project/load/finding-records.ts';
 import type { Role } from '../../../project/services/roles.ts';
+import { verdictTags } from '../../../report/report.ts';
 import { caveatCount, caveatHeadings } from '../../../sweep/caveat-text.ts';
 import type { Caveat } from '../../../sweep/caveats.ts';
 import type { Verdict } from '../../../sweep/evidence.ts';
@@ -42,7 +42,7 @@ const sections = {
   'not applicable': 'Not applicable',
   accepted: 'Accepted',
   notes: 'Notes',
-  caveats: 'Caveats',
+  results: 'Results',
   made: 'Created for the simulation',
   roles: 'Roles',
 };
@@ -54,7 +54,7 @@ const probes = {
   none: 'replicas counted',
 };
 
-/** Of a row of a finding. */
+/** The label of a row in a report. */
 export type Label =
   | 'where'
   | 'same for'
@@ -77,7 +77,9 @@ export type Label =
   | 'result'
   | 'but'
   | 'not for'
-  | 'advice';
+  | 'advice'
+  | 'replay'
+  | 'watch';
 
 export const report = {
   text: (text: string) => text,
@@ -86,7 +88,6 @@ export const report = {
   sentences: (all: readonly string[]) => all.join(' '),
   fullStopSeparated: (clauses: readonly string[]) => clauses.join('. '),
   steps: (steps: readonly string[]) => steps.join(', and '),
-  heading: (title: string) => `${title}:`,
   andMore: (n: number) => `and ${n} more`,
 
   failed: (findings: number) => `failed with ${count(findings, 'finding')}`,
@@ -117,13 +118,11 @@ export const report = {
     mark === 'slow' ? `gap ${n}s` : mark === 'FAIL' || mark === 'WARN' ? `${mark} ${n}` : mark,
   legend: (mark: keyof typeof legend) => legend[mark],
   section: (name: keyof typeof sections) => sections[name],
-  /** The translation of something that is not simulated, with its remedy. Empty if the caveat's own text applies. */
   acceptedLine: (breaks: string, when: string, reason: string) => `${breaks} when ${when}: ${reason}`,
   role: (role: Role): string => role,
   observedBy: (probe: keyof typeof probes) => probes[probe],
   probedThrough: (proxy: string) => `probed by name and through ${proxy}`,
 
-  severity: (severity: Severity) => `${severity}:`,
   label: (label: Label): string => (label === 'result' ? 'then' : label),
   sameCause: (names: string) => `${names}, with the same cause`,
   becameError: () => 'it has become an error, and swarmlab.yml accepts only the warning',
@@ -140,8 +139,6 @@ export const report = {
   removeFrom: (isLabel: boolean, value: string, service: string, file: string) =>
     `remove the ${isLabel ? 'label' : 'bind mount at'} ${value} from ${service}${file && ` in ${file}`}`,
   toAccept: () => 'To accept a finding, merge its entry into the swarmlab.yml next to the stack file:',
-  toReplay: (command: string) => `To replay a finding: ${command}`,
-  toWatch: (command: string) => `To watch it in the playground: ${command}`,
 
   verdictWord: (verdict: Verdict) => verdictTags[verdict].text,
   noErrors: () => 'no errors',

@@ -46,7 +46,7 @@ const sections = {
   'not tested': '未测试',
   'not applicable': '不适用',
   accepted: '已接受',
-  caveats: '保留事项',
+  results: '结果',
   notes: '备注',
   made: '为模拟而创建',
   roles: '角色',
@@ -91,6 +91,8 @@ const labels = {
   but: '代价',
   'not for': '未修复',
   advice: '建议',
+  replay: '重放',
+  watch: '观看',
 };
 
 export const report: typeof english = {
@@ -100,7 +102,6 @@ export const report: typeof english = {
   sentences: (all) => all.join(''),
   fullStopSeparated: (clauses) => clauses.join('。'),
   steps: (steps) => steps.join('，并'),
-  heading: (title) => zh`${title}：`,
   andMore: (n) => zh`另外 ${n} 项`,
 
   failed: (findings) => zh`未通过，发现 ${findings} 个问题`,
@@ -137,7 +138,6 @@ export const report: typeof english = {
   observedBy: (probe) => probes[probe],
   probedThrough: (proxy) => zh`按名称以及经由 ${proxy} 探测`,
 
-  severity: (severity) => (severity === 'error' ? '错误：' : '警告：'),
   label: (label) => labels[label],
   sameCause: (names) => zh`${names}，原因相同`,
   becameError: () => '它已变成错误，而 swarmlab.yml 只接受了警告',
@@ -153,8 +153,6 @@ export const report: typeof english = {
   removeFrom: (isLabel, value, service, file) =>
     zh`从${file && zh`${file} 的`} ${service} 中移除${isLabel ? '标签' : '绑定挂载'} ${value}`,
   toAccept: () => '要接受某个问题，请把它的条目合并到堆栈文件旁的 swarmlab.yml：',
-  toReplay: (command) => zh`重放某个问题：${command}`,
-  toWatch: (command) => zh`在浏览器里观看它：${command}`,
 
   verdictWord: (verdict) => ({ held: '通过', violated: '未通过', 'not tested': '未测试' })[verdict],
   noErrors: () => '没有错误',

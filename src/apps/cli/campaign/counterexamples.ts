@@ -1,0 +1,68 @@
+// Turns the failed runs of a campaign into the counterexamples of its report: one shrunk run for each cause.
+
+import process from 'node:process';
+import { quoted } from '../../../lab/base/shell-words.ts';
+import type { MayContinue } from '../../../tools/campaign/counterexample.ts';
+import { firstOfEachCause } from '../../../tools/campaign/first-failures.ts';
+import type { SeedOutcome } from '../../../tools/campaign/outcome.ts';
+import type { SeedFailure } from '../../../tools/campaign/report/report.ts';
+import { Progress } from '../../../tools/io/output.ts';
+import type { PlaygroundLink } from '../../../tools/report/playground-link.ts';
+import type { Run } from '../../../tools/report/rerun.ts';
+
+/** Repeats and shrinks failed runs. A run is either a user's workload with a fault schedule, or a generated plan. */
+export interface Replayer {
+  /** Returns the command line that repeats a run, or undefined for a result of an earlier release. */
+  readonly command: (outcome: SeedOutcome) => string | undefined;
+  /** Returns undefined if the run cannot be repeated in this process. */
+  readonly run: (found: SeedFailure) => Run | undefined;
+  /** @param address the address of the playground */
+  readonly link: (address: string, outcome: SeedOutcome) => Promise<PlaygroundLink | undefined>;
+  /** Returns the failure with its log, and with the smallest schedule or plan in its outcome. */
+  readonly shrink: (found: SeedFailure, mayContinue: MayContinue) => Promise<SeedFailure>;
+}
+
+interface Options {
+  /** `skip` leaves the runs as they are. `stop` gives them their logs, but makes no further runs to shrink them. */
+  readonly shrinking: 'run' | 'stop' | 'skip';
+  /** The address of the playground to which counterexamples link. */
+  readonly playground: string | undefined;
+}
+
+/** The number of events that shrinking one counterexample may take. Trying it with other seeds may take as many. */
+const eventBudget = 1_500_000;
+
+/** Ctrl-C ends the shrinking, and the counterexamples are reported as they are by then. */
+export async function counterexamplesOf(
+  outcomes: readonly SeedOutcome[],
+  replayer: Replayer,
+  { shrinking, playground }: Options,
+): Promise<readonly SeedFailure[]> {
+  let isInterrupted = shrinking === 'stop';
+  const interrupt = (): void => {
+    isInterrupted = true;
+  };
+  const replayOf = (outcome: SeedOutcome): string =>
+    replayer.command(outcome) ?? `swarmlab campaign FILE --seeds ${quoted(outcome.seed)}`;
+  process.once('SIGINT', interrupt);
+  const all: SeedFailure[] = [];
+  for (const outcome of firstOfEachCause(outcomes)) {
+    const { broken: failure } = outcome;
+    if (failure === undefined) continue;
+    const progress = new Progress();
+    const mayContinue: MayContinue = async (events) => {
+      // Lets the event loop deliver Ctrl-C.
+      await new Promise(setImmediate);
+      const share = events / eventBudget;
+      progress.draw(share, `shrinking the counterexample of ${JSON.stringify(failure.property)}`);
+      return share < 1 && !isInterrupted;
+    };
+    const original = { failure, outcome, replay: replayOf(outcome) };
+    const found = shrinking === 'skip' ? original : await replayer.shrink(original, mayContinue);
+    progress.end();
+    const link = playground === undefined ? undefined : await replayer.link(playground, found.outcome);
+    all.push({ ...found, replay: replayOf(found.outcome), run: replayer.run(found), link });
+  }
+  process.off('SIGINT', interrupt);
+  return all;
+}

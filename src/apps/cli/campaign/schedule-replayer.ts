@@ -1,0 +1,62 @@
+// Repeats and shrinks the runs of a user's workload under a fault schedule.
+
+import { parseSchedule, scheduleLines, scheduleText } from '../../../lab/session/faults/schedule.ts';
+import { counterexampleOf } from '../../../tools/campaign/counterexample.ts';
+import type { SeedOutcome } from '../../../tools/campaign/outcome.ts';
+import { namedFile } from '../../../tools/campaign/record.ts';
+import { mostReliable } from '../../../tools/campaign/reliability.ts';
+import { scheduleReport, unshrunkReport } from '../../../tools/campaign/report/counterexample-text.ts';
+import type { CampaignSummary } from '../../../tools/campaign/summary.ts';
+import { diagnose } from '../../../tools/fixes/diagnose.ts';
+import { underSchedule } from '../../../tools/report/rerun.ts';
+import type { Subject } from '../../../tools/run/check-test.ts';
+import { runCommandLine } from '../../../tools/run/command-line.ts';
+import { linkToRun } from '../links.ts';
+import type { Replayer } from './counterexamples.ts';
+
+/** @param subject the workload; undefined if its file is not available, as in a merge on another machine */
+export function scheduleReplayer({ run, outcomes }: CampaignSummary, subject: Subject | undefined): Replayer {
+  const { file, test } = run ?? {};
+  const search = { ...test?.faults, seeds: [...new Set(outcomes.map(({ seed }) => seed))] };
+  const command = ({ seed, schedule: faults = 'none', lostOwnMachine }: SeedOutcome): string | undefined => {
+    if (file === undefined || test === undefined) return undefined;
+    const { properties: property, invariants, stack } = test;
+    // The campaign excuses a command that fails because its own machine is lost. `swarmlab run` would stop there.
+    const keepGoing = lostOwnMachine !== undefined;
+    return runCommandLine(namedFile({ file, test }), {
+      ...stack,
+      seed,
+      property,
+      faults,
+      invariants,
+      keepGoing,
+    });
+  };
+  return {
+    command,
+    run: ({ outcome: { seed, schedule = 'none' } }) => subject && underSchedule(subject, seed, schedule),
+    link: (address, { seed, schedule: faults = 'none' }) => linkToRun(address, subject, { seed, faults }),
+    shrink: async (original, mayContinue) => {
+      const { failure, replay } = original;
+      const { lostOwnMachine: _, ...unshrunk } = original.outcome;
+      const { seed } = unshrunk;
+      const schedule = parseSchedule('schedule', unshrunk.schedule ?? 'none');
+      const smallest = subject && (await counterexampleOf(subject, { seed, schedule, failure }, mayContinue));
+      if (subject === undefined || smallest === undefined) {
+        const lines = scheduleLines(schedule, test?.inventory?.machines ?? []);
+        return { ...original, log: () => unshrunkReport(failure, lines, replay) };
+      }
+      const found = await mostReliable(subject, smallest, mayContinue);
+      const { lostOwnMachine } = found.checked.run;
+      const outcome = {
+        ...unshrunk,
+        schedule: scheduleText(found.schedule),
+        ...(lostOwnMachine !== undefined && { lostOwnMachine }),
+      };
+      const log = (): string => scheduleReport(found, command(outcome) ?? replay, found.reliability);
+      const diagnosed =
+        (await mayContinue(0)) && (await diagnose(subject, found.checked, found.failure, search));
+      return { ...(diagnosed || found), outcome, replay, log };
+    },
+  };
+}

@@ -1,0 +1,125 @@
+// Makes the runs of one shard of a campaign or self-test: the saved counterexamples, the cases that the search chooses,
+// and one random run for each seed. With `--json`, it prints a line as each seed ends.
+
+import { count } from '../../../lab/base/wording.ts';
+import { outcomeLine } from '../../../tools/campaign/json-lines.ts';
+import { type SeedOutcome, withFailedCase } from '../../../tools/campaign/outcome.ts';
+import { Tally } from '../../../tools/campaign/progress.ts';
+import type { RunRecord } from '../../../tools/campaign/record.ts';
+import type { PreparedCampaign } from '../../../tools/campaign/setup.ts';
+import { type CampaignOptions, seedResults } from '../../../tools/campaign/spec.ts';
+import { campaignStrategy, type SeedRunner } from '../../../tools/campaign/strategy.ts';
+import { summaryOf } from '../../../tools/campaign/summary.ts';
+import { print, printError } from '../../../tools/io/output.ts';
+import type { Job } from '../../../tools/jobs/job.ts';
+import type { Subject } from '../../../tools/run/check-test.ts';
+import { emptyPlan, planCases } from '../../../tools/search/plan.ts';
+import { CaseSearch } from '../../../tools/search/search.ts';
+import { runName } from '../../../tools/sweep/run-name.ts';
+import { type Shard, seedSetOf, seedsOfShard, shardName, wholeSweep } from '../../../tools/sweep/shard.ts';
+import { runSweep } from '../run-sweep.ts';
+import { createStopControl } from '../stop.ts';
+import type { CampaignFlags } from './flags.ts';
+import type { SeedsResult } from './report.ts';
+
+interface SeedSource extends Pick<PreparedCampaign, 'files' | 'record'> {
+  /** What other processes need to make the same runs as `runner`. */
+  readonly spec: CampaignOptions & Job['spec'];
+  readonly runner: SeedRunner;
+  /** The workload for which the search chooses cases. Without it, only the seeds run. */
+  readonly subject?: Subject;
+  /** How many coverage points the runs can reach, for the progress line. */
+  readonly coveragePoints?: number;
+}
+
+export async function runSeeds(
+  { spec, files, record, runner, subject, coveragePoints }: SeedSource,
+  flags: CampaignFlags,
+): Promise<SeedsResult> {
+  const { shard = wholeSweep, for: time, json } = flags;
+  const saved = shard.number === 1 ? (spec.saved ?? []).map(runName) : [];
+  const requested = [...new Set(flags.seeds)];
+  const seeds = seedsOfShard(requested, shard);
+  // A shard without seeds gets no cases either, because a merge would not notice if that shard were missing.
+  const of = time === undefined ? Math.min(shard.of, requested.length) : shard.of;
+  const plan = subject && shard.number <= of ? await planCases(subject, requested, spec.faults) : emptyPlan;
+  const search = new CaseSearch(plan, { ...shard, of });
+  const stop = createStopControl();
+  const randomSeeds = (): Iterable<string> => {
+    if (time === undefined) return seeds;
+    stop.stopAfter(time);
+    return endlessSeeds(shard);
+  };
+  const size = (): number => saved.length + search.size + seeds.length;
+  if (search.size > 0)
+    printError(
+      `${record.file}: ${announcement(search, saved.length, time === undefined ? seeds.length : undefined)}`,
+    );
+  const tally = new Tally(coveragePoints);
+  const caseOutcomes: SeedOutcome[] = [];
+  const casesOf = (runs: readonly string[]) => runs.flatMap((each) => search.caseOf(each) ?? []);
+  const {
+    outcomes: all,
+    wall,
+    ...missing
+  } = await runSweep(campaignStrategy(runner, search, randomSeeds, saved), {
+    ...flags,
+    jobs: {
+      ...seedResults,
+      remedy: (runs) => (casesOf(runs).length > 0 ? 'run the campaign again' : seedResults.remedy(runs)),
+      jobOf: (runs) => ({ spec, files: files.data, runs, cases: casesOf(runs) }),
+    },
+    stop,
+    size: time === undefined ? size : { time },
+    noun: subject === undefined ? 'seed' : 'run',
+    onOutcome: (outcome, done, elapsed) => {
+      if (outcome.case !== undefined) {
+        caseOutcomes.push(outcome);
+        return {
+          progress:
+            json !== true && `${done} of at most ${saved.length + search.size} runs before the random seeds`,
+        };
+      }
+      const line = withFailedCase(outcome, search.counted(caseOutcomes));
+      if (json === true) print(outcomeLine({ ...line, campaign: record.campaign }));
+      tally.add(line);
+      return { progress: json !== true && tally.text(elapsed) };
+    },
+  }).finally(stop.end);
+  const outcomes = all.filter((each) => each.case === undefined);
+  const problems = [...missing.problems];
+  const name = shardName(shard);
+  if (time === undefined && saved.length + seeds.length === 0)
+    problems.push(`${name} has no seeds, so nothing was tested: use at most ${requested.length} shards`);
+  const run: RunRecord = {
+    ...record,
+    ...(plan.bound && { search: plan.bound }),
+    ...(saved.length > 0 && { saved }),
+    ...(time === undefined && { requested: seedSetOf(requested) }),
+    shard,
+    finished: problems.length === 0 && outcomes.length > 0,
+  };
+  const summary = summaryOf({
+    outcomes,
+    cases: search.counted(caseOutcomes),
+    run,
+    problems: problems.map((message) => ({ subject: name, message })),
+  });
+  return { summary, wall, isTerminated: stop.received() === 'SIGTERM' };
+}
+
+/** Says how many runs the campaign will make. @param seeds undefined with `--for`, which has no fixed number */
+function announcement({ size, budget }: CaseSearch, saved: number, seeds: number | undefined): string {
+  const parts = [
+    ...(saved > 0 ? [count(saved, 'saved counterexample')] : []),
+    `${size - budget} with chosen faults`,
+    ...(budget > 0 ? [`${budget} for near misses`] : []),
+    ...(seeds === undefined ? [] : [count(seeds, 'random seed')]),
+  ];
+  const text = `up to ${count(saved + size + (seeds ?? 0), 'run')} (${parts.join('; ')})`;
+  return seeds === undefined ? `${text}, then random seeds` : text;
+}
+
+function* endlessSeeds({ number, of }: Shard): Generator<string> {
+  for (let seed = number; ; seed += of) yield String(seed);
+}

@@ -1,0 +1,66 @@
+// The report of `swarmlab run` for a single run that has failed.
+
+import process from 'node:process';
+import { groupsOf } from '../../../lab/base/groups.ts';
+import { count } from '../../../lab/base/wording.ts';
+import { causeOfFailure, diagnose } from '../../../tools/fixes/diagnose.ts';
+import { causeKey, failureEntry } from '../../../tools/report/failure-entry.ts';
+import { namedTogether } from '../../../tools/report/property-names.ts';
+import { atMost, type Entry, numbered, row, verdictTags } from '../../../tools/report/report.ts';
+import { reportText } from '../../../tools/report/text.ts';
+import type { CheckedRun } from '../../../tools/run/check-test.ts';
+import { textOptionsOf } from '../text-options.ts';
+import type { RunFlags } from './flags.ts';
+import type { RunRequest } from './program.ts';
+import type { Runnable } from './programs.ts';
+
+const maxProperties = 3;
+
+/** Returns undefined if there is nothing to add to what the run has printed. */
+export async function failureReport(
+  { file, program }: RunRequest,
+  checked: CheckedRun,
+  { verbose }: RunFlags,
+): Promise<string | undefined> {
+  const { broken, run } = checked;
+  if (broken === undefined) return undefined;
+  const causes = await causesOf(program, checked);
+  const headline = `${file}, seed ${run.session.beginning.seed}: ${count(causes.length, 'cause')}`;
+  const report = {
+    verdict: verdictTags.violated,
+    headline,
+    entries: numbered(causes.map((cause) => [cause])),
+  };
+  const parts = causes.length === 0 ? [] : [reportText(report, textOptionsOf(process.stderr, { verbose }))];
+  // The events belong to the run and not to one cause. The code that explains them is slow to load.
+  if (verbose)
+    parts.push((await import('../../../tools/report/event-log.ts')).eventLog(run.session, broken.subject));
+  return parts.length === 0 ? undefined : parts.join('\n\n');
+}
+
+/** The entries omit what each property observed, which the run has printed, and the command line, which the user has. */
+async function causesOf(program: Runnable, checked: CheckedRun): Promise<readonly Entry[]> {
+  const { properties, faults } = checked.run.session;
+  const failures = [...properties.failures];
+  const own = checked.workloadFailure;
+  const isStuck = own?.location !== undefined && causeOfFailure(checked, own) !== undefined;
+  if (own !== undefined && (faults.hasInjected || isStuck)) failures.push(own);
+  const found = failures.flatMap((failure) => (failure.verdict === 'not tested' ? [] : { failure, checked }));
+  const entries: Entry[] = [];
+  for (const alike of groupsOf(found, causeKey)) {
+    const violated = alike.filter(({ failure }) => properties.failures.includes(failure));
+    const names = namedTogether(violated.map(({ failure }) => failure));
+    const text = atMost(
+      maxProperties,
+      names.map(({ name }) => name),
+    ).join('; ');
+    entries.push(
+      failureEntry(
+        await diagnose(program.test(), checked, alike[0].failure),
+        undefined,
+        row('property', text),
+      ),
+    );
+  }
+  return entries;
+}

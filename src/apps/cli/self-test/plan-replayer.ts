@@ -1,0 +1,62 @@
+// Repeats and shrinks runs whose faults are lines of their plans. These are the runs of the self-test, and those of
+// campaigns up to release 0.3.0.
+
+import { quoted } from '../../../lab/base/shell-words.ts';
+import type { Plan } from '../../../lab/session/plan/plan.ts';
+import type { MayContinue } from '../../../tools/campaign/counterexample.ts';
+import type { TestRecord } from '../../../tools/campaign/record.ts';
+import { reportOf } from '../../../tools/campaign/report/plan-text.ts';
+import type { SeedFailure } from '../../../tools/campaign/report/report.ts';
+import { checkTest } from '../../../tools/run/check-test.ts';
+import { noFaults } from '../../../tools/run/fault-counts.ts';
+import { planWorkload } from '../../../tools/run/plan-workload.ts';
+import { runAndCheck } from '../../../tools/self-test/run-plan.ts';
+import { selfTestName } from '../../../tools/self-test/self-test.ts';
+import { shrink } from '../../../tools/self-test/shrink.ts';
+import type { Replayer } from '../campaign/counterexamples.ts';
+import { linkToPlan } from '../links.ts';
+
+/** @param test undefined for the results of a release before 0.4.0 */
+export function planReplayer(test: TestRecord | undefined): Replayer {
+  const flags = test?.properties.flatMap((text) => ['--property', text]);
+  return {
+    command: ({ seed }) =>
+      flags && ['swarmlab', 'self-test', '--seeds', seed, ...flags].map(quoted).join(' '),
+    run: ({ outcome: { plan }, failure }) => {
+      const invariants = failure.invariant !== undefined;
+      return (
+        plan &&
+        ((options) =>
+          checkTest({ workload: planWorkload(plan), seed: plan.seed }, { ...options, invariants }))
+      );
+    },
+    link: async (address, { plan }) => plan && (await linkToPlan(address, plan)),
+    shrink: async (found, mayContinue) => {
+      const { outcome, failure } = found;
+      if (outcome.plan === undefined) return found;
+      const plan = await smallestPlan(outcome.plan, found, mayContinue);
+      const text = await reportOf(plan, failure, 'swarmlab run');
+      return { ...found, outcome: { ...outcome, plan }, log: () => text };
+    },
+  };
+}
+
+async function smallestPlan(
+  plan: Plan,
+  { outcome, failure }: SeedFailure,
+  mayContinue: MayContinue,
+): Promise<Plan> {
+  // Two kinds of plan stay whole. If a property was not tested, the reader looks for a misspelled name in the setup,
+  // which shrinking would remove. A step of a round trip also fails without the steps before it, but then shows no bug.
+  if (failure.verdict === 'not tested') return plan;
+  if (failure.property === 'lab expect' && selfTestName(plan) !== undefined) return plan;
+  let events = 0;
+  const runAndCount: typeof runAndCheck = async (smaller, limit) => {
+    const result = await runAndCheck(smaller, limit);
+    events += result.events;
+    return result;
+  };
+  const { time, digest, events: total, faults = noFaults } = outcome;
+  const original = { time, digest, events: total, faults, marks: [], plan, broken: failure };
+  return (await shrink(original, runAndCount, () => mayContinue(events))).plan;
+}

@@ -1,0 +1,39 @@
+// The caveats of a report. The short level shows the most important caveats and counts all. The full level lists all.
+
+import { caveatCount, caveatHeadings, caveatTexts } from '../sweep/caveat-text.ts';
+import type { Caveat } from '../sweep/caveats.ts';
+import { atMost, listed, listRows, type Row, type Section } from './report.ts';
+import { sectionLines } from './text.ts';
+
+const maxOfKind = 3;
+
+/** Returns the conditions of a result. For a result without a failure, it adds what was assumed or left out. */
+export function caveatRows(caveats: readonly Caveat[], hasFailed: boolean): readonly Row[] {
+  const conditions = listRows('only if', caveatTexts(caveats, 'condition'));
+  if (hasFailed) return conditions;
+  const aboutProperties = caveats.filter(({ properties }) => properties !== undefined);
+  return [
+    ...conditions,
+    ...listRows('assumed', atMost(maxOfKind, caveatTexts(aboutProperties, 'guess'))),
+    ...listRows('not tested', atMost(maxOfKind, caveatTexts(caveats, 'not tested'))),
+    ...listRows('not simulated', atMost(maxOfKind, caveatTexts(caveats, 'not simulated'))),
+  ];
+}
+
+/**
+ * @param tried what was tried, as a sentence without its full stop
+ * @param more the flags that show more
+ */
+export function footerOf(tried: string, caveats: readonly Caveat[], more: string): readonly string[] {
+  const sentences = [tried].concat(caveatCount(caveats) ?? []);
+  return [`${sentences.join('. ')}.`, `More: ${more}`];
+}
+
+export function caveatSections(caveats: readonly Caveat[] | undefined): readonly Section[] {
+  return Object.entries(caveatHeadings).map(([kind, heading]) => listed(heading, caveatTexts(caveats, kind)));
+}
+
+/** Lists all caveats as text, for a command or test that prints no report. */
+export function caveatLines(caveats: readonly Caveat[]): readonly string[] {
+  return caveatSections(caveats).flatMap((section) => sectionLines(section));
+}

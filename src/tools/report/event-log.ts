@@ -1,0 +1,48 @@
+// The last events of a failed run and their explanation, as preformatted text.
+
+import { noColour } from '../../lab/base/screen.ts';
+import { formatTime } from '../../lab/base/time.ts';
+import { explain } from '../../lab/explain/explain.ts';
+import { explanationText } from '../../lab/explain/text.ts';
+import { storyText } from '../../lab/observe/story/story-text.ts';
+import type { Session } from '../../lab/session/session.ts';
+import type { SwarmWorld } from '../../simulation/cluster/types.ts';
+
+const maxEvents = 12;
+
+/**
+ * @param subject the service or node to explain
+ * @param beforeRepair the world before the faults were repaired, in which the subject is then explained
+ */
+export function eventLog(session: Session, subject: string | undefined, beforeRepair?: SwarmWorld): string {
+  const story = session.story.slice(-maxEvents).map((line) => storyText(line, noColour));
+  const why = subject && explained(beforeRepair ?? session.swarm.world, subject);
+  const when = beforeRepair === undefined ? '' : `, before the repair at ${formatTime(beforeRepair.now)}`;
+  return [
+    section('The last events', story.join('\n')),
+    ...(why ? [section(`\`lab explain ${subject}\` says${when}`, why)] : []),
+  ].join('\n\n');
+}
+
+export function section(heading: string, text: string): string {
+  return `${heading}:\n\n${indented(text)}`;
+}
+
+function explained(world: SwarmWorld, subject: string): string | undefined {
+  try {
+    return explanationText(explain(world, subject));
+  } catch (error) {
+    // A world that violated an invariant cannot be replayed to its end, and an unknown subject has no
+    // explanation.
+    if (error instanceof Error) return undefined;
+    throw error;
+  }
+}
+
+function indented(text: string): string {
+  return text
+    .trimEnd()
+    .split('\n')
+    .map((line) => (line === '' ? '' : `    ${line}`))
+    .join('\n');
+}

@@ -1,0 +1,172 @@
+// Builds the report entry for a failed run: what failed, under which faults, why, and how to fix and repeat it.
+
+import { formatTime } from '../../lab/base/time.ts';
+import { listOf } from '../../lab/base/wording.ts';
+import { english } from '../../lab/explain/catalogue/english.ts';
+import { msg, render } from '../../lab/explain/catalogue/message.ts';
+import { causeText } from '../../lab/explain/cause-text.ts';
+import type { Cause } from '../../lab/observe/cause/cause.ts';
+import { isBlocked } from '../../lab/observe/cause/cause-of.ts';
+import type { PropertyFailure } from '../../lab/properties/failure.ts';
+import { requestFaultText, requestText } from '../../lab/session/faults/request-place.ts';
+import { type FaultSchedule, type ScheduledFault, timeText } from '../../lab/session/faults/schedule.ts';
+import { faultKindRecords } from '../../simulation/faults/kinds.ts';
+import { taskStateName } from '../../simulation/model/state.ts';
+import { taskName } from '../../simulation/model/task-name.ts';
+import { causeOfFailure, type RunFailure } from '../fixes/diagnose.ts';
+import { type CheckedRun, workloadSucceeds } from '../run/check-test.ts';
+import type { CommandError } from '../run/workload.ts';
+import { shortReplay } from './repeat.ts';
+import { atMost, codeRow, type Entry, lastOf, listRows, type Row, row } from './report.ts';
+
+/** Each text consists of whole sentences. */
+interface Diagnosis {
+  readonly title: string;
+  readonly why?: string;
+  /** Equal for failures with the same cause. Default: the title. */
+  readonly key?: string;
+}
+
+const maxFaults = 4;
+/** How many of a client's last requests, and of a program's last lines of output, an entry shows. */
+const maxClientLines = 5;
+
+/**
+ * @param repeat the command or the option that repeats the run
+ * @param observed the rows that say what failed
+ */
+export function failureEntry(
+  found: RunFailure,
+  repeat: string | undefined,
+  observed: readonly Row[] = propertyRows(found.failure, found.checked),
+): Entry {
+  const { checked } = found;
+  const diagnosis = diagnosisOf(found);
+  const ending = [...codeRow('timeline', found.page), ...codeRow('repeat', repeat && shortReplay(repeat))];
+  const circumstances =
+    checked === undefined ? [] : [...faultRowsOf(checked, found.failure), ...clientRows(checked)];
+  return {
+    title: diagnosis.title,
+    rows: [...observed, ...circumstances, ...causeRows(found, diagnosis), ...ending],
+    shorter: [[...observed, ...ending], []],
+  };
+}
+
+/** Returns a key that is equal for failures that the same change would fix. */
+export function causeKey(found: RunFailure): string {
+  const { key, title } = diagnosisOf(found);
+  return found.culprit?.location ?? key ?? title;
+}
+
+export function propertyRows(failure: PropertyFailure, checked?: CheckedRun): readonly Row[] {
+  const { condition } =
+    checked?.run.session.properties.results.find(({ text }) => text === failure.property) ?? {};
+  // The title already says how many containers run, so the row omits that.
+  if (condition?.kind === 'running' && !failure.never && checked?.causes.of(failure)?.kind === 'shortfall')
+    return row('property', `${failure.property}: violated at ${formatTime(failure.at)}`);
+  if (failure.property === workloadSucceeds) return listRows('error', failure.found.split('\n'));
+  return listRows('property', failureLine(failure).split('\n'));
+}
+
+/** Such as `web.running >= 3: violated at 00:11.172: 2 of web run`. */
+export function failureLine({ property, invariant, verdict, at, found }: PropertyFailure): string {
+  const name = invariant === undefined ? property : `${property} (${invariant})`;
+  const result = verdict === 'not tested' ? verdict : `violated at ${formatTime(at)}`;
+  return `${name}: ${result}: ${found}`;
+}
+
+function diagnosisOf({ failure, checked }: RunFailure): Diagnosis {
+  const { property, verdict, location, ownMachine } = failure;
+  if (verdict === 'not tested') return { title: `"${property}" was not tested.` };
+  const title = location === undefined ? `"${property}" does not hold.` : `${location} fails.`;
+  if (ownMachine !== undefined)
+    return { title, why: `Its commands go to ${ownMachine}, which the fault made unreachable.` };
+  const cause = checked && causeOfFailure(checked, failure);
+  if (checked === undefined || cause === undefined) return { title };
+  if (cause.kind === 'unknown') return { title, why: unknownText(cause.service.spec.name, checked, failure) };
+  const { line, details } = causeText(cause);
+  if (location !== undefined) return { title, why: render(msg('sentences', [line, ...details]), english) };
+  return { title: render(line, english), why: render(msg('sentences', details), english), key: keyOf(cause) };
+}
+
+function keyOf(cause: Cause): string {
+  if (cause.kind === 'no quorum') return `no quorum ${cause.locked.length > 0}`;
+  const obstacle = cause.kind === 'shortfall' && isBlocked(cause) ? cause.obstacle.kind : '';
+  return `${cause.service.spec.name} ${cause.kind === 'replaced' ? 'shortfall' : cause.kind} ${obstacle}`;
+}
+
+/** Says that the cause is not known, with the last changes of the service's tasks. */
+function unknownText(service: string, { run }: CheckedRun, failure: PropertyFailure): string {
+  const state = run.session.swarm.state();
+  const tasks = state?.tasksOfService(state.findByName('service', service)?.id ?? '') ?? [];
+  const changes = tasks
+    .filter(({ meta }) => meta.updatedAt <= failure.at)
+    .toSorted((a, b) => a.meta.updatedAt - b.meta.updatedAt)
+    .slice(-2)
+    .map(
+      (task) =>
+        `${taskName(task)} is ${taskStateName(task.status.state)} since ${formatTime(task.meta.updatedAt)}`,
+    );
+  return `The tasks of ${service} show no cause.${changes.length > 0 ? ` Their last changes: ${changes.join('; ')}.` : ''}`;
+}
+
+function causeRows({ failure, checked, culprit, fix }: RunFailure, { why }: Diagnosis): readonly Row[] {
+  if (culprit !== undefined)
+    return [
+      ...commandRows('cause', 'this command failed under the fault, and the script went on', culprit),
+      ...row('fix', 'Check its exit status, and retry it until it succeeds.'),
+    ];
+  const suspect = checked?.failed.find(({ words }) => words[0] !== 'lab');
+  const rows = [...row('why', why), ...row('fix', fix)];
+  if (suspect === undefined || failure.location !== undefined) return rows;
+  return [...rows, ...commandRows('note', 'this command failed too, which may be related', suspect)];
+}
+
+function commandRows(label: string, text: string, { location, line, message }: CommandError): readonly Row[] {
+  const heading = location === undefined ? `${text}:` : `${location}: ${text}:`;
+  return [...codeRow(label, line, heading), ...row('', message)];
+}
+
+function faultRowsOf(
+  { run: { session }, faults, causes }: CheckedRun,
+  failure: PropertyFailure,
+): readonly Row[] {
+  const scheduled = faultRows(session.faults.schedule, causes.firstLeader);
+  if (scheduled.length > 0 || failure.verdict === 'not tested') return scheduled;
+  if (faults.total === 0) return row('fault', 'none was injected');
+  // A workload that injects its own faults has no schedule.
+  const own = session.story.filter(({ kind, at }) => kind === 'fault' && at <= failure.at);
+  return listRows(
+    'fault',
+    lastOf(
+      maxFaults,
+      own.map(({ at, text }) => `${text} at ${formatTime(at)}`),
+    ),
+  );
+}
+
+/** @param leader the manager that led at the first fault */
+export function faultRows({ faults, requestFaults = [] }: FaultSchedule, leader?: string): readonly Row[] {
+  const texts = [
+    ...faults.map((fault, i) => faultText(fault, i === 0 ? leader : undefined)),
+    ...requestFaults.map(requestFaultText),
+  ];
+  return listRows('fault', atMost(maxFaults, texts));
+}
+
+function faultText(fault: ScheduledFault, leader: string | undefined): string {
+  const { kind, targets, service, request, duration } = fault;
+  const names = targets.map((name) => (name === leader ? `${name} (the leader)` : name));
+  const parts = [faultKindRecords[kind].text(listOf(names), service)];
+  if (kind === 'cut') parts.push('from the network');
+  if (request !== undefined) parts.push(`${request.when} ${requestText(request)}`);
+  if (duration !== undefined) parts.push(`for ${timeText(duration)}`);
+  return parts.join(' ');
+}
+
+function clientRows({ run: { requests = [], output = [] } }: CheckedRun): readonly Row[] {
+  return [
+    ...listRows('requests', lastOf(maxClientLines, requests)),
+    ...listRows('output', lastOf(maxClientLines, output)),
+  ];
+}

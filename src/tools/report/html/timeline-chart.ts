@@ -1,0 +1,400 @@
+// Draws the timeline of a counterexample: a lane each for faults, the leader, replicas and requests, on one time
+// axis. Positions are percentages, so the chart fits any width without a script, and its text keeps its size.
+
+import { formatTime } from '../../../lab/base/time.ts';
+import { tickStep } from '../../../lab/base/time-axis.ts';
+import { count, listOf } from '../../../lab/base/wording.ts';
+import type { FailedVerdict } from '../../../lab/properties/failure.ts';
+import type { PropertyResult } from '../../../lab/properties/result.ts';
+import { endOf, type ScheduledFault } from '../../../lab/session/faults/schedule.ts';
+import { lasts } from '../../../simulation/faults/inject.ts';
+import { faultKindRecords } from '../../../simulation/faults/kinds.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import { rounded } from '../../sweep/evidence-text.ts';
+import { type Content, type Html, html, percent } from './html.ts';
+import { folded, legend, note, notMeasured, preformatted, swatch } from './page.ts';
+import {
+  type Leader,
+  type Replicas,
+  type RequestCounts,
+  requestPeriod,
+  type TimedValue,
+  type Timeline,
+  type TimelineEvent,
+} from './timeline.ts';
+
+export interface Violation {
+  readonly verdict: FailedVerdict;
+  /** Microseconds. */
+  readonly at: number;
+  /** Absent if an assertion, an invariant or the workload has failed. */
+  readonly property: PropertyResult | undefined;
+}
+
+interface Span<T> {
+  readonly from: number;
+  readonly to: number;
+  readonly value: T;
+}
+
+/** The part of the run that is drawn. The axis goes on to the next tick. */
+interface Axis {
+  readonly from: number;
+  readonly to: number;
+  /** The first fault. The summaries of the lanes count from here, because a service may just have started. */
+  readonly first: number;
+  readonly step: number;
+  readonly range: number;
+}
+
+interface Lane {
+  readonly label: string;
+  /** What the lane shows, in a few words. Screen readers get it instead of the content, unless it is empty. */
+  readonly summary: string;
+  readonly content: Content;
+}
+
+/** Of faults, of services and of request targets. */
+const maxLanes = 8;
+/** Changes that are closer than this share of the axis are merged. */
+const resolution = 1 / 200;
+const maxEvents = 30;
+
+export function timelineChart(timeline: Timeline, violation: Violation): Html {
+  const axis = axisOf(timeline, violation);
+  const events = timeline.events.filter(({ at }) => at >= axis.first && at <= axis.to);
+  const leaders = spansOf(timeline.leaders, axis);
+  const services = servicesOf(timeline, violation.property?.service, axis);
+  const requests = requestLanes(timeline, axis);
+  const lanes = [
+    ...faultLanes(timeline.faults, axis),
+    ...(events.length > 0 ? [eventLane(events, axis)] : []),
+    leaderLane(leaders, axis),
+    ...services.slice(0, maxLanes).map(([name, spans]) => replicaLane(name, spans, axis)),
+    ...requests.slice(0, maxLanes),
+    ...outageLane(violation, axis),
+  ];
+  const at = shareOf(violation.at, axis);
+  const ticks = Array.from({ length: axis.range / axis.step + 1 }, (_, i) => {
+    const time = axis.from + i * axis.step;
+    return html`<span class="tick${i % 2 === 1 && ' minor'}" style="left:${percent(shareOf(time, axis))}">${formatTime(time).slice(0, -4)}</span>`;
+  });
+  const omitted = [
+    ...services.slice(maxLanes).map(([name]) => `the replicas of ${name}`),
+    ...requests.slice(maxLanes).map(({ label }) => `the ${label}`),
+  ];
+  return html`<figure class="timeline" style="--at:${percent(at)};--step:${percent(axis.step / axis.range)};--end:${percent(shareOf(axis.to, axis))}">
+      <div class="lane axis"><p></p><div class="track"><span class="moment${at < 0.5 && ' early'}">${violation.verdict} at ${formatTime(violation.at)}</span></div></div>
+      ${lanes.map(({ label, summary, content }) => html`<div class="lane"><p>${label} <small>${summary}</small></p><div class="track" aria-hidden="${String(summary !== '')}">${content}</div></div>`)}
+      <div class="lane axis" aria-hidden="true"><p></p><div class="track">${ticks}</div></div>
+    </figure>
+    ${legendOf(timeline, events, services)}
+    ${omitted.length > 0 && note(`Not drawn: ${listOf(omitted)}.`)}
+    <div class="screen-only">${folded('The timeline as text', preformatted(eventLines(timeline.faults, events, leaders, services.slice(0, maxLanes), axis).join('\n')))}</div>`;
+}
+
+/** From shortly before the first fault to shortly after the violation, if the run went on. */
+function axisOf({ start, end, faults, events }: Timeline, { at, property }: Violation): Axis {
+  const causes = [
+    ...faults.map((fault) => fault.start),
+    ...events
+      .filter(({ kind }) => kind === 'fault')
+      .slice(0, 1)
+      .map((event) => event.at),
+  ].filter((time) => time <= at);
+  const first = causes.length === 0 ? start : Math.min(...causes, property?.outages.at(-1)?.from ?? at);
+  const margin = Math.max(2 * second, (at - first) / 20);
+  const [earliest, to] = [Math.max(start, first - margin), Math.max(at, Math.min(end, at + margin))];
+  const step = tickStep(to - earliest, 9);
+  const from = Math.floor(earliest / step) * step;
+  return { from, to, first, step, range: Math.max(1, Math.ceil((to - from) / step)) * step };
+}
+
+function shareOf(time: number, { from, range }: Axis): number {
+  return Math.max(0, time - from) / range;
+}
+
+function bar(
+  kind: string,
+  { from, to }: Omit<Span<unknown>, 'value'>,
+  axis: Axis,
+  text = '',
+  style = '',
+): Html {
+  const [left, right] = [shareOf(from, axis), shareOf(Math.min(to, axis.to), axis)];
+  const label = text !== '' && html`<span${text.length > 5 && html` class="long"`}>${text}</span>`;
+  return html`<div class="bar ${kind}" style="left:${percent(left)};width:${percent(right - left)}${style}">${label}</div>`;
+}
+
+/** A value that lasts no time is kept: it may be the one that violates a property. */
+function spansOf<T>(steps: readonly TimedValue<T>[], axis: Axis): readonly Span<T>[] {
+  return steps
+    .map(({ at, value }, i) => ({
+      from: Math.max(at, axis.from),
+      to: Math.min(steps[i + 1]?.at ?? axis.to, axis.to),
+      value,
+    }))
+    .filter(({ from, to }) => from <= to);
+}
+
+/** Merges spans that are too short to see. The worst value stays, so that no trouble is hidden. */
+function merged<T>(spans: readonly Span<T>[], axis: Axis, badness: (value: T) => number): readonly Span<T>[] {
+  const isShort = ({ from, to }: Span<T>) => to - from < axis.range * resolution;
+  const result: Span<T>[] = [];
+  for (const span of spans) {
+    const last = result.at(-1);
+    if (last === undefined || !isShort(last) || !isShort(span)) result.push(span);
+    else
+      result[result.length - 1] = {
+        ...(badness(span.value) > badness(last.value) ? span : last),
+        from: last.from,
+        to: span.to,
+      };
+  }
+  return result;
+}
+
+function sinceFirstFault<T>(spans: readonly Span<T>[], axis: Axis): readonly Span<T>[] {
+  return spans
+    .filter(({ to }) => to >= axis.first)
+    .map((span) => ({ ...span, from: Math.max(span.from, axis.first) }));
+}
+
+function totalTime(spans: readonly Span<unknown>[]): number {
+  return spans.reduce((total, { from, to }) => total + to - from, 0);
+}
+
+function faultLabel({ kind, targets, service }: ScheduledFault): string {
+  return faultKindRecords[kind].text(listOf(targets), service);
+}
+
+function isInstant({ kind, duration }: ScheduledFault): boolean {
+  return !lasts(kind) || duration === 0;
+}
+
+function faultLanes(all: readonly ScheduledFault[], axis: Axis): readonly Lane[] {
+  const faults = all.filter(({ start }) => start <= axis.to);
+  const draw = (fault: ScheduledFault): Html => {
+    if (isInstant(fault)) return mark('fault', fault.start, axis);
+    const to = fault.duration === undefined ? axis.to : endOf(fault);
+    return bar('fault', { from: fault.start, to }, axis, `${marks.fault} ${fault.kind}`);
+  };
+  const length = (fault: ScheduledFault): string => {
+    if (isInstant(fault)) return '';
+    return fault.duration === undefined || endOf(fault) >= axis.to
+      ? ' to the end'
+      : ` for ${rounded(fault.duration)}`;
+  };
+  const own = faults.length > maxLanes ? faults.slice(1 - maxLanes) : faults;
+  const earlier = faults.slice(0, faults.length - own.length);
+  return [
+    ...(earlier.length > 0
+      ? [
+          {
+            label: count(earlier.length, 'earlier fault'),
+            summary: `from ${formatTime(earlier[0]?.start ?? 0).slice(0, -2)}`,
+            content: earlier.slice(-1 / resolution).map(draw),
+          },
+        ]
+      : []),
+    ...own.map((fault) => ({
+      label: faultLabel(fault),
+      summary: `${isInstant(fault) ? 'at' : 'from'} ${formatTime(fault.start).slice(0, -2)}${length(fault)}`,
+      content: draw(fault),
+    })),
+  ];
+}
+
+const marks: Readonly<Record<TimelineEvent['kind'], string>> = { fault: '✕', repair: '○', command: '▾' };
+
+function mark(kind: TimelineEvent['kind'], at: number, axis: Axis): Html {
+  return html`<span class="mark ${kind}-mark" style="left:${percent(shareOf(at, axis))}">${marks[kind]}</span>`;
+}
+
+function eventLane(events: readonly TimelineEvent[], axis: Axis): Lane {
+  const apart = new Map(
+    events.map((each) => [`${each.kind} ${Math.floor(shareOf(each.at, axis) / resolution)}`, each]),
+  );
+  const summary = Object.keys(marks).flatMap((kind) => {
+    const { length } = events.filter((each) => each.kind === kind);
+    return length > 0 ? count(length, kind) : [];
+  });
+  return {
+    label: 'other events',
+    summary: summary.join(', '),
+    content: Array.from(apart.values(), ({ kind, at }) => mark(kind, at, axis)),
+  };
+}
+
+function leaderText(leader: Leader): string {
+  if (leader === undefined) return 'no leader';
+  return leader.hasQuorum ? leader.machine : `${leader.machine}, without a quorum`;
+}
+
+function leaderLane(spans: readonly Span<Leader>[], axis: Axis): Lane {
+  const isMissing = (leader: Leader) => leader?.hasQuorum !== true;
+  const missing = sinceFirstFault(spans, axis).filter(({ value }) => isMissing(value));
+  const machines = [...new Set(spans.flatMap(({ value }) => value?.machine ?? []))];
+  return {
+    label: 'leader',
+    summary: missing.length > 0 ? `none with a quorum for ${rounded(totalTime(missing))}` : listOf(machines),
+    content: merged(spans, axis, (leader) => Number(isMissing(leader))).map((span) =>
+      bar(isMissing(span.value) ? 'trouble' : 'steady', span, axis, leaderText(span.value)),
+    ),
+  };
+}
+
+type ServiceSpans = readonly [service: string, spans: readonly Span<Replicas>[]];
+
+/** 0 if the desired number runs, below 1 if more do, and from 1 to 2 if some are missing. */
+function deviation({ running, desired }: Replicas): number {
+  if (running === desired) return 0;
+  return running < desired ? 2 - running / desired : 1 - (desired + 1) / (running + 1);
+}
+
+function worstOf(spans: readonly Span<Replicas>[]): Replicas {
+  return spans.reduce(
+    (worst, { value }) => (deviation(value) > deviation(worst) ? value : worst),
+    spans.at(-1)?.value ?? { running: 0, desired: 0 },
+  );
+}
+
+/** The service of the property comes first, then those that lost the most. */
+function servicesOf({ replicas }: Timeline, first: string | undefined, axis: Axis): readonly ServiceSpans[] {
+  const rank = ([name, spans]: ServiceSpans) =>
+    name === first ? 3 : deviation(worstOf(sinceFirstFault(spans, axis)));
+  return Array.from(replicas, ([name, steps]): ServiceSpans => [name, spansOf(steps, axis)])
+    .filter(([, spans]) => spans.some(({ value }) => value.desired + value.running > 0))
+    .sort((one, other) => rank(other) - rank(one));
+}
+
+function replicaLane(service: string, spans: readonly Span<Replicas>[], axis: Axis): Lane {
+  const worst = worstOf(sinceFirstFault(spans, axis));
+  const draw = (span: Span<Replicas>): Html => {
+    const { running, desired } = span.value;
+    const text = `${running}/${desired}`;
+    if (running >= desired) return bar(running > desired ? 'steady surplus' : 'steady', span, axis, text);
+    return bar('trouble level', span, axis, text, `;--level:${percent(running / desired)}`);
+  };
+  const direction = worst.running < worst.desired ? 'down' : 'up';
+  return {
+    label: `replicas of ${service}`,
+    summary:
+      deviation(worst) === 0
+        ? 'always as desired'
+        : `${direction} to ${worst.running} of ${worst.desired} running`,
+    content: merged(spans, axis, deviation).map(draw),
+  };
+}
+
+/** Those with the most failures come first. */
+function requestLanes({ requests }: Timeline, axis: Axis): readonly Lane[] {
+  const lanes = [...requests].flatMap(([target, counts]) => {
+    const spans = requestSpans(counts, axis);
+    const total = (key: keyof RequestCounts) => spans.reduce((sum, { value }) => sum + value[key], 0);
+    const [sent, failed] = [total('sent'), total('failed')];
+    const content = spans.map(({ value, ...span }) =>
+      value.failed === 0
+        ? bar('served', span, axis)
+        : bar('lost', span, axis, '', `;--share:${(value.failed / value.sent).toFixed(2)}`),
+    );
+    return sent === 0
+      ? []
+      : { label: `requests to ${target}`, summary: `${failed} of ${sent} failed`, content, failed };
+  });
+  if (lanes.length > 0) return lanes.sort((one, other) => other.failed - one.failed);
+  return [{ label: 'requests', summary: '', content: notMeasured('no requests were sent') }];
+}
+
+/** Conditions send requests every second, so a column reaches to the next one. A longer pause stays empty. */
+function requestSpans(
+  counts: ReadonlyMap<number, RequestCounts>,
+  axis: Axis,
+): readonly Span<RequestCounts>[] {
+  const width = Math.max(requestPeriod, axis.range * resolution);
+  const spans: Span<RequestCounts>[] = [];
+  for (const [from, value] of [...counts].sort(([one], [other]) => one - other)) {
+    if (from < axis.from || from > axis.to) continue;
+    const last = spans.pop();
+    const next = { from, to: from + width, value };
+    if (last === undefined) spans.push(next);
+    else if (from > last.to + second) spans.push(last, next);
+    else if (from - last.from >= width && last.value.failed + value.failed > 0)
+      spans.push({ ...last, to: from }, next);
+    else
+      spans.push({
+        ...next,
+        from: last.from,
+        value: { sent: last.value.sent + value.sent, failed: last.value.failed + value.failed },
+      });
+  }
+  return spans;
+}
+
+function outageLane({ at, property }: Violation, axis: Axis): readonly Lane[] {
+  const spans = (property?.outages ?? [])
+    .map(({ from, to = at }) => ({ from, to, value: undefined }))
+    .filter(({ from, to }) => to >= axis.from && from <= Math.min(to, axis.to));
+  if (property === undefined || spans.length === 0) return [];
+  const length = ({ from, to }: Span<unknown>) => (to > from ? rounded(to - from) : '');
+  return [
+    {
+      label: 'outages of the property',
+      summary: property.within === 0 ? 'none is allowed' : `each may last ${rounded(property.within)}`,
+      content: spans.map((span) => bar('trouble', span, axis, length(span))),
+    },
+  ];
+}
+
+function legendOf(
+  { requests }: Timeline,
+  events: readonly TimelineEvent[],
+  services: readonly ServiceSpans[],
+): Html {
+  const hasSurplus = services.some(([, spans]) => spans.some(({ value }) => value.running > value.desired));
+  const kinds = new Set(events.map(({ kind }) => kind));
+  return legend([
+    [swatch('steady'), 'as desired'],
+    [swatch('trouble'), 'outage, or replicas missing (running/desired)'],
+    ...(hasSurplus ? [[swatch('steady surplus'), 'more replicas than desired'] as const] : []),
+    ...(requests.size === 0
+      ? []
+      : ([
+          [swatch('served'), 'requests succeed; in a gap, none was sent'],
+          [swatch('lost'), 'requests fail; the height is their share'],
+        ] as const)),
+    ...Array.from(kinds, (kind) => [swatch('', marks[kind]), kind] as const),
+  ]);
+}
+
+/** The last changes, as a story. */
+function eventLines(
+  faults: readonly ScheduledFault[],
+  events: readonly TimelineEvent[],
+  leaders: readonly Span<Leader>[],
+  services: readonly ServiceSpans[],
+  axis: Axis,
+): readonly string[] {
+  const all = [
+    ...faults.flatMap((fault) => [
+      { at: fault.start, text: faultLabel(fault) },
+      ...(fault.duration === undefined
+        ? []
+        : [{ at: endOf(fault), text: `end of the ${faultLabel(fault)}` }]),
+    ]),
+    ...events,
+    ...leaders.map(({ from: at, value }) => ({ at, text: `${value ? 'leader: ' : ''}${leaderText(value)}` })),
+    ...services.flatMap(([name, spans]) =>
+      spans.map(({ from: at, value }) => ({
+        at,
+        text: `${name}: ${value.running} of ${value.desired} running`,
+      })),
+    ),
+  ]
+    .filter(({ at }) => at <= axis.to)
+    .sort((one, other) => one.at - other.at);
+  return [
+    ...(all.length > maxEvents ? [`(${count(all.length - maxEvents, 'earlier line')} left out)`] : []),
+    ...all.slice(-maxEvents).map(({ at, text }) => `${formatTime(at)}  ${text}`),
+  ];
+}

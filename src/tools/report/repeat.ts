@@ -1,0 +1,21 @@
+// Shortens the `replay` of a result for a report. JSON, JUnit and shards keep the whole command.
+
+import { quoted, splitCommandLine } from '../../lab/base/shell-words.ts';
+
+/**
+ * Leaves out the default seed. Anything but a `swarmlab run` command stays as it is.
+ * @param onlyProperty a property that is known to fail without the others, which are then left out
+ */
+export function shortReplay(replay: string, onlyProperty?: string): string {
+  if (!replay.startsWith('swarmlab run ')) return replay;
+  const words = splitCommandLine(replay);
+  // The default seed of a plan is its own.
+  const isPlan = words[2]?.endsWith('.json') === true;
+  const hasProperty = onlyProperty !== undefined && words.includes(onlyProperty);
+  const isNeedless = (flag: string | undefined, value: string | undefined): boolean => {
+    if (flag === '--seed') return value === '1' && !isPlan;
+    return flag === '--property' && hasProperty && value !== onlyProperty;
+  };
+  const kept = words.filter((word, i) => !isNeedless(word, words[i + 1]) && !isNeedless(words[i - 1], word));
+  return kept.map(quoted).join(' ');
+}

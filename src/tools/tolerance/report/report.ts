@@ -1,0 +1,189 @@
+// Builds the report of a tolerance search for one file.
+
+import type { Group } from '../../../lab/base/groups.ts';
+import { count } from '../../../lab/base/wording.ts';
+import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import { caveatRows, footerOf } from '../../report/caveats.ts';
+import { failureEntry, faultRows } from '../../report/failure-entry.ts';
+import type { PlaygroundLink } from '../../report/playground-link.ts';
+import { namedTogether } from '../../report/property-names.ts';
+import { shortReplay } from '../../report/repeat.ts';
+import {
+  atMost,
+  codeRow,
+  type Entry,
+  listRows,
+  numbered,
+  onlyAt,
+  type Report,
+  type Row,
+  row,
+  type Tag,
+  verdictTags,
+} from '../../report/report.ts';
+import { underSchedule } from '../../report/rerun.ts';
+import { linkParagraphs, reportText, sectionLines, type TextOptions } from '../../report/text.ts';
+import { causeKinds } from '../../run/cause.ts';
+import type { Subject } from '../../run/check-test.ts';
+import { exportHint, playCommandLine } from '../../run/command-line.ts';
+import { caveatCount } from '../../sweep/caveat-text.ts';
+import { verdictOf } from '../answer.ts';
+import { type CauseGroup, causesOf } from '../cause-groups.ts';
+import type { Counterexample, FileTolerance, ToleranceReport } from '../result.ts';
+import { certaintyText, scopeText, toleratesText, unitOf } from '../text.ts';
+import { toleranceAddresses } from './addresses.ts';
+import type { DiagnosedRun } from './diagnosis.ts';
+import { comparison, conditionText, notesOf, recoveryText, toleranceSections } from './sections.ts';
+
+/** What the command knows besides the result of the search. */
+export interface SearchContext {
+  /** The value of `--require`. */
+  readonly required?: number | undefined;
+  /** Reasons why the search cannot pass, whatever it tolerates. */
+  readonly problems?: readonly string[];
+  /** The counterexamples that `diagnosed` has run again. */
+  readonly failures?: Pick<ReadonlyMap<Counterexample, DiagnosedRun>, 'get'>;
+  readonly links?: ReadonlyMap<Counterexample, PlaygroundLink>;
+  /** The workload of each file, with which HTML draws timelines. A merge has none. */
+  readonly subjects?: readonly Subject[];
+  /** Says how to see the full report, for a caller that has no `--verbose` flag. */
+  readonly more?: string;
+}
+
+const maxListed = 3;
+
+/** Renders the report of each file. Several files are followed by a table that compares them. */
+export function searchText(result: ToleranceReport, context: SearchContext, options: TextOptions): string {
+  const parts = fileReports(result, context).map((report) =>
+    [reportText(report, options), ...linkParagraphs(report)].join('\n'),
+  );
+  if (result.files.length > 1) parts.push(sectionLines(comparison(result.files)).join('\n'));
+  return parts.join('\n\n');
+}
+
+export function fileReports({ files }: ToleranceReport, context: SearchContext): readonly Report[] {
+  return files.map((file, i) => fileReport(file, context, context.subjects?.[i]));
+}
+
+function fileReport(file: FileTolerance, context: SearchContext, subject: Subject | undefined): Report {
+  const { search, caveats = [], complete, tolerates, properties, needsTypeScript } = file;
+  const addresses = toleranceAddresses(file);
+  const causes = causesOf(file);
+  const notes = notesOf(file);
+  const more = notes.length > 0 && complete ? `--verbose (${count(notes.length, 'note')})` : '--verbose';
+  const withRuns = properties.filter((each) => each.counterexamples.length > 0 || each.slowestRecovery);
+  return {
+    verdict: tagOf({ ...file, files: [file] }, context),
+    headline: `${file.file}: ${answerText(file)}`,
+    addresses,
+    entries: numbered(causes.map((cause) => causeEntries(cause, { ...context, file, subject }))),
+    notes: [
+      ...heldRows(file),
+      // A note may end with a command, so it is not wrapped.
+      ...(complete ? [] : codeRow('incomplete', atMost(maxListed, notes).join('\n'))),
+      ...listRows('note', addresses?.notes ?? []),
+      ...caveatRows(caveats, tolerates < 1 && causes.length > 0),
+    ],
+    footer: footerOf(scopeText(search).slice(0, -1), caveats, context.more ?? `${more}, --html FILE`),
+    facts: [
+      ...(context.required === undefined ? [] : [`Required: a tolerance of ${context.required}.`]),
+      scopeText(search),
+      ...(caveats.length === 0 ? [] : [`The answers have ${caveatCount(caveats)}.`]),
+      certaintyText(search),
+      ...(search.hasDefaultProperties
+        ? ['No property was given, so these are the default ones. Set others with --property.']
+        : []),
+    ],
+    sections: toleranceSections(file),
+    hints: row('', !needsTypeScript && exportHint(...withRuns.map((each) => each.file))),
+  };
+}
+
+/** Without `--require`, a complete search neither passes nor fails, so its tag is `RESULT`. */
+export function tagOf(result: ToleranceReport, { required, problems = [] }: SearchContext): Tag {
+  const verdict = verdictOf(result, required);
+  if (verdict === 'held' && problems.length > 0) return verdictTags['not tested'];
+  if (verdict !== 'held' || required !== undefined) return verdictTags[verdict];
+  return { text: 'RESULT', tone: result.tolerates > 0 ? 'good' : 'partial' };
+}
+
+function answerText(file: FileTolerance): string {
+  const smallest = Math.min(...file.minimalFailures.map(({ length }) => length));
+  if (smallest === 0) return 'it does not pass even without a fault';
+  if (smallest === 1) return `the failure of one ${unitOf(file.search)} can break it`;
+  return toleratesText(file, file.search);
+}
+
+interface EntryContext extends SearchContext {
+  readonly file: FileTolerance;
+  readonly subject: Subject | undefined;
+}
+
+/** Returns an entry for each group of sets. The short level shows only the first, which then lists the other groups. */
+function causeEntries([first, ...others]: Group<CauseGroup>, context: EntryContext): readonly Entry[] {
+  const similar = others.map((group) => `${setsText(group)}: ${propertyNames(group)}`);
+  return [
+    entryOf(first, onlyAt('short', listRows('likewise', atMost(maxListed, similar))), context),
+    ...others.map((group) => entryOf(group, [], context)),
+  ];
+}
+
+function entryOf(group: CauseGroup, similar: readonly Row[], context: EntryContext): Entry {
+  const { file, subject, failures, links } = context;
+  const [{ answer, example }] = group.breakages;
+  const { cause, causeKind, faults, replay, set, seed } = example;
+  const observed = [
+    ...row('property', propertyNames(group)),
+    ...row('fails with', set.length > 0 && [file.search.by ?? [], setsText(group)].flat().join(': ')),
+    ...similar,
+  ];
+  const found = failures?.get(example);
+  const isExplained = (found?.checked?.causes.of(found.failure)?.kind ?? 'unknown') !== 'unknown';
+  const entry: Entry = found
+    ? failureEntry(found, found.failsAlone ? shortReplay(replay, found.failure.property) : replay, [
+        ...observed,
+        ...row('observed', !isExplained && cause),
+      ])
+    : {
+        title: causeKind === undefined ? cause : causeKinds[causeKind],
+        rows: [
+          ...observed,
+          ...faultRows(parseSchedule('a counterexample', faults)),
+          ...row('why', causeKind && cause),
+          ...codeRow('repeat', shortReplay(replay)),
+        ],
+        shorter: [observed],
+      };
+  const link = links?.get(example);
+  return {
+    ...entry,
+    rows: [...entry.rows, ...onlyAt('full', codeRow('watch', playCommandLine(replay)))],
+    timeline: {
+      run: subject && underSchedule(subject, seed, faults),
+      isExpected: ({ property, at }) => property === answer.property && at === example.at,
+    },
+    link: link && {
+      ...link,
+      name: set.length === 0 ? 'The run without a fault' : `The failure of ${set.join(', ')}`,
+    },
+  };
+}
+
+function setsText({ sets, breakages: [{ example }] }: CauseGroup): string {
+  return atMost(maxListed, sets, () => 'others').join('; or ') + conditionText(example);
+}
+
+function propertyNames({ breakages }: CauseGroup): string {
+  const names = namedTogether(breakages.map(({ answer }) => answer)).map(({ name }) => name);
+  return atMost(maxListed, names).join('; ');
+}
+
+/** Lists the properties that no set of failures has broken. */
+function heldRows({ properties }: FileTolerance): readonly Row[] {
+  const held = properties.filter(({ complete, counterexamples }) => complete && counterexamples.length === 0);
+  const texts = namedTogether(held).map(({ name, members }) => {
+    const hasOutage = members.some(({ slowestRecovery }) => slowestRecovery !== undefined);
+    return hasOutage ? `${name} (slowest recovery ${recoveryText(members)})` : name;
+  });
+  return listRows('held', atMost(maxListed, texts));
+}
