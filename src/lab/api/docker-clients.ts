@@ -58,7 +58,7 @@ export interface Output {
 export interface ConditionCall {
   /** Whether `lab.alive` also gives the containers that are not healthy. */
   readonly countsUnhealthy: boolean;
-  /** Set if it has asked for a service that has such containers. */
+  /** The name of a service with unhealthy containers, if the condition has called `lab.alive` for one. */
   unhealthyOf?: string;
 }
 
@@ -209,7 +209,7 @@ export class DockerClients {
     }
   }
 
-  /** Takes the listed tasks of a service, and returns those to hand to the script. */
+  /** Wraps a service's listed tasks for the script, so that relying on an outdated state adds a caveat. */
   watchListedTasks(service: string, tasks: readonly TaskView[]): readonly TaskView[] {
     if (this.#isPolling) return tasks;
     if (this.#isReadOnly) noteStaleRead(this.#driver.session, { kind: 'tasks', service, tasks });
@@ -314,7 +314,10 @@ export class DockerClients {
   }
 }
 
-/** A listing without the desired state shows a task that Swarm has given up like any other. */
+/**
+ * Treats a task as desired to run. In a listing without the desired state, a task that Swarm has given up
+ * looks like any other.
+ */
 function asDesired(task: TaskView): TaskView {
   return { ...task, desired: 'running' };
 }

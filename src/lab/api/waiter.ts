@@ -165,7 +165,7 @@ export class Waiter extends Inspector {
     { never, lacking, restart = noRestart }: WaitDiagnostics = {},
   ): void {
     const cached = cachedUntilChange(this.#swarm, () => never?.());
-    // A fault schedule repairs its faults by itself.
+    // Do not give up early while a fault schedule runs, because it repairs its faults by itself.
     const blocker = () => (this.driver.session.faults.isRunning ? undefined : cached());
     const isOver = () => restart() === undefined && (this.clients.poll(condition) || blocker() !== undefined);
     this.clients.readOnly(() => this.driver.runUntil(isOver, duration('until', limit)));
@@ -196,7 +196,10 @@ export class Waiter extends Inspector {
     return this.leader() ?? '';
   }
 
-  /** Waits until a service, or every service, has converged ({@link Lab.converged}), and nothing of it stops or restarts. */
+  /**
+   * Waits until a service, or every service, has converged ({@link Lab.converged}), and none of its
+   * containers is stopping and none of its machines is restarting.
+   */
   untilConverged<T extends string>(service?: string, limit: Duration<T> | '5m' = '5m'): void {
     const is = () => this.converged(service);
     this.#waitUntil(`${service ?? 'every service'} to converge`, is, limit, {
@@ -207,7 +210,10 @@ export class Waiter extends Inspector {
     this.driver.context.recorder?.converged(service, limit);
   }
 
-  /** Waits until the managers report a node with this status. One that restarts is `ready` only when it is back. */
+  /**
+   * Waits until the managers report a node with this status. A restarting node counts as `ready` only when it
+   * is back.
+   */
   untilNode<T extends string>(name: string, status: NodeState, limit: Duration<T> | '2m' = '2m'): void {
     this.check([name]);
     checkNodeState('the state of a node', status);

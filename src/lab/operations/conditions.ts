@@ -78,7 +78,7 @@ export function* waitForCondition(session: Session, words: readonly string[], li
   const probe = commandProbe(words, session);
   const impossible = cachedUntilChange(swarm, () => probe.impossible?.());
   const stuck = cachedUntilChange(swarm, () => probe.stuck?.());
-  // Another terminal or a background job may still step in.
+  // A stuck condition is hopeless only if no other terminal or background job could still change the swarm.
   const isAlone = () => caller.isShared !== true && fibers.size - properties.fiberCount === 1;
   const isHopeless = () => impossible() !== undefined || (isAlone() && stuck() !== undefined);
   const condition = parseCondition(words);
@@ -142,8 +142,8 @@ export function stateProperty(
 
 /**
  * Gives the properties in force their verdicts, as the end of a run does.
- * @returns the texts of those that have held
- * @throws ScenarioFailure if there is none, or a property of the session has not held
+ * @returns the texts of the properties that have held
+ * @throws ScenarioFailure if no property is in force, or a property of the session has not held
  */
 export function* giveVerdicts(
   { properties }: Session,

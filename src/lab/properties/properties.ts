@@ -1,4 +1,5 @@
-// The properties of a session: it monitors them during the run and gives their verdicts at its end (docs/reference/properties.md).
+// Monitors the properties of a session during a run, and gives their verdicts at its end. A property is a
+// condition over time, such as `always web responds` (docs/reference/properties.md).
 
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
@@ -59,7 +60,7 @@ export interface StatedProperty {
   readonly statedAt: number;
   /** Whether it also applies to the worlds that replace this one. */
   readonly isPersistent: boolean;
-  /** Says which of its names has never existed in its world. */
+  /** Returns a message if the condition names something, such as a service, that has never existed. */
   readonly unknownSubject: () => string | undefined;
 }
 
@@ -166,7 +167,7 @@ export class Properties {
     return this.#wakeups === undefined ? 0 : 1;
   }
 
-  /** As `Wakeups.changes`. */
+  /** Increases whenever a monitor starts or stops, or its property becomes met or unmet. */
   get changes(): number {
     return this.#wakeups?.changes ?? 0;
   }
@@ -237,7 +238,7 @@ export class Properties {
     });
   }
 
-  /** Continues in a copy of the world in which they were saved. */
+  /** Resumes saved properties. The session must hold a copy of the world in which they were saved. */
   restore(saved: SavedProperties): void {
     const { results, stated, held, clients, subjects, assertions } = copyPlain(saved);
     this.assertions.state = assertions;
@@ -346,7 +347,7 @@ export class Properties {
     }
   }
 
-  /** Gives the verdict of a property that is no longer monitored. That of an unmet `sometimes` waits for `finish`. */
+  /** Stops monitoring a property and gives its verdict. An unmet `sometimes` fails only in `finish`. */
   #close({ monitor, unknownSubject }: StatedProperty): void {
     const { operator, text, wasTrue, condition } = monitor.result;
     if (condition && leaderBlocker(this.#host.swarm) !== undefined) noteStaleRecords(condition, this.#host);
@@ -376,8 +377,8 @@ export class Properties {
   }
 
   /**
-   * As `finish`, in a session that goes on. It looks once a second, so that it does not depend on the steps in which
-   * the caller advances time. Afterwards no property is in force.
+   * Like `finish`, for a session that continues afterwards with no property in force. It checks once per
+   * virtual second, so that the result does not depend on the steps in which the caller advances time.
    */
   *finishNow(options: FinishOptions, isInterrupted: () => boolean): Fiber<void> {
     const { world } = this.#host.swarm;
@@ -406,7 +407,7 @@ export class Properties {
           ? probe.unconfirmed?.()
           : undefined;
       if (doubt !== undefined) each.monitor.fail('violated', doubt);
-      // A condition that cannot be read is not true, which says nothing for `never`.
+      // Without a manager a condition may be unreadable. It then counts as false, but `never` is not tested.
       const isBlind = each.property.operator === 'never' && this.#host.swarm.state() === undefined;
       const reason = isBlind ? probe.unavailable?.() : undefined;
       if (reason !== undefined) each.monitor.fail('not tested', reason);
@@ -428,7 +429,7 @@ export class Properties {
     this.#end = undefined;
   }
 
-  /** Samples when no event does: once per virtual second, and right after each deadline. */
+  /** Evaluates the properties between events: once per virtual second, and right after each deadline. */
   *#timer(wakeups: Wakeups): Fiber<void> {
     const { world } = this.#host.swarm;
     const startups = new Startups(this.#host);
@@ -458,7 +459,7 @@ export class Properties {
     this.#host.addStoryLine('trouble', '', verdictText(failure));
   }
 
-  /** After `lab cluster`, `lab seed` or `lab load-world`. */
+  /** Carries over or ends each property after `lab cluster`, `lab seed` or `lab load-world`. */
   #enterWorld(): void {
     const previous = this.#stated;
     this.#stated = [];
@@ -477,14 +478,17 @@ export class Properties {
 
   #carryOver({ property, monitor, isPersistent }: StatedProperty): void {
     this.#monitor(property, isPersistent, monitor.result);
-    // The plan of the new world starts without the lines of the old one.
+    // Record the property again, because the new world's command history starts without the old commands.
     const { history, swarm } = this.#host;
     const line = propertyLine(property.text, isPersistent);
     if ('condition' in property && !this.hasOnlyDefault)
       history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', line);
   }
 
-  /** Stating the property again withdraws this failure. */
+  /**
+   * Ends a property whose world was replaced. If it was undecided, `found` says why, and it fails as "not
+   * tested" at the end of the run unless it is stated again.
+   */
   #abandon({ property, monitor: { now: at, result } }: StatedProperty, found: string | undefined): void {
     result.isJudged = true;
     if (found === undefined) return;
@@ -499,7 +503,7 @@ export class Properties {
   }
 }
 
-/** Its `within`, or the default of its operator and condition, in microseconds. */
+/** A property's time limit in microseconds: its `within`, or the default for its operator and condition. */
 export function limitOf(property: Property | CustomProperty): number {
   return property.within ?? defaultWithinOf(property.operator, conditionOf(property));
 }
@@ -514,7 +518,7 @@ function defaultWithinOf(operator: Operator, condition: Condition | undefined): 
   return limit ?? defaultEventually + (condition?.kind === 'success' ? condition.window : 0);
 }
 
-/** The spelling may differ, and `within` may be left out. */
+/** Whether `other` names the stated property. It may be spelled differently, and may leave out `within`. */
 function isSame(stated: Property | CustomProperty, other: Property | CustomProperty): boolean {
   if (!('condition' in other)) return stated.text === other.text;
   const { operator, condition, within } = other;

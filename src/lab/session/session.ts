@@ -1,5 +1,6 @@
-// A session: a world that is driven by commands, with its story, the engines that docker clients connect to,
-// and the fibers running in it. The world can be replaced by a new or saved one, which cancels those fibers.
+// A session: a simulated world that is driven by commands, with its story (the readable log of events), the
+// engines that docker clients connect to, and the fibers (coroutines in virtual time) that run in it. The
+// world can be replaced by a new or saved one, which cancels those fibers.
 
 import { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
@@ -80,7 +81,10 @@ export class Session implements PropertyHost {
   #storyLines: StoryLine[] = [];
   #typed: CommandHistory | undefined = new CommandHistory();
   #isPastConcealed = false;
-  /** While it has a `refusal`, as in an exercise, nothing is explained. Copies of the session share it. */
+  /**
+   * While `refusal` is set, as in an exercise, a request for an explanation fails with that message. Copies
+   * of the session share this object.
+   */
   explanations: { refusal?: string | undefined } = {};
   /** The worlds saved by `lab fork`, serialized, by name. */
   readonly forks = new Map<string, string>();
@@ -273,7 +277,10 @@ export class Session implements PropertyHost {
     this.#enter(swarm);
   }
 
-  /** Replaces the world with a copy of another session's. Its running fibers are not copied. @param from an earlier state of it */
+  /**
+   * Replaces the world with a copy of another session's world. Running fibers are not copied.
+   * @param from the other session's swarm, or an earlier state of it
+   */
   copy(other: Session, from = other.swarm): void {
     const swarm = from.at(from.world.fork());
     this.#beginning = other.#beginning;
@@ -333,7 +340,7 @@ export class Session implements PropertyHost {
 
   /** How many assertions and properties held, in all worlds of the session. */
   heldCount = 0;
-  /** The latest `lab expect`, unless it has held. It has found nothing if it is malformed, or has an unknown name. */
+  /** The latest `lab expect`, unless it held. `found` is absent if it is malformed or has an unknown name. */
   unmetExpectation:
     | { readonly words: readonly string[]; readonly isNegated: boolean; readonly found?: string }
     | undefined;
@@ -342,12 +349,15 @@ export class Session implements PropertyHost {
   /** The assertions that have not succeeded, and the waits that have failed, in all worlds of the session. */
   readonly openChecks = new Set<Check>();
 
-  /** The assertions that fail the run. Read them at its end: until then one may still finish, or be tested. */
+  /**
+   * The assertions that fail the run. Read them at the end of the run: until then an assertion may still
+   * finish, or the script may test its exit status.
+   */
   get failedAssertions(): readonly Check[] {
     return [...this.openChecks].filter(({ command, isTested }) => command !== 'lab wait' && !isTested);
   }
 
-  /** How many waits have timed out or given up without a test of their status. */
+  /** How many waits have timed out or given up without the script testing their exit status. */
   get timedOutWaits(): number {
     return [...this.openChecks].filter(({ command, isTested }) => command === 'lab wait' && !isTested).length;
   }
@@ -384,7 +394,7 @@ export class Session implements PropertyHost {
     for (const listener of this.#listeners) listener(line);
   }
 
-  /** As in `Outcome`. */
+  /** Which of the requested invariants could not be checked, and why. Undefined if all were. */
   unchecked: string | undefined;
 
   #watch(swarm: Swarm, original?: NotSimulatedList): void {

@@ -1,5 +1,5 @@
-// The baseline run of a campaign: its workload with seed 1 and without faults. A workload that fails there would
-// test nothing.
+// The baseline run of a campaign: its workload with seed 1 and without faults. If the workload fails even
+// then, the campaign does not start, because it would test nothing.
 
 import { asUsageError, ScenarioFailure } from '../../lab/base/failure.ts';
 import { verdictText } from '../../lab/properties/failure.ts';
@@ -16,7 +16,7 @@ import { kindsOf } from '../search/random/rounds.ts';
 import type { Inventory } from './gaps.ts';
 
 export interface Baseline {
-  /** The given properties, or the default one if neither they nor the workload have any. */
+  /** The given properties, or the default property if none was given and the workload states none. */
   readonly properties: readonly string[];
   readonly inventory: Inventory;
 }
@@ -43,7 +43,7 @@ export async function runBaseline(
   const command = await firstUnexplained(test, failed);
   if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
   const layout = layoutOf(session.swarm);
-  // A run that a violation has stopped may not have added all machines and labels.
+  // Check the fault targets only after a complete run. A stopped run may lack some machines and labels.
   if (failure === undefined && !run.wasCutShort) asUsageError(() => checkTargets(layout, faults));
   return {
     properties: [...properties, ...run.addedProperties],

@@ -40,7 +40,7 @@ export function failedRunOf({ seed, schedule, broken: failure }: SeedOutcome): F
 export type MayContinue = (events: number) => Promise<boolean> | boolean;
 
 export interface ShrunkCounterexample extends Counterexample {
-  /** The failing schedules that it was shrunk from, smallest first. */
+  /** The failing schedules that shrinking went through before this one, smallest first. */
   readonly larger: readonly FaultSchedule[];
   /** The only property that was monitored in the runs that shrank it. Undefined if all were. */
   readonly focus: string | undefined;
@@ -98,7 +98,7 @@ export async function confirm(
   return { schedule, failure: broken, checked, ...(last && last.now >= since && { beforeRepair: last }) };
 }
 
-/** Runs a counterexample once more, to see what its faults hit. */
+/** Runs a counterexample once more, and records in `hit` which service ran on each target machine. */
 export async function withMeaning(
   subject: Subject,
   found: SavedCounterexample,
@@ -114,7 +114,7 @@ interface EventLimit {
   readonly maxEvents: number;
 }
 
-/** Under another schedule, a script may wait for a day. */
+/** Limits the events of a rerun, because under another schedule a script may wait for a day. */
 export function eventLimitOf({ run }: CheckedRun): EventLimit {
   return { maxEvents: 4 * run.session.swarm.world.handled + 100_000 };
 }

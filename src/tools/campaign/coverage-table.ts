@@ -12,11 +12,11 @@ export interface CoverageTable {
   readonly rows: readonly { readonly machines: readonly string[]; readonly faults: readonly number[] }[];
 }
 
-/** A larger swarm has a row for each class. */
+/** A swarm with more machines gets one row for each class of interchangeable machines. */
 const maxMachineRows = 12;
 
 /**
- * @param kinds those that the campaign was to inject
+ * @param kinds the kinds of fault that the campaign injected or was asked to inject
  * @param isLongLoss whether a fault counts in the first column
  */
 export function coverageTable(

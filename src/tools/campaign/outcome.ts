@@ -26,7 +26,7 @@ export interface SeedOutcome extends RunOutcome {
   readonly marks: readonly string[];
   /** Only in the self-test: the exemptions without which the swarm would not count as settled. */
   readonly exemptions?: readonly string[];
-  /** Set if the search chose its faults: the name of that case. */
+  /** The name of the case, if the fault search chose this run's faults (search/case.ts). */
   readonly case?: string;
   /** The ID of the campaign. The command adds it when it prints the line. */
   readonly campaign?: string;

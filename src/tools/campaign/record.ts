@@ -17,12 +17,12 @@ export interface RunRecord extends ShardRecord {
   readonly file?: string;
   /** Absent in releases before 0.4.0. */
   readonly test?: TestRecord;
-  /** Only for a project: what its files do not say. */
+  /** Only for a project: the assumptions that were made where the project's files say nothing. */
   readonly guesses?: readonly Assumption[];
   readonly addresses?: readonly ProjectAddress[];
-  /** What the search of all shards together covers. Absent without one, and in releases before 0.8.0. */
+  /** What the fault search of all shards covers. Absent without a search, and before release 0.8.0. */
   readonly search?: Bound;
-  /** The outcomes of this shard's cases, apart from those that stand for their seeds. */
+  /** The outcomes of this shard's cases, except the failed cases that are printed in place of their seeds. */
   readonly cases?: readonly SeedOutcome[];
 }
 

@@ -16,7 +16,7 @@ import type { SavedCounterexample } from './saved.ts';
 const format = 1;
 
 interface Regression extends SavedCounterexample {
-  /** The workload, relative to the file, which can serve several. */
+  /** The workload's path, relative to the regressions file, which can serve several workloads. */
   readonly file: string;
 }
 
@@ -32,13 +32,13 @@ export class Regressions {
     this.#entries = existsSync(path) ? parse(fileText(readFileSync(path)), `${option} ${path}`) : [];
   }
 
-  /** Those of the workload, each run once. */
+  /** The counterexamples of this workload, without duplicates. */
   get own(): readonly SavedCounterexample[] {
     const own = this.#entries.flatMap(({ file, ...saved }) => (file === this.#workload ? saved : []));
     return groupsOf(own, runName).map(([first]) => first);
   }
 
-  /** Whether all its entries are for other workloads, as after this one was renamed. */
+  /** Whether the file has entries only for other workloads, as it does after this workload was renamed. */
   get isForOthers(): boolean {
     return this.#entries.length > 0 && this.own.length === 0;
   }

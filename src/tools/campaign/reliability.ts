@@ -1,5 +1,10 @@
-// Tries a counterexample under other seeds. A real swarm has another seed too, so a fault that was shortened until
-// it only just fails would seldom fail there.
+// Reruns a campaign's counterexample with other seeds, so that the report shows a failure that is likely to
+// happen on real machines too. A counterexample is a fault schedule (which faults hit which machines, when
+// and for how long) under which the user's test fails. The seed decides the timing and where tasks run.
+//
+// Shrinking (counterexample.ts) shortens the faults until the test only just fails with one seed. A real
+// swarm is like another seed, so such short faults would seldom fail there. This file undoes as much of the
+// shortening as other seeds need, and describes how often the test then fails and what that depends on.
 
 import { count } from '../../lab/base/wording.ts';
 import { quietPeriod } from '../../lab/observe/quiescence.ts';
@@ -19,99 +24,116 @@ import {
   type ShrunkCounterexample,
 } from './counterexample.ts';
 
-const otherSeeds = 20;
-/** With how many seeds another leader is tried. */
-const leaderSeeds = 5;
+const maxOtherSeeds = 20;
+/** The maximum number of failing seeds that are rerun with a different leader. */
+const maxLeaderSeeds = 5;
 
 export interface ReliableCounterexample extends Counterexample {
-  /** Sentences: in how many other seeds it fails, and what that depends on. */
+  /** Sentences for the report: how many other seeds fail, and what the failure depends on. */
   readonly reliability: readonly string[];
 }
 
-interface Trial {
+/** The result of running the test with one schedule and one seed. */
+interface Rerun {
+  /** The seed that the run really used. A recorded workload ignores the requested seed. */
   readonly seed: string;
+  /** Whether the run failed in the same way as the counterexample. */
   readonly fails: boolean;
-  /** What the faults have hit, such as `worker2 runs db`. */
+  /** What ran on the target machines when the faults began, such as `worker2 runs db`. */
   readonly placements: ReadonlySet<string>;
-  /** The target of a fault that was the leader then. */
+  /** The first target that was the leader when its fault began. Undefined if no fault hit the leader. */
   readonly leader: string | undefined;
 }
 
-/** @returns the shortest step of the shrinking that fails in every seed in which the faults at their full length do */
+/**
+ * Chooses the shortest schedule that fails on every seed on which the longest schedule fails. The candidates
+ * are `smallest` and the failing schedules that it was shrunk from, as far as they have the same kinds of
+ * fault and the same targets. They are ordered from shortest to longest, and the choice never moves back.
+ *
+ * For example, a crash of worker2 was shrunk on seed 7 from 120s to 75s, 53s and finally 42s. The choice
+ * starts at 42s. Seed 1 fails with 42s, so the choice stays. Seed 2 passes even with 120s, perhaps because
+ * worker2 runs no task there, so the choice stays again. Seed 3 passes with 42s but fails with 120s, so the
+ * choice moves to the next candidate that fails on seed 3: 53s. If no later seed needs more, 53s is confirmed
+ * on seed 7 with all properties monitored, and is then run on all 20 other seeds to count how many fail. If
+ * the confirmation does not fail in the same way, the result keeps 42s.
+ */
 export async function mostReliable(
   subject: Subject,
   smallest: ShrunkCounterexample,
   mayContinue: MayContinue,
 ): Promise<ReliableCounterexample> {
   const { seed } = smallest.checked.run.session.beginning;
-  const trials = new Trials(subject, smallest);
+  const reruns = new Reruns(subject, smallest);
   let { schedule } = smallest;
-  const ladder = [schedule, ...smallest.larger.filter((each) => shapeOf(each) === shapeOf(schedule))];
-  const all = Array.from({ length: otherSeeds + 1 }, (_, i) => String(i + 1));
+  const candidates = [schedule, ...smallest.larger.filter((each) => faultsKey(each) === faultsKey(schedule))];
+  const seedPool = Array.from({ length: maxOtherSeeds + 1 }, (_, i) => String(i + 1));
   const seeds: string[] = [];
-  for (const other of all.filter((each) => each !== seed).slice(0, otherSeeds)) {
-    if (!(await mayContinue(trials.events))) break;
-    const fails = async (step: FaultSchedule) => (await trials.run(step, other)).fails;
-    if ((await trials.run(schedule, other)).seed !== other)
+  for (const other of seedPool.filter((each) => each !== seed).slice(0, maxOtherSeeds)) {
+    if (!(await mayContinue(reruns.events))) break;
+    const fails = async (candidate: FaultSchedule) => (await reruns.run(candidate, other)).fails;
+    if ((await reruns.run(schedule, other)).seed !== other)
       return { ...smallest, reliability: ['The workload is a recording, so it has no other seeds.'] };
     seeds.push(other);
-    if ((await fails(schedule)) || !(await fails(ladder.at(-1) ?? schedule))) continue;
-    for (schedule of ladder.slice(ladder.indexOf(schedule))) if (await fails(schedule)) break;
+    if ((await fails(schedule)) || !(await fails(candidates.at(-1) ?? schedule))) continue;
+    for (schedule of candidates.slice(candidates.indexOf(schedule))) if (await fails(schedule)) break;
   }
   const longer =
     schedule === smallest.schedule ? undefined : await confirm(subject, { ...smallest, seed, schedule });
   const chosen = longer ?? smallest;
-  const results: Trial[] = [];
+  const results: Rerun[] = [];
   for (const other of seeds) {
-    if (trials.has(chosen.schedule, other) || (await mayContinue(trials.events)))
-      results.push(await trials.run(chosen.schedule, other));
+    if (reruns.has(chosen.schedule, other) || (await mayContinue(reruns.events)))
+      results.push(await reruns.run(chosen.schedule, other));
   }
   if (results.length === 0) return { ...chosen, reliability: ['It was not tried with other seeds.'] };
-  const own = await trials.run(chosen.schedule, seed);
+  const original = await reruns.run(chosen.schedule, seed);
   const failing = results.filter(({ fails }) => fails);
   const reliability = [
     `It fails in ${failing.length} of ${count(results.length, 'other seed')}.`,
-    ...placementSentence(own, results),
-    ...((await mayContinue(trials.events)) ? await leaderSentence(chosen, [own, ...failing], trials) : []),
+    ...placementSentence(original, results),
+    ...((await mayContinue(reruns.events))
+      ? await leaderSentence(chosen, [original, ...failing], reruns)
+      : []),
   ];
   return { ...chosen, reliability };
 }
 
-/** Schedules of one shape differ only in their times. */
-function shapeOf({ faults }: FaultSchedule): string {
+/** Equal for schedules whose faults have the same kinds and targets, whatever their times. */
+function faultsKey({ faults }: FaultSchedule): string {
   return JSON.stringify(faults.map(({ kind, targets }) => [kind, targets]));
 }
 
-function keyOf(schedule: FaultSchedule, seed: string): string {
+function cacheKey(schedule: FaultSchedule, seed: string): string {
   return `${seed} ${scheduleText(schedule)}`;
 }
 
-class Trials {
+/** Runs the test of a counterexample with other schedules and seeds, and caches the results. */
+class Reruns {
   readonly #subject: Subject;
-  readonly #original: ShrunkCounterexample;
-  readonly #known = new Map<string, Trial>();
-  /** Of all runs so far. */
+  readonly #counterexample: ShrunkCounterexample;
+  readonly #cache = new Map<string, Rerun>();
+  /** The number of events that all reruns have simulated so far, for `mayContinue`. */
   events = 0;
 
-  constructor(subject: Subject, original: ShrunkCounterexample) {
-    // A failure of the workload must not hide this one.
+  constructor(subject: Subject, counterexample: ShrunkCounterexample) {
+    // Keep going after a failure of the workload, which could otherwise hide the counterexample's failure.
     this.#subject = { ...subject, keepsGoing: true };
-    this.#original = original;
+    this.#counterexample = counterexample;
   }
 
   has(schedule: FaultSchedule, seed: string): boolean {
-    return this.#known.has(keyOf(schedule, seed));
+    return this.#cache.has(cacheKey(schedule, seed));
   }
 
-  async run(schedule: FaultSchedule, seed: string): Promise<Trial> {
-    const key = keyOf(schedule, seed);
-    const trial = this.#known.get(key) ?? (await this.#make(schedule, seed));
-    this.#known.set(key, trial);
-    return trial;
+  async run(schedule: FaultSchedule, seed: string): Promise<Rerun> {
+    const key = cacheKey(schedule, seed);
+    const rerun = this.#cache.get(key) ?? (await this.#simulate(schedule, seed));
+    this.#cache.set(key, rerun);
+    return rerun;
   }
 
-  async #make(schedule: FaultSchedule, seed: string): Promise<Trial> {
-    const { failure, checked, focus } = this.#original;
+  async #simulate(schedule: FaultSchedule, seed: string): Promise<Rerun> {
+    const { failure, checked, focus } = this.#counterexample;
     const placements = new Set<string>();
     let leader: string | undefined;
     const onSession = (session: Session): void => {
@@ -133,7 +155,11 @@ class Trials {
   }
 }
 
-/** @param subject of the failure. If it is a service, only its tasks count */
+/**
+ * Describes the tasks on the targets of a fault. Two tasks of web on worker1 give `worker1 runs web` and
+ * `worker1 runs at least 2 tasks of web`.
+ * @param subject the subject of the failure. If it is a service, only tasks of that service are described
+ */
 function placementsHit({ swarm }: Session, { targets }: TargetedFault, subject: string): readonly string[] {
   const isService = swarm.state()?.findByName('service', subject) !== undefined;
   return targets.flatMap((machine) => {
@@ -147,10 +173,15 @@ function placementsHit({ swarm }: Session, { targets }: TargetedFault, subject: 
   });
 }
 
-/** Names the rarest placement without which no seed fails, if at least half of those that have it do. */
-function placementSentence(own: Trial, others: readonly Trial[]): readonly string[] {
+/**
+ * Returns a sentence if the failure depends on where a task runs. A placement of the original run qualifies
+ * if every failing seed has it, some seed lacks it, and about half or more of the seeds that have it fail.
+ * For example, `worker2 runs db` qualifies if it is true in 7 of 20 seeds, 6 of those fail, and no other seed
+ * fails. If several placements qualify, the sentence names the rarest.
+ */
+function placementSentence(original: Rerun, others: readonly Rerun[]): readonly string[] {
   const failed = others.filter(({ fails }) => fails).length;
-  const [needed] = [...own.placements]
+  const [needed] = [...original.placements]
     .map((text) => ({ text, seeds: others.filter(({ placements }) => placements.has(text)) }))
     .filter(({ seeds }) => seeds.filter(({ fails }) => fails).length === failed)
     .filter(({ seeds }) => seeds.length < others.length && seeds.length <= 2 * failed + 1)
@@ -162,30 +193,36 @@ function placementSentence(own: Trial, others: readonly Trial[]): readonly strin
   ];
 }
 
-/** @param failing the trials that fail, beginning with that of the counterexample's own seed */
+/**
+ * Returns a sentence if a fault hit the leader and the failure may depend on that. To find out, it moves the
+ * leadership to a manager that no fault targets, and reruns some failing seeds. If fewer than half of those
+ * seeds still fail, the failure depends on the leader.
+ * @param failing the failing reruns, starting with the rerun of the counterexample's original seed
+ */
 async function leaderSentence(
   { schedule, checked }: Counterexample,
-  failing: readonly Trial[],
-  trials: Trials,
+  failing: readonly Rerun[],
+  reruns: Reruns,
 ): Promise<readonly string[]> {
   const { leader, seed = '' } = failing[0] ?? {};
   if (leader === undefined) return [];
   const { swarm, faults } = checked.run.session;
-  const hit = schedule.faults.flatMap(({ targets }) => targets);
+  const targeted = schedule.faults.flatMap(({ targets }) => targets);
   const managers = swarm.machines.filter(({ role }) => role === 'manager').map(({ name }) => name);
-  const manager = managers.find((name) => !hit.includes(name));
+  const manager = managers.find((name) => !targeted.includes(name));
   if (manager === undefined) return [];
-  // A new leader needs time to settle. The faults must fail as well that much later.
-  const later = {
+  // Delay the faults, because a new leader needs time to settle. The comparison is valid only if the delayed
+  // faults still fail without a change of leader.
+  const delayed = {
     faults: schedule.faults.map((fault) => ({ ...fault, start: fault.start + quietPeriod })),
     until: (schedule.until ?? 0) + quietPeriod,
   };
-  if (faults.isDuringWorkload || !(await trials.run(later, seed)).fails)
+  if (faults.isDuringWorkload || !(await reruns.run(delayed, seed)).fails)
     return [`It may depend on who leads: ${leader} does here, and no other leader was tried.`];
-  const seeds = failing.slice(0, leaderSeeds).map((each) => each.seed);
+  const seeds = failing.slice(0, maxLeaderSeeds).map((each) => each.seed);
   let failed = 0;
   for (const each of seeds)
-    if ((await trials.run({ ...later, leaders: [{ manager, start: 0 }] }, each)).fails) failed += 1;
+    if ((await reruns.run({ ...delayed, leaders: [{ manager, start: 0 }] }, each)).fails) failed += 1;
   if (2 * failed >= seeds.length) return [];
   return [
     `It depends on who leads: ${leader} does here. If ${manager} does, it fails in ${failed} of ${seeds.length} of those seeds.`,

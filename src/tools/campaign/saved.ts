@@ -1,5 +1,6 @@
-// Saved counterexamples. One keeps its meaning when the workload changes: a fault follows the service whose machine
-// it has hit, and grows with the limit that it has outlasted.
+// Replays the counterexamples that earlier campaigns have saved, adapted to changes in the workload. If a
+// fault hit the machine of db and db runs elsewhere today, the fault hits db's new machine. If the time limit
+// of the violated property has been raised by 20 s, the faults last 20 s longer.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { runningContainersOn } from '../../lab/observe/running.ts';
@@ -17,22 +18,25 @@ import { type RunIdentity, runName } from '../sweep/run-name.ts';
 import { type SeedOutcome, seedOutcome } from './outcome.ts';
 
 export interface SavedCounterexample extends RunIdentity {
-  /** What it has violated. A run is judged by the properties of its campaign. */
+  /** The property that was violated. A replay is evaluated against the current campaign's properties. */
   readonly property: string;
-  /** For each machine that its faults hit, the service behind the property that ran there. Release 0.5.0 saved none. */
+  /**
+   * For each machine that the faults hit, a service that ran there and that the property depends on. Release
+   * 0.5.0 did not save this.
+   */
   readonly hit?: Readonly<Record<string, string>>;
   /** With `workers`, the size of the swarm that `plans` has generated. */
   readonly managers?: number;
   readonly workers?: number;
 }
 
-/** Notes in `hit` which services behind a property the faults of a session hit. */
+/** Records in `hit`, for each machine that a fault hits, a service there that the property depends on. */
 export function noteHits(session: Session, property: string, hit: Map<string, string>): void {
   const condition = propertyOf(property)?.condition;
   session.faults.beforeFault = ({ targets }) => {
     const services = (condition && servicesBehind(condition, session.swarm)) ?? [];
     for (const machine of targets) {
-      // The end of a route, such as its database, is the likeliest to run nowhere else.
+      // Prefer the last service of a route, such as its database: it is the likeliest to run nowhere else.
       const service = services.findLast((name) => runsOn(session.swarm, machine, name));
       if (service !== undefined && !hit.has(machine)) hit.set(machine, service);
     }
@@ -60,7 +64,7 @@ export function savedOutcome(saved: SavedCounterexample, checked: CheckedRun): S
   const then = propertyOf(saved.property);
   const outcome = { ...seedOutcome(saved.seed, checked), run: runName(saved) };
   const own = outcome.properties.filter((each) => isSameClaim(propertyOf(each.property), then));
-  // Its property may have been replaced, as when a service has a new name.
+  // Use all properties if the saved property no longer exists, as when its service was renamed.
   const judged = own.length === 0 && then !== undefined ? outcome.properties : own;
   const isMissed =
     checked.run.session.faults.schedule.faults.length < schedule.faults.length ||
@@ -70,7 +74,11 @@ export function savedOutcome(saved: SavedCounterexample, checked: CheckedRun): S
   return { ...outcome, ...(outcome.passed && isMissed && { isStale: true }) };
 }
 
-/** Maps a saved machine to the one that it stands for when its first fault starts; to none if it is gone. */
+/**
+ * Returns a function that maps a saved machine name to the machine to hit in this run. That is another
+ * machine if the service in `hit` has moved there, and no machine if the saved one is gone and nothing
+ * replaces it. The choice is made when the machine's first fault starts, and then kept.
+ */
 function aimer(
   swarm: Swarm,
   hit: ReadonlyMap<string, string>,

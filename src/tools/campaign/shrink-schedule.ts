@@ -38,10 +38,10 @@ export async function shrinkSchedule(
   return smallest;
 }
 
-/** By then every node has a session with the new leader. */
+/** The time after a change of leader by which every node has a session with the new leader. */
 const handOverTime = 10 * second;
 
-/** The largest reductions come first. */
+/** Yields the schedules to try in place of this one. The largest reductions come first. */
 export function* smallerSchedules(schedule: FaultSchedule): Generator<FaultSchedule, void, void> {
   const { faults, leaders = [], until } = schedule;
   const replaced = (old: ScheduledFault, ...others: readonly ScheduledFault[]): FaultSchedule => ({
@@ -56,7 +56,7 @@ export function* smallerSchedules(schedule: FaultSchedule): Generator<FaultSched
   for (const fault of faults.toReversed()) yield { ...schedule, faults: [fault] };
   for (const fault of faults) yield replaced(fault);
   for (const change of leaders) yield { ...schedule, leaders: leaders.filter((other) => other !== change) };
-  // The wait before and after a change of the leader becomes as short as it can.
+  // Move the last change of leader to time 0, and start the faults as soon after it as possible.
   const [first] = faults;
   const last = leaders.at(-1);
   if (first !== undefined && last !== undefined && last.start < first.start) {
@@ -85,12 +85,15 @@ export function* smallerSchedules(schedule: FaultSchedule): Generator<FaultSched
     }
 }
 
-/** A real machine has to boot after a crash. */
+/** The shortest duration to try. A crash is not shrunk below the time that a real machine needs to boot. */
 function shortestOf({ kind, duration = 0 }: ScheduledFault): number {
   return kind === 'crash' ? Math.min(duration, bootTime) : 0;
 }
 
-/** Whole seconds: the least, half way from there, three quarters and so on, up to one less. */
+/**
+ * Yields shorter times in whole seconds, from `least` upwards, halving the distance to `time` at each step.
+ * For 20 s and a `least` of 0, it yields 0, 10, 15, 18 and 19 s.
+ */
 function* shorter(time: number, least = 0): Generator<number, void, void> {
   const seconds = Math.ceil(time / second);
   for (let less = seconds - Math.ceil(least / second); less >= 1; less = Math.floor(less / 2))
@@ -98,7 +101,8 @@ function* shorter(time: number, least = 0): Generator<number, void, void> {
 }
 
 /**
- * Moves a fault and all later ones earlier. A swarm keeps a minute to recover from the faults before, or more
+ * For each fault, yields a schedule in which that fault and all later ones start earlier. Unless it overlaps
+ * an earlier fault, it stays a minute after their ends, so that the swarm can recover. Otherwise more
  * machines could be down at once than the campaign allows.
  */
 function* earlier(schedule: FaultSchedule): Generator<FaultSchedule, void, void> {
@@ -111,7 +115,7 @@ function* earlier(schedule: FaultSchedule): Generator<FaultSchedule, void, void>
       ...before.map((fault) => (isOverlapping ? fault.start : endOf(fault) + minute)),
     );
     if (start <= earliest) continue;
-    // The faults that are in effect keep their end, relative to those that move.
+    // Faults that are still in effect at `start` are shortened by as much as the later faults move.
     const inEffect = before.filter((fault) => endOf(fault) > start);
     const less = Math.min(
       start - earliest,

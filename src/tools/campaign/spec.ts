@@ -1,4 +1,6 @@
-// The spec of a campaign is plain data, so the command, its child processes and queue workers can all run seeds from it.
+// The spec of a campaign, and the functions that turn it into runs. A campaign runs a user's workload (a
+// script, scenario or stack) many times under injected faults. Its spec is the workload and the options as
+// plain data, so the `swarmlab campaign` command, its child processes and queue workers can all execute runs.
 
 import { type Job, latestOf, type QueueResults, runEach } from '../jobs/job.ts';
 import { openSource, type SourceSpec } from '../project/source.ts';
@@ -13,7 +15,9 @@ import { runnerOf, type SeedRunner } from './strategy.ts';
 export interface CampaignOptions {
   readonly properties: readonly string[];
   readonly faults: FaultOptions;
+  /** Whether to check the simulator's invariants after every event. */
   readonly invariants: boolean;
+  /** Counterexamples from earlier campaigns (`--regressions`), which are run first. */
   readonly saved?: readonly SavedCounterexample[];
 }
 
@@ -29,6 +33,7 @@ export function seedRunner(spec: CampaignSpec, files: WorkloadFiles): SeedRunner
   return runnerOf(subjectOf(spec, files), spec.faults, spec.saved);
 }
 
+/** Returns what all runs of the campaign share: the test without a seed and without faults. */
 export function subjectOf(spec: SourceSpec & Omit<CampaignOptions, 'saved'>, files: WorkloadFiles): Subject {
   const { properties, invariants, faults } = spec;
   return {
@@ -40,7 +45,7 @@ export function subjectOf(spec: SourceSpec & Omit<CampaignOptions, 'saved'>, fil
 
 const runnerOfJob = latestOf<CampaignSpec, SeedRunner>(seedRunner);
 
-/** Runs a job in a child process or a queue worker. The job brings the files that its workload reads. */
+/** Executes a job (a batch of runs, with the files that they read) in a child process or a queue worker. */
 export async function runJob(job: Job<CampaignSpec>): Promise<readonly SeedOutcome[]> {
   const { files, runner } = runnerOfJob(job);
   return await runEach(job.runs, files, (run) =>

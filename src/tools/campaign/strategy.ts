@@ -1,4 +1,8 @@
-// The runs of a campaign: its saved counterexamples, the cases of its search, and one random run for each seed.
+// Decides which runs a campaign makes, and executes each. A campaign tests a user's workload under injected
+// faults, with three kinds of run, in this order:
+// 1. Saved counterexamples: the seeds and faults with which earlier campaigns failed.
+// 2. Cases: runs whose faults a systematic search has chosen (search/case.ts), such as a crash of the leader.
+// 3. One run with random faults for each seed.
 
 import { checkSubject, type Subject } from '../run/check-test.ts';
 import type { Case } from '../search/case.ts';
@@ -12,31 +16,39 @@ import type { Strategy } from '../sweep/sweep.ts';
 import { type SeedOutcome, seedOutcome } from './outcome.ts';
 import { fromSaved, type SavedCounterexample, savedOutcome } from './saved.ts';
 
-/** @param run a seed, or the name of a saved counterexample or of `chosen` */
-export type SeedRunner = (run: string, chosen?: Case) => Promise<SeedOutcome>;
+/**
+ * Executes one run of any of the three kinds.
+ * @param run the name of a saved counterexample, the name of a case, or the seed of a random run
+ * @param searchCase the definition of the case, if `run` names a case
+ */
+export type SeedRunner = (run: string, searchCase?: Case) => Promise<SeedOutcome>;
 
 export function runnerOf(
   subject: Subject,
   options: FaultOptions,
   saved: readonly SavedCounterexample[] = [],
 ): SeedRunner {
-  const cases = new CaseRunner(subject, options);
-  return async (run, chosen) => {
+  const caseRunner = new CaseRunner(subject, options);
+  return async (run, searchCase) => {
     const counterexample = saved.find((each) => runName(each) === run);
     if (counterexample !== undefined) {
       const faults = fromSaved(counterexample);
       return savedOutcome(counterexample, await checkSubject(subject, { seed: counterexample.seed, faults }));
     }
-    const checked = await (chosen ? cases.run(chosen) : runUnderFaults(subject, run, options));
+    const checked = await (searchCase ? caseRunner.run(searchCase) : runUnderFaults(subject, run, options));
     return {
-      ...seedOutcome(chosen?.seed ?? run, checked),
+      ...seedOutcome(searchCase?.seed ?? run, checked),
       ...faultEvidence(checked, options),
-      ...(chosen && { run, case: run }),
+      ...(searchCase && { run, case: run }),
     };
   };
 }
 
-/** The random runs come last, because the result of a seed includes those of its cases. */
+/**
+ * Orders the runs. The random runs come last, because the result that is reported for a seed includes the
+ * results of the cases with that seed.
+ * @param saved the run names of the saved counterexamples
+ */
 export function campaignStrategy(
   runner: SeedRunner,
   search: CaseSearch,

@@ -1,5 +1,10 @@
-// The result of a campaign: the verdict over all its runs, and the faults that it has left out. Every format of the
-// report is built from this summary.
+// Sums up a campaign, which runs a user's workload many times under injected faults: the verdict over all
+// runs, the counts, and the faults that were not tried. Every report format is built from this summary.
+//
+// There are three kinds of run: saved counterexamples of earlier campaigns, cases (runs whose faults a
+// systematic search has chosen), and one random run for each seed. Results are counted by seed: if the random
+// run of a seed passes but a case with that seed fails, the case takes its place and the seed counts as
+// failed. A shard is one part of a campaign that is split with `--shard`. A merge joins the shards' outputs.
 
 import { count } from '../../lab/base/wording.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
@@ -18,30 +23,30 @@ import type { RunRecord } from './record.ts';
 export interface CampaignRuns {
   /** The outcomes of the saved counterexamples and of the random seeds. */
   readonly outcomes: readonly SeedOutcome[];
-  /** The outcomes of the cases, which are the runs whose faults the search has chosen. */
+  /** The outcomes of the cases. */
   readonly cases?: readonly SeedOutcome[];
-  /** Why runs are missing. */
+  /** The reasons why runs are missing, such as an interruption. */
   readonly problems: readonly Gap[];
-  /** What was run. For a merge, it has the fields that all shards share. Absent in files of release 0.2.0. */
+  /** What was run. A merge has only the fields that all shards share. Absent in files of release 0.2.0. */
   readonly run: RunRecord | Pick<RunRecord, 'file' | 'test' | 'guesses' | 'addresses' | 'search'> | undefined;
 }
 
 export interface CampaignSummary extends Judgement<SeedOutcome>, Pick<CampaignRuns, 'run'> {
   /** The outcomes that have a line in `--json`: the saved counterexamples and the seeds. */
   readonly seeds: readonly SeedOutcome[];
-  /** The outcomes of the cases that have no line of their own. */
+  /** The outcomes of the cases, except those that have taken the place of a seed in `seeds`. */
   readonly cases: readonly SeedOutcome[];
   /** The number of seeds that passed. It is 0 if no fault tested any property. */
   readonly passed: number;
-  /** In a shard, this includes the seeds of its failed cases. */
+  /** In a shard, this includes the seeds of failed cases, even if those seeds belong to another shard. */
   readonly failedSeeds: readonly string[];
   /** Such as `98 passed, 2 failed`. */
   readonly counts: string;
-  /** What the search has tried, without a final full stop. Set only if a whole campaign has passed. */
+  /** A sentence, without its full stop, on what the search tried. Set only if a whole campaign has passed. */
   readonly bound: string | undefined;
   /** Lines that list the seeds and the injected faults. */
   readonly facts: readonly string[];
-  /** Undefined if it is not known what the faults have left out, as for generated swarms. */
+  /** What the faults have left out. Undefined if that is not known, as for generated swarms. */
   readonly gaps: Gaps | undefined;
   /** Lines that list the faults which this campaign does not try. */
   readonly scope: readonly string[];
@@ -52,7 +57,8 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
   const { problems, run } = given;
   const isPart = run !== undefined && 'shard' in run && run.shard.of > 1;
   const ordered = inOrder(given);
-  // A user's workload cannot pass without a fault. The self-test can, because it also tests commands.
+  // Require injected faults only for a user's workload, which has a file. The self-test (the campaign that
+  // tests swarmlab itself on generated swarms) can pass without a fault, because it also tests commands.
   const plan = {
     runs: [...new Set(ordered.map((each) => each.run))],
     isUnderFaults: run?.file !== undefined,
@@ -66,19 +72,19 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
   const { verdict, outcomes, failed, properties } = judgement;
   const cases = outcomes.filter((each) => each.run === each.case);
   const seeds = outcomes.filter((each) => each.run !== each.case).sort(bySeed);
-  const failedLines = seeds.filter((each) => failed.includes(each)).map(({ seed }) => seed);
+  const failedWithLine = seeds.filter((each) => failed.includes(each)).map(({ seed }) => seed);
   const failedSeeds = [
-    ...failedLines,
-    ...new Set(failed.map(({ seed }) => seed).filter((seed) => !failedLines.includes(seed))),
+    ...failedWithLine,
+    ...new Set(failed.map(({ seed }) => seed).filter((seed) => !failedWithLine.includes(seed))),
   ];
   const inventory = run?.test?.inventory;
   const schedules = outcomes.map(({ schedule = 'none' }) => parseSchedule('schedule', schedule));
   const gaps = inventory && gapsOf(inventory, schedules, properties);
   const lacksEvidence = problems.length === 0 && judgement.problems.length > 0 && failed.length === 0;
-  const isVoid = lacksEvidence && !properties.some((each) => each.verdict === 'held');
+  const testedNothing = lacksEvidence && !properties.some((each) => each.verdict === 'held');
   const untested = properties.filter((each) => each.verdict === 'not tested').length;
   const stale = seeds.filter(({ isStale }) => isStale).length;
-  const passed = isVoid ? 0 : seeds.length - failedLines.length - stale;
+  const passed = testedNothing ? 0 : seeds.length - failedWithLine.length - stale;
   const random = count(seeds.filter((each) => !isSaved(each)).length, 'random seed');
   const bound =
     verdict === 'held' && !isPart && run?.search ? boundText(run.search, random, outcomes.length) : undefined;
@@ -91,9 +97,11 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
     failedSeeds,
     counts: [
       `${passed} passed, ${failedSeeds.length} failed`,
-      ...(stale > 0 && !isVoid ? [`${stale} stale`] : []),
-      ...(isVoid ? [`${seeds.length} not tested`] : []),
-      ...(lacksEvidence && !isVoid ? [`${untested} of ${properties.length} properties not tested`] : []),
+      ...(stale > 0 && !testedNothing ? [`${stale} stale`] : []),
+      ...(testedNothing ? [`${seeds.length} not tested`] : []),
+      ...(lacksEvidence && !testedNothing
+        ? [`${untested} of ${properties.length} properties not tested`]
+        : []),
       ...(problems.length > 0 ? ['INCOMPLETE'] : []),
     ].join(', '),
     bound,
@@ -104,19 +112,19 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
   };
 }
 
-/** Orders the runs as saved counterexamples, cases and random runs, because a report shows the first that fails. */
+/** Orders saved counterexamples, then cases, then random runs, because a report shows the first failure. */
 function inOrder({ outcomes, cases = [] }: CampaignRuns): readonly SeedOutcome[] {
   const lines = outcomes.map((each) => withFailedCase(each, cases)).sort(bySeed);
-  const shown = lines.filter((each) => each.case !== undefined);
+  const casesForSeeds = lines.filter((each) => each.case !== undefined);
   return [
     ...lines.filter(isSaved),
-    ...shown,
-    ...cases.filter((each) => !shown.some((line) => line.case === each.case)),
+    ...casesForSeeds,
+    ...cases.filter((each) => !casesForSeeds.some((line) => line.case === each.case)),
     ...lines.filter((each) => !isSaved(each) && each.case === undefined),
   ];
 }
 
-/** The saved counterexamples stay first, in their order. */
+/** Compares by seed, except that saved counterexamples come first and keep their order. */
 function bySeed(one: SeedOutcome, other: SeedOutcome): number {
   if (isSaved(one) || isSaved(other)) return Number(isSaved(other)) - Number(isSaved(one));
   return one.seed === other.seed ? 0 : compareSeeds(one.seed, other.seed);

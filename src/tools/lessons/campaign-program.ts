@@ -80,7 +80,7 @@ interface Report {
   readonly hasReadFiles: boolean;
 }
 
-/** Restarting a step repeats the campaigns before it, and their results depend only on the request. */
+/** Caches reports by request, because restarting a lesson step repeats the campaigns before it. */
 const reports = new Map<string, Report>();
 const maxReports = 20;
 
@@ -227,7 +227,10 @@ async function failureText(
   return reportText(report, { level: isVerbose ? 'full' : 'short', columns });
 }
 
-/** Whether only the end of a run shows the violation. A shell has none. */
+/**
+ * Whether the violation shows only at the end of a run. A shell has no such end, so the counterexample script
+ * must then ask for the verdicts.
+ */
 function needsEnd({ failure, checked }: Counterexample): boolean {
   const result = checked.run.session.properties.results.find(({ text }) => text === failure.property);
   return result !== undefined && (!limitsOutages(result) || failure.never === true);
@@ -256,7 +259,7 @@ async function checkStackFile(
   return verdictOf(result) === 'held' ? 0 : 1;
 }
 
-/** A run that a command has made, to be shown on a branch of this name. */
+/** A run that a command has made. The playground shows it on a branch called `name`. */
 export interface Replay {
   readonly name: string;
   readonly plan: Plan;
@@ -264,7 +267,7 @@ export interface Replay {
   readonly watched?: Watched;
 }
 
-/** The command in the playground, which also repeats runs. */
+/** The `swarmlab` command of the playground. It adds `run`, `play` and `check --play`, which replay a run. */
 export async function* pageProgram(
   call: Call,
   onReplay: (replay: Replay) => void,

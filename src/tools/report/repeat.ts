@@ -9,7 +9,7 @@ import { quoted, splitCommandLine } from '../../lab/base/shell-words.ts';
 export function shortReplay(replay: string, onlyProperty?: string): string {
   if (!replay.startsWith('swarmlab run ')) return replay;
   const words = splitCommandLine(replay);
-  // The default seed of a plan is its own.
+  // Keep `--seed 1` for a plan (a .json file), because a plan defaults to the seed that is stored in it.
   const isPlan = words[2]?.endsWith('.json') === true;
   const hasProperty = onlyProperty !== undefined && words.includes(onlyProperty);
   const isNeedless = (flag: string | undefined, value: string | undefined): boolean => {

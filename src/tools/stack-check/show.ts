@@ -1,4 +1,6 @@
-// Replays a finding: `swarmlab check --show` prints its story, and `--play` opens its plan in the playground.
+// Replays a finding of a stack check. `swarmlab check --show` prints its story (the log of events), and
+// `--play` opens its plan (the recorded commands) in the playground. A trial is the test, such as draining a
+// machine, that produced the finding.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { Paint } from '../../lab/base/screen.ts';
@@ -130,7 +132,10 @@ async function withViolatedProperty(
 /** Long enough to reach the disk before the trial's first fault. */
 const writtenBefore = 200 * millisecond;
 
-/** Gives a service data before a trial. @param from when that starts, in microseconds */
+/**
+ * Adds writes of sample data for a service to a plan, just before the trial.
+ * @param from when the trial starts, in microseconds
+ */
 export async function withSampleData(
   plan: Plan,
   service: string,

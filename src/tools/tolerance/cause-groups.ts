@@ -1,5 +1,5 @@
-// Groups the counterexamples of a search by their cause, across properties, so that a report says each
-// cause once.
+// Groups the counterexamples of a tolerance search by their cause, across properties, so that a report states
+// each cause once. A counterexample is a minimal set of machines or zones whose failure breaks a property.
 
 import { type Group, groupsOf } from '../../lab/base/groups.ts';
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
@@ -47,7 +47,7 @@ export function causesOf({ properties, search }: FileTolerance): readonly Group<
 function causeKey({ example }: Breakage): unknown {
   const { set, verdict, cause, causeKind, ownMachine } = example;
   if (ownMachine !== undefined) return [verdict, ownMachine];
-  // A failure without a fault, or of no known kind, is like another only if it reads the same.
+  // Compare by the text of the cause if no fault was injected, or the kind of cause is unknown.
   if (set.length === 0 || causeKind === undefined) return [verdict, cause];
   return [verdict, causeKind];
 }

@@ -1,4 +1,5 @@
-// Creates the probe of each kind of condition.
+// Creates the probe for each kind of condition. A probe evaluates a condition, such as `web.running >= 2`,
+// against the simulated world, for a property, `lab wait` or `lab expect`.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { listOf } from '../../base/wording.ts';
@@ -20,7 +21,7 @@ import { respondsProbe, successProbe } from './requests.ts';
 import { afterStartup, runningProbe } from './running.ts';
 import { settledProbe } from './settled.ts';
 
-/** @param within the limit of its property, in microseconds */
+/** @param within the time limit of the property that uses the probe, in microseconds */
 export function createProbe(
   condition: Condition,
   host: PropertyHost,
@@ -72,7 +73,7 @@ function dataProbe(service: string, swarm: Swarm, use: ProbeUse, saved: ProbeSta
   const tracker = ContainerTracker.of(swarm);
   let described: Probe | undefined;
   let marked: Probe | undefined;
-  // `lab program` may say where the data is only after the property was stated.
+  // Choose the probe on each use, because `lab program` may describe the data after the property was stated.
   const current = (): Probe => {
     if (described !== undefined) return described;
     const program = servicePrograms(swarm.world).get(service);
@@ -90,7 +91,7 @@ function dataProbe(service: string, swarm: Swarm, use: ProbeUse, saved: ProbeSta
   };
   const holds = (): boolean => current().holds();
   holds();
-  // Such a property is evaluated only at the end, and has to know where the data was from the start.
+  // Track the data from the start, because an `eventually` property is itself evaluated only at the end.
   if (use === 'eventually') swarm.watch({ handled: holds });
   return {
     get state() {

@@ -1,4 +1,4 @@
-// Probes of what the managers have recorded in their store. That can lag behind what really runs.
+// Probes (evaluators of conditions) that read the managers' store, which can lag behind what really runs.
 
 import { digestOf } from '../../../simulation/agent/registry.ts';
 import { registryHost } from '../../../simulation/cluster/shape.ts';
@@ -21,7 +21,10 @@ import { inputsOf, type Probe } from './probe.ts';
 
 const noManager = 'no manager runs';
 
-/** Whether a property reads records that cannot change, whatever happens to the machines. */
+/**
+ * Whether a property in force has this condition while the managers cannot update their records, because too
+ * few of them run to elect a leader.
+ */
 function readsFrozenRecords(condition: Condition, { swarm, properties }: PropertyHost): boolean {
   if (leaderBlocker(swarm) === undefined) return false;
   return properties.inForce.some(({ property }) => conditionOf(property) === condition);
@@ -42,7 +45,7 @@ export function noteStaleRecords(condition: Condition, host: PropertyHost): void
   if (state === undefined) return;
   if (condition.kind === 'node') {
     const nodes = inspector.nodes().filter(({ name }) => name === condition.node);
-    // A test of a node's status is about the time that the managers need to notice its loss.
+    // Warn only without a quorum. Otherwise the delay in detecting a lost node is what is being tested.
     noteStaleRead(host, { kind: 'nodes', nodes, allowsDelay: true });
   }
   if (condition.kind !== 'tasks' && condition.kind !== 'image' && condition.kind !== 'failed') return;
@@ -143,7 +146,7 @@ export function imageProbe(condition: ConditionOf<'image'>, host: PropertyHost):
   });
 }
 
-/** `nginx` is `docker.io/library/nginx:latest`, with any digest. */
+/** Compares image references. `nginx` matches `docker.io/library/nginx:latest` with any digest. */
 function isImage(actual: string, wanted: string): boolean {
   const [one, other] = [tryParseImage(actual), tryParseImage(wanted)];
   if (one === undefined || other === undefined) return actual === wanted;

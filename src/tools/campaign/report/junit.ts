@@ -14,7 +14,7 @@ export function junitText(
     const replay = replayOf(outcome);
     return `${property}: ${verdict === 'not tested' ? 'not tested: ' : ''}${found}${replay === undefined ? '' : `\nRun it again: ${replay}`}`;
   };
-  // A shard also has cases of seeds that are not its own.
+  // Add the failed cases whose seeds belong to another shard, because no entry of `seeds` reports them.
   const unshown = cases.filter((each) => !each.passed && seeds.every(({ run }) => run !== each.seed));
   return suiteText([
     ...[...seeds, ...unshown].map((outcome) => ({

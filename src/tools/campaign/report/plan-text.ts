@@ -22,7 +22,7 @@ export async function reportOf(
 ): Promise<string | undefined> {
   const invariants = failure.invariant !== undefined;
   const test = { workload: planWorkload(plan), seed: plan.seed };
-  // The swarm of a mutant may not even form.
+  // The run may throw: in a mutation test, the deliberately broken simulator may not even form a swarm.
   const checked = await checkTest(test, { invariants }).catch(() => undefined);
   if (checked?.broken === undefined || !isSameFailure(checked.broken, failure)) return undefined;
   return planReport(checked.broken, plan, checked.run.session, savedScriptCommand(plan, failure, run));

@@ -9,12 +9,12 @@ export interface Recoveries {
   readonly times: readonly number[];
   /** The property's `within`. */
   readonly limit: number;
-  /** The runs that violated it. They have no recovery time, and get a bar of their own. */
+  /** The number of runs that violated the property. They have no recovery time, and get a separate bar. */
   readonly violated: number;
 }
 
 const maxBins = 15;
-/** A limit that is further out than this factor would squeeze the bars. */
+/** The axis omits a limit above this multiple of the longest time, because it would squeeze the bars. */
 const maxLimitRatio = 4;
 
 /** A bin includes its upper end, as a limit does. */

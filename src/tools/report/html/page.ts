@@ -1,4 +1,4 @@
-// The frame of every report, and the parts that they share.
+// The page frame of every HTML report, and the building blocks that the reports share.
 
 import { release } from '../../../lab/base/release.ts';
 import type { Verdict } from '../../sweep/evidence.ts';
@@ -59,7 +59,7 @@ export function section(heading: string, ...content: readonly Content[]): Html {
   return html`<section><h2>${heading}</h2>${content}</section>`;
 }
 
-/** Content that stays together on paper. */
+/** A card whose content is not split across printed pages. */
 export function plate(...content: readonly Content[]): Html {
   return html`<div class="plate">${content}</div>`;
 }
@@ -93,12 +93,12 @@ export function preformatted(text: string): Html {
   return html`<pre>${text.trimEnd()}</pre>`;
 }
 
-/** One click selects all of it. */
+/** A command line that one click selects as a whole. */
 export function command(line: string): Html {
   return html`<pre class="command">${line}</pre>`;
 }
 
-/** Closed on a screen, and open on paper. */
+/** A collapsible block. It starts closed on a screen, and is open when printed. */
 export function folded(summary: string, content: Content): Html {
   return html`<details><summary>${summary}</summary>${content}</details>`;
 }

@@ -26,7 +26,7 @@ export interface PairGrid {
 const pairSigns: Readonly<Record<PairTone, string>> = { ...signs, partial: '!', implied: '↳' };
 const pairTones: readonly PairTone[] = ['good', 'partial', 'bad', 'implied', 'unknown'];
 
-/** What fits on a sheet of paper, with figures and without. */
+/** How many names fit on a printed page, with figures in the cells and without. */
 const maxWithFigures = 10;
 const maxShown = 30;
 const maxBesideChart = 7;
@@ -56,7 +56,7 @@ export function pairGrid({ names, noun, cellOf, meanings, rankOf }: PairGrid): H
     ${legend(used.map((tone) => [swatch(tone, pairSigns[tone]), meanings[tone] ?? '']))}${omitted}`;
 }
 
-/** The same for both orders. */
+/** A key for a pair that does not depend on the order of the two names. */
 export function pairKey(one: string, other: string): string {
   return JSON.stringify(one < other ? [one, other] : [other, one]);
 }

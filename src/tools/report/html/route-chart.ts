@@ -1,4 +1,5 @@
-// The table of addresses as HTML, and the route of each with the hops that broke.
+// Renders the table of a stack's addresses as HTML. For each address it draws the route, which is the
+// services that a request passes through, and marks the services at which the route broke.
 
 import { count } from '../../../lab/base/wording.ts';
 import type { AddressAnswer } from '../../project/routes/answers.ts';
@@ -7,7 +8,7 @@ import type { AddressTable } from '../report.ts';
 import { type Content, html } from './html.ts';
 import { folded, table } from './page.ts';
 
-/** More routes would push the findings off the first screens. */
+/** Routes beyond this number are collapsed, because they would push the findings off the first screens. */
 const maxOpen = 4;
 
 export function addressesHtml({ full, notes, answers, downServices }: AddressTable): Content {

@@ -2,7 +2,7 @@
 
 import type { Html } from './html.ts';
 
-/** Each in the light and the dark theme. */
+/** Each colour as `[light theme, dark theme]`. */
 export const colours = {
   ground: ['#f4f4f1', '#131517'],
   surface: ['#ffffff', '#1c1f22'],

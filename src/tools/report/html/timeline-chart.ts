@@ -41,7 +41,7 @@ interface Span<T> {
 interface Axis {
   readonly from: number;
   readonly to: number;
-  /** The first fault. The summaries of the lanes count from here, because a service may just have started. */
+  /** The time of the first fault. Lane summaries count from here, to leave out the startup of a service. */
   readonly first: number;
   readonly step: number;
   readonly range: number;
@@ -54,7 +54,7 @@ interface Lane {
   readonly content: Content;
 }
 
-/** Of faults, of services and of request targets. */
+/** The maximum number of lanes for each of faults, services and request targets. */
 const maxLanes = 8;
 /** Changes that are closer than this share of the axis are merged. */
 const resolution = 1 / 200;
@@ -93,7 +93,7 @@ export function timelineChart(timeline: Timeline, violation: Violation): Html {
     <div class="screen-only">${folded('The timeline as text', preformatted(eventLines(timeline.faults, events, leaders, services.slice(0, maxLanes), axis).join('\n')))}</div>`;
 }
 
-/** From shortly before the first fault to shortly after the violation, if the run went on. */
+/** The axis spans from shortly before the first fault to shortly after the violation, if the run went on. */
 function axisOf({ start, end, faults, events }: Timeline, { at, property }: Violation): Axis {
   const causes = [
     ...faults.map((fault) => fault.start),
@@ -126,7 +126,7 @@ function bar(
   return html`<div class="bar ${kind}" style="left:${percent(left)};width:${percent(right - left)}${style}">${label}</div>`;
 }
 
-/** A value that lasts no time is kept: it may be the one that violates a property. */
+/** Turns changes into spans on the axis. A span of zero length is kept, because it may be the violation. */
 function spansOf<T>(steps: readonly TimedValue<T>[], axis: Axis): readonly Span<T>[] {
   return steps
     .map(({ at, value }, i) => ({
@@ -287,7 +287,7 @@ function replicaLane(service: string, spans: readonly Span<Replicas>[], axis: Ax
   };
 }
 
-/** Those with the most failures come first. */
+/** One lane for each request target. The targets with the most failed requests come first. */
 function requestLanes({ requests }: Timeline, axis: Axis): readonly Lane[] {
   const lanes = [...requests].flatMap(([target, counts]) => {
     const spans = requestSpans(counts, axis);
@@ -306,7 +306,10 @@ function requestLanes({ requests }: Timeline, axis: Axis): readonly Lane[] {
   return [{ label: 'requests', summary: '', content: notMeasured('no requests were sent') }];
 }
 
-/** Conditions send requests every second, so a column reaches to the next one. A longer pause stays empty. */
+/**
+ * Joins request counts into bars. Conditions send requests once a second, so a bar extends to the next
+ * request. A longer pause is left empty.
+ */
 function requestSpans(
   counts: ReadonlyMap<number, RequestCounts>,
   axis: Axis,
@@ -367,7 +370,7 @@ function legendOf(
   ]);
 }
 
-/** The last changes, as a story. */
+/** The last changes in the timeline, as lines of text. */
 function eventLines(
   faults: readonly ScheduledFault[],
   events: readonly TimelineEvent[],

@@ -1,5 +1,5 @@
-// Records what the timeline of a run shows. It only watches, so the run is the same with and without it.
-// All times are microseconds of virtual time.
+// Records the faults, leaders, replicas and requests of a run for the timeline chart. It only watches, so the
+// run is the same with and without it. All times are microseconds of virtual time.
 
 import { isFailedRequest } from '../../../lab/observe/client.ts';
 import { majorityOf, reachableFrom } from '../../../lab/observe/raft/groups.ts';
@@ -17,13 +17,13 @@ import { countTasks } from '../../../simulation/model/service-counts.ts';
 import type { SimEvent } from '../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../simulation/sim/watcher.ts';
 
-/** A value that lasts until the next step. */
+/** A value that applies from `at` until the next entry of its list. */
 export interface TimedValue<T> {
   readonly at: number;
   readonly value: T;
 }
 
-/** A leader that is frozen or cut off stays in office for a while, and can commit nothing. */
+/** A frozen or cut-off leader remains the leader for a while, but has no quorum and can commit nothing. */
 export type Leader = { readonly machine: string; readonly hasQuorum: boolean } | undefined;
 
 export interface Replicas {
@@ -46,11 +46,11 @@ export interface TimelineEvent {
   readonly text: string;
 }
 
-/** The last world of a run. */
+/** The timeline of a run. If the run replaced its world, only the last world is covered. */
 export interface Timeline {
   readonly start: number;
   readonly end: number;
-  /** The faults of the schedule. Their starts count from 0 here, not from when faults began. */
+  /** The faults of the schedule. Their starts are the world's time, not the time since faults began. */
   readonly faults: readonly ScheduledFault[];
   /** The commands, faults and repairs outside the schedule. */
   readonly events: readonly TimelineEvent[];
@@ -90,7 +90,7 @@ class Recorder implements Watcher<SwarmTypes> {
   readonly replicas = new Map<string, TimedValue<Replicas>[]>();
   readonly requests = new Map<string, Map<number, RequestCounts>>();
   readonly #swarm: Swarm;
-  /** By service, as the managers last knew it. */
+  /** The desired number of replicas of each service, as the managers last knew it. */
   readonly #desired = new Map<string, number>();
   #hasStoreChanged = true;
   /** What each stream of requests goes to, by its machine and ID. */

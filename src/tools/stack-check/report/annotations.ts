@@ -1,4 +1,5 @@
-// Problems as workflow commands, which GitHub Actions shows at their lines in a pull request.
+// Formats the problems of a stack check as GitHub Actions workflow commands, which appear as annotations at
+// their lines in a pull request.
 
 import { printable } from '../../report/printable.ts';
 import type { Problem } from './problems.ts';
@@ -35,7 +36,7 @@ function annotationOf({
   return `::${severity} ${properties.join(',')}::${escaped([title, ...details].map(printable).join('\n'), /[%\r\n]/g)}`;
 }
 
-/** The runner decodes only the characters that have a meaning in that part of a command. */
+/** Percent-encodes only `special`, because the Actions runner decodes no other characters in that part. */
 function escaped(text: string, special: RegExp): string {
   return text.replace(special, (char) => encodeURIComponent(char));
 }

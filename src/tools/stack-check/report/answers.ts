@@ -1,5 +1,6 @@
-// The settings that answer all questions of a report. They are one block, because YAML allows each key only once.
-// Its lines say what was assumed, so that pasting it unedited hides no finding. The alternatives are comments.
+// Builds the YAML for `swarmlab.yml` with which a user answers the questions of a stack check (questions.ts).
+// It is one block, because YAML allows each key only once. Its lines state what the check assumed, so pasting
+// it unedited hides no finding. The alternatives are YAML comments.
 
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import type { Entry } from '../../report/report.ts';
@@ -19,10 +20,10 @@ interface Offer {
 
 /** With the indentation of a report, this fits 100 columns. */
 const maxWidth = 94;
-/** Of one question about images or roles. The next run asks about the rest. */
+/** The maximum number of entries for one question about images or roles. The next run asks about the rest. */
 const maxEntries = 3;
 
-/** No entry without a question. */
+/** Returns the report entry with the YAML block, or nothing if there are no questions. */
 export function answersEntry(questions: readonly Question[], t: Catalogue): readonly Entry[] {
   if (questions.length === 0) return [];
   const sections = groupsOf(questions.flatMap(offersOf), ({ entry }) => entry[0]);
@@ -46,7 +47,7 @@ function offersOf({ assumed, answers, topic }: Question, index: number): readonl
     entry: at.slice(0, 2),
     number: String(index + 1),
   });
-  // Another list of stacks has its alternative in the place of the stack that it replaces.
+  // An alternative stack is printed at the entry of the assumed stack that it replaces.
   const others = answers.flatMap(({ changes }) =>
     changes.map((change, i) => offer(change, false, change.at[0] === 'stacks' ? assumed[i] : change)),
   );
@@ -59,7 +60,7 @@ function offersOf({ assumed, answers, topic }: Question, index: number): readonl
     : offers;
 }
 
-/** One key at the top of `swarmlab.yml`. */
+/** Returns the lines for one top-level key of `swarmlab.yml`. */
 function sectionLines(offers: Group<Offer>, notes: readonly string[], t: Catalogue): readonly string[] {
   const entries = groupsOf(offers, ({ entry }) => entry);
   if (entries.length === 1 || !offers.some(({ isAssumed }) => isAssumed)) return entryLines(offers, notes, t);

@@ -33,7 +33,7 @@ export function reportJson({ madeMessages: _, ...result }: ResultWithFixes): str
       replicas,
       observedBy: probe?.kind ?? 'replicas',
     })),
-    // The released views of the cells.
+    // `held` and `untried` are derived from the cells, and are part of the released JSON format.
     held: cells.filter(({ group, downtime }) => group !== 'deploy' && downtime !== undefined),
     untried: unjudged(cells),
   };

@@ -1,4 +1,6 @@
-// The questions of a check: the guesses on which its verdicts rest, each with the settings that answer it.
+// Builds the questions that a stack check asks the user. The check guesses what the files do not say, such as
+// the number of machines. If a result depends on a guess, the report asks about that guess, and offers the
+// settings of `swarmlab.yml` that answer the question.
 
 import type { Group } from '../../../lab/base/groups.ts';
 import type { Size } from '../../project/cluster/machines.ts';
@@ -20,11 +22,11 @@ export interface Question<F extends Finding = Finding> {
   /** All but `exit code` and `other` are about the swarm. */
   readonly topic: 'files' | 'machines' | 'machine size' | 'labels' | 'storage' | 'exit code' | 'other';
   readonly text: string;
-  /** Each settles it. A number or a size in their changes may be replaced by the user's own. */
+  /** The possible answers. The user may replace a number or a size in their changes. */
   readonly answers: Group<Answer>;
   /** The settings that say what was assumed, as far as there are any. */
   readonly assumed: readonly Change[];
-  /** The warnings that are reported under it. */
+  /** The warnings that are reported under this question. */
   readonly findings: readonly F[];
   /** The findings that are reported elsewhere, and depend on the answer too. */
   readonly affected: readonly F[];
@@ -34,13 +36,13 @@ export interface Question<F extends Finding = Finding> {
 
 export interface Answer {
   readonly label: string;
-  /** To `swarmlab.yml`. */
+  /** The changes to `swarmlab.yml` that give this answer. */
   readonly changes: readonly Change[];
 }
 
 type Result<F extends Finding> = Omit<StackResult, 'findings'> & { readonly findings: readonly F[] };
 
-/** What rests on one guess. */
+/** The guesses behind one question, and the findings and caveats that depend on them. */
 interface Basis {
   readonly guesses: readonly Guess[];
   readonly findings: readonly Finding[];
@@ -65,8 +67,8 @@ const swarmQuestions = {
 };
 
 /**
- * Those about the swarm come first, and then the others, worst first. For another language than English, pass its
- * catalogue, and a result from `localizeResult`.
+ * Returns the questions about the swarm first, and then the others, worst first. For a language other than
+ * English, pass its catalogue and a result from `localizeResult`.
  */
 export function questionsOf<F extends Finding>(
   result: Result<F>,
@@ -119,13 +121,16 @@ function keysOf(finding: Finding): readonly string[] {
   return [...new Set(occurrences([finding]).flatMap(({ guesses }) => guesses.map(keyOf)))];
 }
 
-/** A warning is reported under that of its guesses on which the most warnings rest. */
+/** A warning with several guesses is reported under the guess on which the most warnings depend. */
 function mainKeyOf({ guesses }: Finding, warnings: readonly Finding[]): string {
   const weight = (key: string): number => warnings.filter((each) => keysOf(each).includes(key)).length;
   return guesses.map(keyOf).sort((a, b) => weight(b) - weight(a))[0] ?? '';
 }
 
-/** A single stack is checked for any swarm, so its files that stay behind are an error. One machine has none. */
+/**
+ * Whether a finding is an error about local files that stay behind when a task moves. That is an error
+ * because a single stack is checked for any swarm, but it cannot happen on a swarm of one machine.
+ */
 function needsSecondMachine({ name, severity }: Finding): boolean {
   return severity === 'error' && findingRecords[name].cause === 'local files';
 }
@@ -135,7 +140,7 @@ function sizeWith(changes: readonly Change[], { managers, workers }: Size): Size
   return { managers: values.get('managers') ?? managers, workers: values.get('workers') ?? workers };
 }
 
-/** Whether a result that is no finding depends on the guess. */
+/** Whether a result other than a finding, such as an address that stays up, depends on the caveat's guess. */
 function decidesVerdict(
   { id, kind, subject = '', answer = [], accepted }: StackCaveat,
   result: Result<Finding>,
@@ -148,7 +153,8 @@ function decidesVerdict(
       ['up', 'unknown'].includes(faults.state) ||
       conditions.some(({ message }) => message.id === 'oneLabelled'),
   );
-  // Several stacks are a real system, and not a file that may be deployed anywhere.
+  // The size matters for several stacks, which describe a real system. A single file may be deployed
+  // anywhere.
   if (id === 'swarm-size')
     return (stackCount(services) > 1 && addresses.length > 0) || needSecondManager(answer, result).length > 0;
   if (id !== 'node-label' || answer.every(({ value }) => value === 1)) return false;
@@ -169,7 +175,7 @@ function needSecondManager(smallest: readonly Change[], result: Result<Finding>)
   return result.addresses.filter(survivesManager).map(({ address }) => address);
 }
 
-/** Of two changes to one setting, it keeps the last. */
+/** Keeps only the last change to each setting. */
 function distinct(changes: readonly Change[]): readonly Change[] {
   const byKey = changes.map((change) => [JSON.stringify(change.adds ? change : change.at), change] as const);
   return [...new Map(byKey).values()];
@@ -255,7 +261,10 @@ function labelsQuestion(basis: Basis, t: Catalogue): Wording {
   };
 }
 
-/** A finding names one mount of its service. The next run would ask about the others. */
+/**
+ * Asks about all guessed local paths of the findings' services. A finding names only one mount, so the next
+ * run would otherwise ask about the others.
+ */
 function localPathsQuestion({ findings, result }: Basis, t: Catalogue): Wording {
   const names = result.services
     .filter(({ name }) => findings.flatMap(servicesIn).includes(name))
@@ -291,7 +300,7 @@ function storageQuestion(folders: readonly string[], isShared: boolean, t: Catal
   };
 }
 
-/** A guess about an image or a role says "it", so it follows the names of its services. */
+/** The text of a guess about an image or a role says "it", so the names of its services are added. */
 function otherQuestion(basis: Basis, t: Catalogue): Wording {
   const changes = correctionsOf(basis);
   const texts = atMost(2, [...new Set(basis.guesses.map(({ text }) => text))], t.andMore);
@@ -310,7 +319,10 @@ function otherQuestion(basis: Basis, t: Catalogue): Wording {
   };
 }
 
-/** Most guesses have no setting that says just as much. Naming one data directory, say, rules out all others. */
+/**
+ * Returns the setting that confirms a guess, given the setting that corrects it. Most guesses have no exact
+ * setting: naming one data directory, for example, would also rule out all others.
+ */
 function assumedInsteadOf(correction: Change): readonly Change[] {
   if (typeof correction.value === 'boolean') return [{ ...correction, value: !correction.value }];
   return correction.at.at(-1) === 'stop_code' ? [{ ...correction, value: 0 }] : [];
