@@ -81,7 +81,10 @@ const program = new Command('swarmlab')
 
 let exitCode: number = exitCodes.passed;
 
-/** Runs a command that has a verdict. One whose output is cut off, as by `| head`, has not passed. */
+/**
+ * Runs a command that has a verdict. The exit code is a failure until the command ends, in case its output is
+ * cut off, as by `| head`.
+ */
 async function judged(command: () => Promise<number>): Promise<void> {
   exitCode = exitCodes.failed;
   exitCode = await command();
@@ -94,7 +97,10 @@ function addCampaignMerge(parent: Command, ...more: readonly string[]): void {
   });
 }
 
-/** A saved session has its own machines and seed, and a project or a real swarm its own machines. */
+/**
+ * Warns about ignored flags. A saved session brings its own machines and seed, and a project or a real swarm
+ * brings its own machines.
+ */
 function warnAboutReplacedSetup(command: Command, { load, from }: Pick<ShellFlags, 'load' | 'from'>): void {
   const size = ['--managers', '--workers'];
   if (command.args.length > 0) {
@@ -248,7 +254,8 @@ check
       .conflicts(['show', 'writeBaseline']),
   );
 const documented = new Set(addPageOptions(check).options);
-// With a script, `check` is the old form of `campaign`, and without a file that of `self-test`. Its help shows neither.
+// For compatibility, `check` acts as `campaign` with a script, and as `self-test` without a file. Its help
+// hides the flags of both.
 addSweepOptions(addFaultOptions(addSeedOptions(check)));
 for (const option of check.options) if (!documented.has(option)) option.hideHelp();
 check

@@ -1,3 +1,5 @@
+// The public API of `swarmlab/testing`, with which users test a simulated swarm from their own test runner.
+
 import type { LabProperty } from './lab/api/custom-property.ts';
 import type { FaultKind } from './simulation/faults/kinds.ts';
 import type { HostProgram } from './tools/run/client.ts';

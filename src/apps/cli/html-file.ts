@@ -1,4 +1,4 @@
-// The file of `--html`. The code that draws a report is loaded only when one is written.
+// Writes the report file of `--html`. The HTML renderer is loaded only when a report is written.
 
 import { OutputFile } from '../../tools/io/output-file.ts';
 import { outputKinds } from '../../tools/io/output-kinds.ts';
@@ -13,7 +13,7 @@ export interface HtmlFlags {
 }
 
 /**
- * Runs a command that may write an HTML report. An error in what the user gave replaces the report.
+ * Runs a command that may write an HTML report. If the user's input is invalid, the file shows that error.
  * @param words as for `HtmlFile.open`
  * @returns the exit code
  */
@@ -37,9 +37,9 @@ export class HtmlFile {
   readonly #title: string;
 
   /**
-   * Replaces the report of an earlier run at once, because the process may be killed before it has its own.
-   * @param words those of the command line after `swarmlab`, without flags
-   * @returns undefined without the flag
+   * Overwrites an earlier report with a placeholder at once, in case the process is killed before it ends.
+   * @param words the arguments after `swarmlab`, without flags
+   * @returns undefined without `--html`
    * @throws ScenarioFailure as `OutputFile` does
    */
   static async open({ html: path }: HtmlFlags, words: readonly string[]): Promise<HtmlFile | undefined> {

@@ -34,5 +34,6 @@ process.on('message', (job: AnyJob) => {
     if (process.connected) process.send?.(reply, undefined, undefined, () => {});
   });
 });
-// A signal may reach every process of a terminal or a service. The parent ends this one after the run in progress.
+// Ignore these signals, which may reach every process of a terminal or a service. The parent ends this
+// process after the run in progress.
 process.on('SIGINT', () => {}).on('SIGTERM', () => {});

@@ -1,4 +1,4 @@
-// `--playground`: makes the links to counterexamples and findings.
+// `--playground`: makes links that replay counterexamples and findings in swarmlab's web page.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { release } from '../../lab/base/release.ts';

@@ -214,7 +214,7 @@ export function addFaultOptions(command: Command): Command {
     .option('--invariants', "also check the simulator's own invariants");
 }
 
-/** Its old name is `--workers`, which counts nodes in `shell`, `serve` and `lab cluster`. */
+/** Adds `--processes` and its alias `--workers`, which means nodes in `shell`, `serve` and `lab cluster`. */
 export function addProcessesOption(command: Command, byDefault: string): Command {
   const count = wholeNumber(1, 256);
   const description = `how many runs to make at once on this computer (default: ${byDefault})`;
@@ -223,7 +223,7 @@ export function addProcessesOption(command: Command, byDefault: string): Command
     .addOption(new FlagAlias('--workers <number>', 'workers').argParser(count));
 }
 
-/** Where the runs of a sweep are made. */
+/** The flags that decide where the runs execute: in local processes, as one shard, or through a queue. */
 export function addSweepOptions(command: Command): Command {
   return addProcessesOption(command, 'one per core in a long run')
     .option('--shard <n/total>', 'make one shard of the runs, such as 3/16', shard)
@@ -237,7 +237,7 @@ export function addSweepOptions(command: Command): Command {
 
 /**
  * Adds the subcommand `merge`.
- * @param used the flags of its parent that it takes
+ * @param used the flags of `parent` that also apply to `merge`
  * @param merge gets the paths and the subcommand
  */
 export function addMerge(

@@ -1,5 +1,5 @@
-// The driver of every command that sweeps. It makes the runs where the flags say, shows their progress, and says
-// why some are missing.
+// Drives a sweep: many runs with one verdict, such as a campaign. It executes the runs in this process, in
+// child processes or through a queue, shows their progress, and reports why any runs are missing.
 
 import process from 'node:process';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
@@ -21,11 +21,11 @@ export interface SweepFlags {
 }
 
 export interface SweepOptions<O> extends SweepFlags {
-  /** How other processes make runs. Without it, `workers` runs are made at once in this one. */
+  /** How to send runs to other processes. If absent, this process makes `workers` runs at once. */
   readonly jobs?: QueueResults<O> & { readonly jobOf: (runs: readonly string[]) => Job };
-  /** Without it, a signal ends the process. */
+  /** If absent, a signal ends the process. */
   readonly stop?: StopControl;
-  /** How many runs there are at most; or for how long they go on, in wall-clock milliseconds. */
+  /** The maximum number of runs, or the duration of the sweep in wall-clock milliseconds. */
   readonly size: (() => number) | { readonly time: number };
   /** What a run is called. Default: `run`. */
   readonly noun?: string;
@@ -36,7 +36,7 @@ export interface SweepOptions<O> extends SweepFlags {
 interface Display {
   /** The text beside the progress bar, or false for no bar. Default: the counts of the runs. */
   readonly progress?: string | false;
-  /** A line that stays. */
+  /** A line to print permanently, unlike the progress bar. */
   readonly message?: string;
 }
 
@@ -48,7 +48,7 @@ export interface SweepRuns<O> {
   readonly wall: number;
 }
 
-/** The first runs are slow, so there is no estimate of the time left before this, in milliseconds. */
+/** The time left is estimated only after this many milliseconds, because the first runs are slow. */
 const firstEstimate = 1_000;
 
 export async function runSweep<O extends RunOutcome>(
@@ -101,7 +101,7 @@ export async function runSweep<O extends RunOutcome>(
   return { outcomes, problems, wall: wall() };
 }
 
-/** A run that the signal has cut short has no outcome. */
+/** Executes the runs in this process. A run that the signal has cut short gets no outcome. */
 async function runHere<O extends RunOutcome>(
   sweep: Sweep<O>,
   concurrent: number,

@@ -90,7 +90,7 @@ export async function serveCommand(flags: ServeFlags): Promise<number> {
     printError(listenFailure(flags, error));
     return 1;
   }
-  // A program may send its signal as soon as it has read the addresses.
+  // Handle signals before printing the addresses: a program may send one as soon as it has read them.
   const stop = createStopControl();
   if (json) printAddresses(addresses);
   else announce(session, addresses, flags);
@@ -111,7 +111,7 @@ function printBug(error: unknown, session: Session): void {
   );
 }
 
-/** @returns whether it has passed */
+/** @returns whether the session has passed */
 function reportVerdicts({ session, guesses, caveatOptions }: Served, json: boolean): boolean {
   const { digest } = session.swarm.world;
   const { passed, verdicts, caveats, problems, warnings } = judgeSession(session, caveatOptions, guesses);
@@ -137,7 +137,7 @@ async function openSession(flags: ServeFlags): Promise<Served> {
     project === undefined
       ? []
       : await (await import('./enter-project.ts')).enterProject(session, project, flags);
-  // Without a project, the entries are those of the current folder.
+  // Without a project, `--fail-on` takes the accepted caveats from `swarmlab.yml` in the current folder.
   const hasEntries = (project ?? flags.failOn) !== undefined;
   return {
     session,

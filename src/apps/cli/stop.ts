@@ -1,4 +1,4 @@
-// Ends a campaign or a search early, with what it has.
+// Stops a campaign, a search or a server on a signal or at a time limit, so that it can still report results.
 
 import process from 'node:process';
 

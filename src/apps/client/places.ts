@@ -1,4 +1,5 @@
-// Which requests of a run without faults become places for faults, and which faults each gets.
+// Plans the faults for testing a Docker client. From the client's requests in a run without faults, it
+// chooses the places for faults (before or after a request), and the faults to inject at each place.
 
 import type { SeenRequest } from '../../lab/session/faults/client-requests.ts';
 import {
@@ -20,7 +21,7 @@ export function isWrite({ method }: SeenRequest): boolean {
   return method !== 'GET' && method !== 'HEAD';
 }
 
-/** The docker client sends one before each command, and ignores its failure. */
+/** The docker client sends a ping before each command, and ignores its failure. */
 export function isPing({ route }: SeenRequest): boolean {
   return route.endsWith(' /_ping');
 }
@@ -28,7 +29,7 @@ export function isPing({ route }: SeenRequest): boolean {
 export interface Places {
   /** The requests that get faults, in order. */
   readonly chosen: readonly SeenRequest[];
-  /** The polls that get none. */
+  /** The repeated polls that get no faults. */
   readonly folded: readonly SeenRequest[];
 }
 
@@ -39,7 +40,7 @@ export function placesAmong(seen: readonly SeenRequest[]): Places {
   let writes = 0;
   for (const request of requests) {
     if (isWrite(request)) writes += 1;
-    // A poll may carry the time.
+    // Strip timestamps from the query, so that polls that differ only in the time count as identical.
     const key = `${writes} ${request.machine} ${request.method} ${request.target.replace(/=[\d.]{10,}/g, '=')}`;
     if (!polls.get(key)?.push(request)) polls.set(key, [request]);
   }
@@ -50,16 +51,22 @@ export function placesAmong(seen: readonly SeenRequest[]): Places {
   };
 }
 
-/** In paced time the number of polls and the order of concurrent requests vary, so a request is counted within its route. */
+/**
+ * Identifies a request across runs. If time follows the wall clock (`isPaced`), the number of polls and the
+ * order of concurrent requests vary, so a request is numbered within its route.
+ */
 export function nameOf({ number, route, numberInRoute }: SeenRequest, isPaced: boolean): RequestName {
   return isPaced ? { number: numberInRoute, route } : { number };
 }
 
-/** A machine is lost in both ways: the connection to a crashed one fails, and an isolated leader answers from stale data. */
+/** Both matter: a connection to a crashed machine fails, but an isolated leader answers with stale data. */
 const defaultKinds: readonly FaultKind[] = ['crash', 'cut'];
 /** Long enough for an election, and for a call to time out. */
 const defaultDuration = 30 * second;
-/** After a read, a fault has the same place as one before the next request, unless this much time lies between them. */
+/**
+ * A read gets faults after it only if no request follows within this time. Otherwise they would duplicate the
+ * faults before the next request.
+ */
 const shortestGap = second;
 
 export interface PlacedFault {

@@ -1,4 +1,5 @@
-// One run of a client under random faults. In half of the runs, the first round begins at one of its requests.
+// Runs a Docker client once under random faults, which come in rounds. In half of the runs, the first round
+// begins at one of the client's requests.
 
 import { type FaultSource, fromSchedule } from '../../lab/session/faults/injector.ts';
 import type { RequestPlace } from '../../lab/session/faults/request-place.ts';
@@ -47,12 +48,12 @@ async function runRounds(
   const rounds = (maxPicks: number): readonly Round[] =>
     (given ?? randomRounds(seed, options, maxPicks)).map((round, i) => ({
       ...round,
-      // A worker has no part in a request.
+      // Aim the first fault at the leader, because a worker takes no part in a request.
       picks: round.picks.map((pick, j) => (i + j === 0 ? { ...pick, aim: 'leader' } : pick)),
       moment: 0,
     }));
   const faults: FaultSource = function* (injector, session) {
-    // If the request does not come this time, the faults follow the client.
+    // If the client does not send the request in this run, the faults begin after the client has ended.
     yield* injector.requests.waitFor(place);
     yield* fromRounds(rounds, options, { length: 0, commands: [injector.elapsed] })(injector, session);
   };

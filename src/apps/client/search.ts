@@ -1,5 +1,5 @@
-// The strategy of a client's sweep: a run without faults, from which it learns the requests, and then one run for
-// each fault at each of them.
+// Plans and makes the runs that test a Docker client. A first run without faults records the client's
+// requests. Then there is one run for each fault at each request that places.ts chooses.
 
 import { asUsageError, ScenarioFailure } from '../../lab/base/failure.ts';
 import type { SeenRequest } from '../../lab/session/faults/client-requests.ts';
@@ -120,7 +120,7 @@ export class ClientSearch implements Strategy<ClientOutcome> {
     return this.#findings.isFirst(outcome);
   }
 
-  /** Runs the schedule of a finding once more, and says whether the result differs. A timeout would take too long. */
+  /** Whether a rerun of the finding gives another result. A timeout is not rerun: it would take too long. */
   async isFlaky({ outcome: { seed }, checked }: Finding): Promise<boolean> {
     if (checked.run.failure?.hasTimedOut) return false;
     const again = await this.#check({ seed, schedule: checked.run.session.faults.schedule });
@@ -131,7 +131,8 @@ export class ClientSearch implements Strategy<ClientOutcome> {
   result(outcomes: readonly ClientOutcome[], problems: readonly Gap[] = []): SearchResult {
     const planned = [...this.#planned.values()];
     const isUnderFaults = planned.some(({ schedule }) => schedule === undefined || hasFaults(schedule));
-    // A write that does not come again leaves the search incomplete. A read is only noted: the number of polls varies.
+    // If a targeted write is not sent again, the search is incomplete. A missed read is only a note, because
+    // the number of polls varies.
     const missedWrites = missedFaults(this.#missed(outcomes, isWrite), 'not tested: ');
     const missedReads = missedFaults(this.#missed(outcomes, (request) => !isWrite(request)));
     const judgement = judge(

@@ -1,4 +1,5 @@
-// `assertScenario`: runs a scenario inside a test runner, and fails as that runner's own assertions do.
+// `assertScenario` of `swarmlab/testing`: runs a scenario (TypeScript that drives a simulated swarm) inside a
+// test runner such as Vitest. A failure is thrown as an ordinary error, with the report in its message.
 
 import type { LabProperty } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
@@ -32,15 +33,15 @@ import type { Schedule } from './schedule.ts';
 import { readSchedule } from './schedule.ts';
 
 export interface ScenarioOptions extends SystemOptions, CaveatOptions, AbortOptions {
-  /** The scenario runs once with each. Default: 1. */
+  /** The scenario runs once with each seed. Default: `[1]`. */
   readonly seeds?: readonly Seed[];
-  /** They apply from the start, in addition to those that the script states. */
+  /** Properties to check from the start of the run, in addition to the script's own properties. */
   readonly properties?: readonly (string | LabProperty)[];
   /** Faults that are injected when the script ends, or calls `lab.faults.begin()`. */
   readonly faults?: Schedule;
   /** False leaves the faults in force while `eventually` properties are checked. Default: true. */
   readonly repair?: boolean;
-  /** Goes on after a violation, so that every property gets its verdict. Default: false. */
+  /** Continues after a violation, so that every property gets its verdict. Default: false. */
   readonly keepGoing?: boolean;
   /** Also checks the invariants of the simulator itself. Default: false. */
   readonly invariants?: boolean;
@@ -63,8 +64,9 @@ const checkOptions = options<ScenarioOptions>({
 });
 
 /**
- * Runs a scenario, a script or a project with each seed, until one fails. It rejects with the error that the script has thrown, or with the
- * violation of a property. The message also has the seed, the last events, and how to repeat the run.
+ * Runs a scenario, a script or a project with each seed, until a run fails. Rejects with the error that the
+ * script has thrown, or with the violation of a property. The message also has the seed, the last events, and
+ * how to repeat the run.
  */
 export async function assertScenario<Result = void>(
   target: TestTarget<Result>,
@@ -97,17 +99,17 @@ export async function assertScenario<Result = void>(
     const [violation] = session.properties.failures.filter(({ verdict }) => verdict === 'violated');
     const failure = violation ?? checked.broken;
     if (failure !== undefined) {
-      const found = await diagnose({ ...test, ...settings }, checked, failure);
+      const diagnosed = await diagnose({ ...test, ...settings }, checked, failure);
       throw errorOf(
         name,
         seed,
         checked,
-        await withPage(found, `${name} with seed ${seed}`, run),
+        await withPage(diagnosed, `${name} with seed ${seed}`, run),
         verdictError,
       );
     }
     if (isUnderFaults && !session.faults.isDuringWorkload && session.properties.results.length === 0)
-      throw extended(
+      throw appendToMessage(
         verdictError,
         'The faults came after the script, and nothing was checked then: state a property, or call lab.faults.begin() before the assertions.',
       );
@@ -115,15 +117,16 @@ export async function assertScenario<Result = void>(
   }
   const judgement = judge({ runs, isUnderFaults }, outcomes);
   const result = reviewed(judgement, caveatsOf(judgement, guesses), caveatOptions);
-  if (result.problems.length > 0) throw extended(verdictError, problemsText(result));
+  if (result.problems.length > 0) throw appendToMessage(verdictError, problemsText(result));
   printCaveats(name, result);
 }
 
+/** Adds the report to the script's own error if possible, and to `verdictError` otherwise. */
 function errorOf(
   title: string,
   seed: string,
   { run }: CheckedRun,
-  found: RunFailure,
+  diagnosed: RunFailure,
   verdictError: Error,
 ): Error {
   const { session } = run;
@@ -133,17 +136,17 @@ function errorOf(
   const repeat = `seeds: ${literalOf([seed])}, // an option of assertScenario()`;
   const hint = row('hint', thrown instanceof Rejection && thrown.remedy);
   const log = (): string => eventLog(session, violation?.subject);
-  const report = runReport(headline, found, { repeat, rows: hint, log });
+  const report = runReport(headline, diagnosed, { repeat, rows: hint, log });
   if (!(thrown instanceof Error) || Object.isFrozen(thrown) || violation !== undefined)
-    return extended(
+    return appendToMessage(
       verdictError,
-      errorText(problemLines(run).join('\n') || failureLine(found.failure), report),
+      errorText(problemLines(run).join('\n') || failureLine(diagnosed.failure), report),
     );
-  return extended(thrown, errorText('', report));
+  return appendToMessage(thrown, errorText('', report));
 }
 
-/** Adds to the message of an error. Some test runners print only the stack, which has its own copy. */
-function extended(error: Error, text: string): Error {
+/** Also updates the stack, which has its own copy of the message: some test runners print only the stack. */
+function appendToMessage(error: Error, text: string): Error {
   const { message, stack = '' } = error;
   const frames = stack.slice(stack.indexOf(message) + message.length).replace(/^.*/, '');
   Object.defineProperty(error, 'message', { value: message + text, writable: true, configurable: true });

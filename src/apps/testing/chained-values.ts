@@ -1,7 +1,10 @@
-// Shows and shrinks the values from which a user makes plans, as in `fc.integer().chain((n) => plans(...))`.
+// Lets `holds(...).assert` print and shrink chained values: the values from which a user builds plans
+// (generated tests), such as `n` in `fc.integer().chain((n) => plans(...))`.
 //
-// When `chain` tries a smaller value, it generates a new plan from other random numbers, and other faults rarely
-// fail too. So plans take their numbers from a stream of their own, which starts again for each smaller value.
+// Suppose that the plan for n = 17 fails when worker2 crashes. To shrink n, `chain` tries n = 8 and generates
+// a new plan from other random numbers. That plan has other faults, which rarely fail too, so shrinking would
+// stop early. To prevent this, plans take their random numbers from a separate stream, which restarts for
+// each smaller value. The plan for n = 8 then gets the same crash.
 
 import type { Arbitrary, Random, Value } from 'fast-check';
 import { equalData } from '../../simulation/model/equal.ts';
@@ -10,18 +13,21 @@ import { fc } from './fast-check.ts';
 import { planText, planToRun } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
 
-/** The stream for plans that belongs to a stream for the user's values. */
+/** Maps the random stream of the chained values to the random stream of their plans. */
 const planStreams = new WeakMap<Random, Random>();
 
-/** `chain` clones its stream before it generates, and starts from that clone for each smaller value. */
-function paired(userStream: Random, planStream: Random): Random {
+/**
+ * Links the two streams, so that cloning `userStream` also clones `planStream`. `chain` clones its stream
+ * before it generates a value, and restarts from that clone for each smaller value.
+ */
+function pairStreams(userStream: Random, planStream: Random): Random {
   const clone = userStream.clone.bind(userStream);
-  userStream.clone = () => paired(clone(), planStream.clone());
+  userStream.clone = () => pairStreams(clone(), planStream.clone());
   planStreams.set(userStream, planStream);
   return userStream;
 }
 
-/** The user's values come from further on in the same sequence, so that they do not correlate with the plan. */
+/** The stream of the chained values skips this many numbers, so that they do not correlate with the plan. */
 const numbersForPlan = 1_000;
 
 /** The class is created on each call, because its base is known only once the entry point has loaded. */
@@ -36,7 +42,7 @@ function arbitraryOf(methods: Pick<Arbitrary<TestPlan>, 'generate' | 'shrink'>):
   })();
 }
 
-/** Wraps the arbitrary of `plans`. */
+/** Wraps the arbitrary of `plans()`, so that it draws from the separate plan stream if there is one. */
 export function fromPlanStream(plans: Arbitrary<TestPlan>): Arbitrary<TestPlan> {
   return arbitraryOf({
     generate: (random, bias) => plans.generate(planStreams.get(random) ?? random, bias),
@@ -44,7 +50,7 @@ export function fromPlanStream(plans: Arbitrary<TestPlan>): Arbitrary<TestPlan> 
   });
 }
 
-/** Wraps the arbitrary that the user has made of it. */
+/** Wraps the user's arbitrary: sets up the two streams, and records the chained values in each plan. */
 export function withChainedValues(plans: Arbitrary<TestPlan>): Arbitrary<TestPlan> {
   const origins = new WeakMap<TestPlan, Value<TestPlan>>();
   const annotate = (generated: Value<TestPlan>): Value<TestPlan> => {
@@ -52,7 +58,7 @@ export function withChainedValues(plans: Arbitrary<TestPlan>): Arbitrary<TestPla
     const plan: TestPlan = {
       ...generated.value,
       ...(chainedValues.length > 0 && { chainedValues }),
-      // The report has its faults, once they are shrunk.
+      // Keep the fault lines out of fast-check's output. The report shows the faults after shrinking.
       ...(generated.value.faultLines && { [fc.toStringMethod]: () => planText.call(planToRun(plan)) }),
     };
     origins.set(plan, generated);
@@ -63,8 +69,8 @@ export function withChainedValues(plans: Arbitrary<TestPlan>): Arbitrary<TestPla
     generate(random, bias) {
       const userStream = random.clone();
       for (let i = 0; i < numbersForPlan; i++) userStream.nextInt(0, 1);
-      // Plans get the original, so that a seed gives the same ones as under `fc.assert`.
-      return annotate(plans.generate(paired(userStream, random), bias));
+      // Plans get the original stream, so that a seed gives the same plans as under `fc.assert`.
+      return annotate(plans.generate(pairStreams(userStream, random), bias));
     },
     shrink(plan) {
       const origin = origins.get(plan);
@@ -73,7 +79,7 @@ export function withChainedValues(plans: Arbitrary<TestPlan>): Arbitrary<TestPla
   });
 }
 
-/** The plans that come from smaller values of the user. `plans` is a result of `withChainedValues`. */
+/** Returns the plans for smaller chained values. `plans` must be a result of `withChainedValues`. */
 export function withSmallerValues(plans: Arbitrary<TestPlan>, plan: TestPlan): Iterable<TestPlan> {
   if (plan.chainedValues === undefined) return [];
   return plans
@@ -83,9 +89,9 @@ export function withSmallerValues(plans: Arbitrary<TestPlan>, plan: TestPlan): I
 }
 
 /**
- * fast-check has no API for the value that `chain` has passed on, and `TestPlan.chainedValues` is released. So this
- * reads the contexts of versions 4 and 5, which are not documented. If they change, no value is shown, and the
- * step `package-managers` of `.ci/full` fails.
+ * Extracts the chained values from the undocumented shrink contexts of fast-check 4 and 5. fast-check has no
+ * API for them, and `TestPlan.chainedValues` is a released feature. If the contexts change, no value is
+ * shown, and the step `package-managers` of `.ci/full` fails.
  */
 function valuesIn(context: unknown): readonly unknown[] {
   if (!isRecord(context)) return [];

@@ -1,4 +1,5 @@
-// The entry point of `swarmlab/testing` for `require`, which cannot load a module that awaits at its top level.
+// The entry point of `swarmlab/testing` for `require`. Like entry-import.ts, it switches to the fast-check of
+// the user's project, but synchronously: `require` cannot load a module with a top-level `await`.
 
 import { createRequire } from 'node:module';
 import { useFastCheck } from './fast-check.ts';
@@ -8,5 +9,5 @@ export * from '../../testing.ts';
 try {
   useFastCheck(createRequire(import.meta.url)('fast-check'));
 } catch {
-  // The bundled copy stays in use.
+  // The bundled copy of fast-check stays in use.
 }

@@ -1,5 +1,5 @@
-// Formats the message of the error with which a test fails. The first line says what was observed. It is not wrapped,
-// because test runners list that line and users' tests match it. The report follows.
+// Formats the error message of a failed `swarmlab/testing` test: what was observed, and then the report. The
+// first line is never wrapped, because test runners list that line and users' tests match it.
 
 import type { RunFailure } from '../../tools/fixes/diagnose.ts';
 import { masked } from '../../tools/io/masks.ts';
@@ -9,10 +9,10 @@ import { codeRow, type Entry, type Report, type Row, verdictTags } from '../../t
 import type { Run } from '../../tools/report/rerun.ts';
 import { reportText, type TextOptions } from '../../tools/report/text.ts';
 
-/** A test has no flags, so this variable takes the place of `--verbose`. */
+/** A test has no command-line flags, so this environment variable replaces `--verbose`. */
 export const verboseHint = 'SWARMLAB_VERBOSE=1';
 
-/** The message of an error has no colours. */
+/** The options for rendering a report in an error message, which has no colours. */
 export function errorTextOptions(isVerbose: boolean): TextOptions {
   return { level: isVerbose ? 'full' : 'short', columns: columnsOf() };
 }
@@ -29,20 +29,27 @@ interface RunDetails extends Pick<Entry, 'log'> {
 }
 
 /** Builds the report of one failed run. @param name the name of the run */
-export function runReport(name: string, found: RunFailure, { repeat, rows = [], log }: RunDetails): Report {
-  const entry = failureEntry(found, undefined, []);
+export function runReport(
+  name: string,
+  diagnosed: RunFailure,
+  { repeat, rows = [], log }: RunDetails,
+): Report {
+  const entry = failureEntry(diagnosed, undefined, []);
   return {
-    verdict: verdictTags[found.failure.verdict ?? 'violated'],
+    verdict: verdictTags[diagnosed.failure.verdict ?? 'violated'],
     headline: `${name}. More: ${verboseHint}`,
     entries: [{ ...entry, rows: [...entry.rows, ...rows, ...codeRow('repeat', repeat)], log }],
   };
 }
 
-/** Adds the HTML page of a failure. The code that draws it is loaded here, so that passing tests do not load it. */
-export async function withPage<Found extends RunFailure>(
-  found: Found,
+/**
+ * Writes the HTML page of a failure, and returns the failure with the address of the page. The HTML renderer
+ * is imported on demand, so that passing tests do not load it.
+ */
+export async function withPage<Failure extends RunFailure>(
+  diagnosed: Failure,
   title: string,
   run: Run,
-): Promise<Found> {
-  return await (await import('../../tools/report/html/failure-page.ts')).withPage(found, title, run);
+): Promise<Failure> {
+  return await (await import('../../tools/report/html/failure-page.ts')).withPage(diagnosed, title, run);
 }

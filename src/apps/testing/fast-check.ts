@@ -1,8 +1,8 @@
-// The part of fast-check that `swarmlab/testing` calls. Versions 4 and 5 must both export it.
+// `fc`: the part of fast-check that `swarmlab/testing` calls. Versions 4 and 5 must both export all of it.
 //
-// The package's entry points switch to the project's own fast-check, so that its global settings apply and its
-// arbitraries combine with ours. The bundled version 4 serves a project that has none, or has version 5 on
-// Node.js 20, where it does not load.
+// The package's entry points switch `fc` to the fast-check of the user's project, so that the user's global
+// settings apply and the user's arbitraries combine with ours. The bundled version 4 is the fallback if the
+// project has no fast-check, or has version 5 on Node.js 20, where that version does not load.
 
 import {
   Arbitrary,
@@ -26,7 +26,7 @@ import {
   Value,
 } from 'fast-check';
 
-/** Only these are bundled. */
+/** Only these exports of fast-check end up in the bundle. */
 const bundled = {
   Arbitrary,
   array,

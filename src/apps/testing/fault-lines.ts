@@ -1,4 +1,5 @@
-// Rounds of faults as the command lines of a plan, for a swarm that is known before it runs.
+// Turns rounds of faults into the command lines of a plan. A round is a group of faults and their repair. The
+// target machines are chosen before the run, from the initial layout of the swarm.
 
 import type { ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
@@ -57,7 +58,7 @@ function planRound(round: Round, layout: Layout, options: FaultOptions): Planned
   const roundTargets = new RoundTargets(options);
   const faults = picks.flatMap((pick, i) => {
     const targets = roundTargets.pick(pick, layout, new Set());
-    // There is no link between all machines and the rest.
+    // A fault on the links between the targets and the other machines becomes a `cut` if all are targets.
     const lacksLinks =
       targets.length === layout.machines.length && faultKindRecords[pick.kind].links !== undefined;
     return targets.length === 0

@@ -1,4 +1,9 @@
-// `holds`: the predicate that checks properties while fast-check's plans run.
+// `holds` of `swarmlab/testing`: the fast-check predicate that runs plans and checks properties, such as
+// `web.running >= 1 within 30s`. A plan is one generated test: a swarm, its setup, a seed and random faults.
+//
+// Plans that differ only in their seeds and faults test the same system. Random faults can miss the machine
+// that matters, so each system is also searched (systems.ts): it runs under a series of cases, which are runs
+// with chosen faults, such as the crash of each machine.
 
 import type { Arbitrary } from 'fast-check';
 import type { LabProperty } from '../../lab/api/custom-property.ts';
@@ -40,7 +45,8 @@ import { type System, SystemSearch, Systems } from './systems.ts';
 
 /**
  * The predicate for `fc.asyncProperty`. It resolves if every property held, and rejects with a report
- * otherwise. The first plan of each swarm and setup is followed by the search of that system.
+ * otherwise. After the first plan of each swarm and setup, it also runs chosen faults, such as the crash of
+ * each machine.
  */
 export interface PlanPredicate {
   (plan: TestPlan): Promise<void>;
@@ -51,21 +57,21 @@ export interface PlanPredicate {
   readonly faults: FaultCounts;
   /** How many plans have run. */
   readonly runs: number;
-  /** The verdict of those runs together: `not tested` while no fault has exposed a property. */
+  /** The verdict of all runs so far: `not tested` until a fault hits a machine that a property depends on. */
   readonly verdict: Verdict;
-  /** For people: the faults of those runs, each property's exposure and outages, and the caveats. */
+  /** A readable summary: the injected faults, each property's exposure and outages, and the caveats. */
   readonly summary: string;
-  /** What the verdict rests on, and the runs have not shown. */
+  /** What the verdict depends on although no run has shown it, such as guesses and untried faults. */
   readonly caveats: readonly Caveat[];
   /**
-   * Runs `fc.assert` with this predicate as one campaign, and then searches each swarm and setup
-   * among its plans. It also rejects if a property is not tested, and a
-   * `sometimes` property needs only one plan that satisfies it. Called directly, the predicate sees one plan at a time.
+   * Runs `fc.assert` with this predicate, and then runs chosen faults on each swarm and setup among the
+   * plans. Unlike direct calls of the predicate, it judges all plans together: it also rejects if they leave
+   * a property not tested, and a `sometimes` property needs only one plan that satisfies it.
    */
   assert(plans: Arbitrary<TestPlan>, parameters?: AssertParameters): Promise<void>;
   /**
-   * Takes one plan with a client or a program, and runs it once for each fault at each of its requests. It rejects
-   * with a report of each way in which a run has failed.
+   * Generates one plan with a client or a program, and runs it once for each fault at each of the client's
+   * requests. Rejects with a report of each distinct failure.
    * @param parameters `seed` picks the plan. Default: 1
    */
   assertEveryRequest(plans: Arbitrary<TestPlan>, parameters?: EveryRequestOptions): Promise<void>;
@@ -113,40 +119,44 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   });
 }
 
-/** All that one predicate has run. */
+/** The state behind one predicate: runs its plans and searches, and collects their outcomes. */
 class PlanTests {
-  /** Without the cases of the search. */
+  /** How many plans have run. The cases of a system search do not count. */
   runs = 0;
-  /** What the latest search at every request has left out. */
+  /** What the latest call of `assertEveryRequest` has not tested. */
   leftOut: Pick<Judgement, 'problems' | 'notes'> = { problems: [], notes: [] };
   readonly #expectations: Omit<Expectations, 'progress'>;
-  /** For plans that come one at a time. It starts with the first. */
+  /** The progress of direct calls of the predicate. Created on the first call, which starts its clock. */
   #progress: TestProgress | undefined;
-  readonly #chosen: CaveatOptions;
-  /** With the entries of `swarmlab.yml`. */
+  readonly #userOptions: CaveatOptions;
+  /** `#userOptions`, plus the caveats that `swarmlab.yml` accepts. */
   #caveatOptions: CaveatOptions;
   readonly #outcomes: RunOutcome[] = [];
   #isUnderFaults = false;
   readonly #systems = new Systems();
-  /** By system, for plans that come one at a time. A failure is kept, so that it recurs while fast-check shrinks. */
+  /** The search results for direct calls. A failure is cached too, so it recurs while fast-check shrinks. */
   readonly #searches = new Map<System, readonly RunOutcome[] | Error>();
   readonly search = new SystemSearch();
-  /** fast-check then shrinks that plan, which the failure of a case would lead astray. */
+  /** Stops further searches: fast-check is shrinking the failed plan, and a failed case would mislead it. */
   #hasPlanFailed = false;
-  /** By setup and property. A report has the smallest counterexample, so it serves all that fast-check tries next. */
+  /**
+   * Failure reports, by setup and property. A report already has the smallest counterexample, so it is reused
+   * for the plans that fast-check tries while it shrinks.
+   */
   readonly #reports = new Map<string, Error>();
   /** The setups whose saved counterexamples have passed. */
   readonly #replayed = new Set<string>();
   readonly #staleGaps: Gap[] = [];
-  /** By project and its options. Finding them takes a deployment. */
+  /** The guesses, by project and its options. They are cached, because finding them takes a deployment. */
   readonly #guesses = new Map<string, readonly Assumption[]>();
 
-  constructor(expectations: Omit<Expectations, 'progress'>, chosen: CaveatOptions) {
+  constructor(expectations: Omit<Expectations, 'progress'>, userOptions: CaveatOptions) {
     this.#expectations = expectations;
-    this.#chosen = chosen;
-    this.#caveatOptions = withSettings(chosen, undefined);
+    this.#userOptions = userOptions;
+    this.#caveatOptions = withSettings(userOptions, undefined);
   }
 
+  /** Handles a direct call of the predicate. */
   async assertOne(plan: TestPlan): Promise<void> {
     this.#progress ??= new TestProgress(undefined);
     const progress = this.#progress;
@@ -158,11 +168,11 @@ class PlanTests {
       this.#reports.set(key, report);
       throw report;
     }
-    const open = await this.#searchOnce(plan, outcome, progress);
+    const openGaps = await this.#searchOnce(plan, outcome, progress);
     const alone = judgeRuns([outcome], false);
-    const judgement = { ...alone, notes: [...alone.notes, ...open] };
+    const judgement = { ...alone, notes: [...alone.notes, ...openGaps] };
     const remedy = '\nEach plan must satisfy it, unless they run together: use holds(...).assert(plans).';
-    // An entry that this plan does not need may apply to another.
+    // Drop the warnings about unused `accept` entries, because another plan may need those entries.
     requireEvidence(
       { ...this.#withCaveats(judgement), warnings: [] },
       judgement.problems.length > 0 ? remedy : '',
@@ -170,10 +180,15 @@ class PlanTests {
   }
 
   /**
-   * @returns the obligations that stay open
+   * Searches the system of a plan, unless the result is cached.
+   * @returns what is still untested: faults that a property requires, and assertions that no fault exposed
    * @throws Error if a case fails
    */
-  async #searchOnce(plan: TestPlan, own: RunOutcome, progress: TestProgress): Promise<readonly Gap[]> {
+  async #searchOnce(
+    plan: TestPlan,
+    planOutcome: RunOutcome,
+    progress: TestProgress,
+  ): Promise<readonly Gap[]> {
     if (systemPlanOf(plan) === undefined || this.#hasPlanFailed) return [];
     const system = this.#systems.add(plan);
     let result = this.#searches.get(system);
@@ -184,11 +199,11 @@ class PlanTests {
       this.#searches.set(system, result);
     }
     if (result instanceof Error) throw result;
-    const all = [own, ...result];
+    const all = [planOutcome, ...result];
     return [...openObligations(judgeRuns(all, true).properties), ...unexposedAssertions(all)];
   }
 
-  /** @param passed gets the outcomes of the cases that pass */
+  /** @param passed the outcome of each passing case is appended to this array */
   async #searchSystem(
     system: System,
     passed: RunOutcome[],
@@ -205,19 +220,19 @@ class PlanTests {
   }
 
   async assert(plans: Arbitrary<TestPlan>, parameters: AssertParameters = {}): Promise<void> {
-    const own: RunOutcome[] = [];
+    const passed: RunOutcome[] = [];
     const progress = new TestProgress(parameters.signal);
     let hasFaults = false;
     const run = async (plan: TestPlan): Promise<PlanVerdict> => {
       hasFaults ||= hasGeneratedFaults(plan);
       const verdict = await this.#run(plan, progress);
-      if (verdict.describe === undefined) own.push(verdict.outcome);
+      if (verdict.describe === undefined) passed.push(verdict.outcome);
       return verdict;
     };
     await searchPlans(plans, parameters, run, (system, isShrinking) =>
-      this.#searchSystem(system, own, progress, isShrinking),
+      this.#searchSystem(system, passed, progress, isShrinking),
     );
-    requireEvidence(this.#withCaveats(judgeRuns(own, hasFaults)));
+    requireEvidence(this.#withCaveats(judgeRuns(passed, hasFaults)));
   }
 
   async assertEveryRequest(
@@ -227,16 +242,16 @@ class PlanTests {
     // Version 5 of fast-check returns a promise.
     for (const plan of await fc.sample(plans, { seed, numRuns: 1 })) {
       const {
-        result: found,
+        result: searchResult,
         replays,
         deployments,
       } = await testEveryRequest(plan, { ...this.#expectations, progress: new TestProgress(signal) });
       await this.#addProject(plan, deployments);
-      const result = this.#withCaveats(found);
+      const result = this.#withCaveats(searchResult);
       for (const outcome of result.outcomes) this.#outcomes.push({ ...outcome, run: this.#nextName });
       this.runs += result.outcomes.length;
       this.#isUnderFaults = true;
-      this.leftOut = found;
+      this.leftOut = searchResult;
       if (result.findings.length === 0) return requireEvidence(result);
       throw searchError(result, replays);
     }
@@ -265,7 +280,7 @@ class PlanTests {
     return { ...verdict, outcome: this.#record(planToRun(plan), verdict) };
   }
 
-  /** @returns the first saved counterexample that fails */
+  /** Replays the counterexamples in the `regressions` file, and returns the verdict of the first to fail. */
   async #replaySaved(given: TestPlan, expectations: Expectations): Promise<PlanVerdict | undefined> {
     const setup = this.#systems.setupOf(given);
     if (this.#replayed.has(setup)) return undefined;
@@ -285,7 +300,7 @@ class PlanTests {
     const outcome: RunOutcome = {
       ...outcomeOf(this.#nextName, checked),
       ...(hasDefaultFaults && !hasClient(plan) && { hasDefaultFaults }),
-      // Faults among the lines are not in the schedule.
+      // Only for faults given as data: faults that command lines inject are missing from the run's schedule.
       ...(listedKinds && plan.faults && { listedKinds }),
     };
     this.#outcomes.push(outcome);
@@ -293,7 +308,7 @@ class PlanTests {
   }
 
   async #addProject(plan: TestPlan, deployments: Deployments | undefined): Promise<void> {
-    this.#caveatOptions = withSettings(this.#chosen, plan.project ?? plan.file);
+    this.#caveatOptions = withSettings(this.#userOptions, plan.project ?? plan.file);
     const key = JSON.stringify([stackOptionsIn(plan), plan.projectSwarm]);
     if (deployments !== undefined && !this.#guesses.has(key))
       this.#guesses.set(key, await deployments.guesses());
@@ -330,7 +345,10 @@ function isOptions(given: LabProperty | HoldsOptions): given is HoldsOptions {
   return isRecord(given) && Object.keys(optionChecks).some((key) => key in given);
 }
 
-/** @throws Error if runs that have passed lack the evidence for a property, or have a caveat that is not allowed */
+/**
+ * Finishes a test whose runs have passed, and prints its caveats.
+ * @throws Error if the runs lack the evidence for a property, or have a caveat that is not allowed
+ */
 function requireEvidence(result: Review, remedy = ''): void {
   if (result.problems.length > 0) throw new Error(problemsText(result, remedy));
   printCaveats('holds', result);

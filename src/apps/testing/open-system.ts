@@ -38,7 +38,7 @@ export interface NamedTarget {
   readonly workload?: Workload;
 }
 
-/** @throws ScenarioFailure if it is none of these, or if an option needs a project that is not given */
+/** @throws ScenarioFailure if `target` is no `TestTarget`, or if an option needs a missing project */
 export function namedTarget<Result>(
   what: string,
   target: TestTarget<Result>,
@@ -58,7 +58,10 @@ interface OpenSystem {
   readonly spec: Partial<SourceSpec>;
 }
 
-/** @param target a file, or a workload that reads the files of the current folder; undefined for the services of `given.swarm` */
+/**
+ * @param target a file, or a workload that reads the files of the current folder. Undefined selects the
+ * services of `given.swarm`
+ */
 export function openSystem(
   target: string | Workload | undefined,
   given: SystemOptions & ChosenSwarm & AbortOptions,
@@ -96,7 +99,7 @@ export function hasMachines({ beginning: { cluster } }: Session, machines: Parti
   return equalData(clusterShape(withMachines(cluster, machines)), clusterShape(cluster));
 }
 
-/** A test runner's timeout is a timer, so timers get their turn in each run. */
+/** Checks the signal before each run, and yields after it so that a test runner's timeout can fire. */
 function abortable(workload: Workload, signal: AbortSignal | undefined): Workload {
   const yielding = aroundRun(workload, async (run) => {
     const failure = await run();
@@ -123,7 +126,7 @@ export function aroundRun(
     start: (session, io) => {
       const execution = workload.start(session, io);
       const run = execution.run.bind(execution);
-      // A copy would lose its getters.
+      // Modify the execution in place, because a copy would lose its getters.
       return Object.assign(execution, { run: () => around(run, session) });
     },
   };

@@ -1,5 +1,8 @@
-// The generated parts of a plan: its swarm and its faults. `holds` injects the faults from their data. The lines that
-// are printed from them are for programs that read or extend a plan.
+// Helpers for the generated parts of a plan (one test of `swarmlab/testing`): its swarm and its faults.
+//
+// Generated faults have two forms. As data, they are in `plan.faults`, and `holds` injects them beside the
+// workload. As fault lines, they are shell commands at the end of `plan.lines`, for users' programs that read
+// or extend a plan. `plan.faultLines` then keeps the data, so that `holds` can convert the lines back.
 
 import { equalData } from '../../simulation/model/equal.ts';
 import { isRepairLine } from '../../tools/self-test/shrink-passes.ts';
@@ -16,48 +19,54 @@ export function withFaultLines(plan: TestPlan, faults: GeneratedFaults): TestPla
   };
 }
 
-/** Undoes `withFaultLines`, and keeps the lines that a user has added. A plan stays as it is if its fault lines were edited. */
+/** Undoes `withFaultLines`, keeping the user's added lines. Does nothing if a fault line was edited. */
 export function withFaultsBeside(plan: TestPlan): TestPlan {
-  const { faultLines: printed, ...rest } = plan;
-  if (printed === undefined) return plan;
+  const { faultLines: generated, ...rest } = plan;
+  if (generated === undefined) return plan;
   const lines = [...plan.lines];
-  for (const line of printed.lines) {
+  for (const line of generated.lines) {
     const index = lines.findLastIndex(({ type }) => type === line);
     if (index < 0) return plan;
     lines.splice(index, 1);
   }
-  return { ...rest, lines, faults: { options: printed.options, rounds: printed.rounds } };
+  return { ...rest, lines, faults: { options: generated.options, rounds: generated.rounds } };
 }
 
-/** The plan that `holds` runs. Lines that a user has put after the faults must follow them, so such a plan stays as it is. */
+/**
+ * Returns the plan as `holds` runs it, with its fault lines converted to data. If a user has added lines
+ * after the fault lines, the plan is returned unchanged, because the added lines must run after the faults.
+ */
 export function planToRun(plan: TestPlan): TestPlan {
-  const printed = plan.faultLines?.lines ?? [];
-  const last = plan.lines.slice(plan.lines.length - printed.length).map(({ type }) => type);
-  return equalData(last, printed) ? withFaultsBeside(plan) : plan;
+  const generated = plan.faultLines?.lines ?? [];
+  const last = plan.lines.slice(plan.lines.length - generated.length).map(({ type }) => type);
+  return equalData(last, generated) ? withFaultsBeside(plan) : plan;
 }
 
 export function swarmOf({ cluster, machines, projectSwarm }: TestPlan): PlanSwarm {
   return { cluster, ...(machines && { machines }), ...(projectSwarm && { projectSwarm }) };
 }
 
-/** What fast-check prints. It would otherwise print the rounds, and the source of each function. */
+/** How fast-check prints a plan. By default it would print the fault data and the source of each function. */
 export function planText(this: TestPlan): string {
   const { seed, cluster, lines, faultLines, chainedValues = [] } = this;
   const plan = faultLines === undefined ? 'generated faults' : JSON.stringify({ seed, cluster, lines });
   return [...chainedValues, plan].join(', ');
 }
 
-/** The same setup without its rounds, for the search. Undefined for a client, and if the user has chosen the faults. */
+/**
+ * Returns the plan without its random faults, as the base for the search with chosen faults (systems.ts).
+ * Undefined if the plan has a client, or if the user has chosen the faults.
+ */
 export function systemPlanOf(plan: TestPlan): TestPlan | undefined {
-  const beside = withFaultsBeside(plan);
-  if (beside.faults === undefined || beside.schedule !== undefined || hasClient(plan)) return undefined;
-  return { ...beside, faults: { options: beside.faults.options, rounds: [] } };
+  const withData = withFaultsBeside(plan);
+  if (withData.faults === undefined || withData.schedule !== undefined || hasClient(plan)) return undefined;
+  return { ...withData, faults: { options: withData.faults.options, rounds: [] } };
 }
 
-/** Whether a plan is a test under faults. One whose lines a user has written is not. */
+/** Whether a plan is a test under faults. A plan that has only lines written by the user is not. */
 export function hasGeneratedFaults(plan: TestPlan): boolean {
   const { faults, schedule, lines } = withFaultsBeside(plan);
   if ((faults ?? schedule) !== undefined) return true;
-  // `faults()` gives bare strings for `planOf`, which can carry nothing else.
+  // `faults()` returns plain strings for `planOf`, so only their repair lines show that they were generated.
   return lines.some(({ type }) => isRepairLine(type));
 }

@@ -1,4 +1,4 @@
-// The options of `plans`, their checks, and the plan that it generates.
+// The options of `plans`, their validation, and `TestPlan`: the type of the tests that `plans` generates.
 
 import type { Script, TestScenario } from '../../lab/api/scenario.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
@@ -44,7 +44,7 @@ export interface PlanOptions<Result = void> extends SystemOptions, ClusterOption
    * files of the current folder.
    */
   readonly setup?: readonly string[] | Script<Result>;
-  /** In place of `setup`. It keeps its own cluster, except for what the options of the swarm say. */
+  /** Replaces `setup`. The scenario keeps its own cluster, except where the `ClusterOptions` override it. */
   readonly scenario?: TestScenario<Result>;
   /** @deprecated Use `setup`. */
   readonly begin?: readonly string[];
@@ -57,9 +57,9 @@ export interface PlanOptions<Result = void> extends SystemOptions, ClusterOption
   readonly client?: Client;
   /** A program of this computer, in place of `client`. */
   readonly program?: HostProgram;
-  /** The one run to generate, as its report gives it. */
+  /** Generates only this run. Copy the value from the report of a failure. */
   readonly replay?: Replay | LinesReplay;
-  /** A file that keeps each counterexample. Those in it run before the generated faults. */
+  /** A file in which counterexamples are saved. Saved counterexamples run before the generated faults. */
   readonly regressions?: string;
   readonly faults?: FaultOptions;
   /** @deprecated Use `faults`. */
@@ -75,22 +75,25 @@ export interface GeneratedFaults {
 
 /** A plan with all that `holds` needs to know about it, so that a copy is the same test. */
 export interface TestPlan extends Plan, StackOptions, ClientOptions {
-  /** What the user has asked of the swarm of the project, which takes the place of `cluster`. */
+  /** The user's options for the swarm of the project. That swarm is used instead of `cluster`. */
   readonly projectSwarm?: ChosenSwarm;
   /** The lines or the scenario deploy the project, in `cluster`. */
   readonly deploysProject?: true;
   /** A workload that runs in place of the lines. */
   readonly file?: string;
-  /** The same, in the plan's cluster. */
+  /** A scenario that runs in place of the lines, in the plan's cluster. */
   readonly scenario?: TestScenario;
-  /** What the user has asked of the swarm of `file`. */
+  /** The user's overrides for the swarm of `file`. */
   readonly machines?: Partial<ClusterRequest>;
-  /** It runs after the lines or the file. */
+  /** The client runs after the lines or the file. */
   readonly client?: Client;
   readonly program?: HostProgram;
   /** Faults that `holds` injects beside the workload. */
   readonly faults?: GeneratedFaults;
-  /** In place of `faults`, for programs that read a plan: the same faults, and the last `lines`, which were printed from them. */
+  /**
+   * Replaces `faults` for programs that read a plan. It has the same data, and the command lines that were
+   * made from the data and appended to the plan's `lines`.
+   */
   readonly faultLines?: GeneratedFaults & { readonly lines: readonly string[] };
   /** The user's values from which `chain` has made the plan, as code. Set by `holds(...).assert`. */
   readonly chainedValues?: readonly string[];

@@ -1,4 +1,5 @@
-// The report of a plan that has failed, with a replay that fails in the same way.
+// Builds the error with which `holds` rejects when a plan (one generated test) fails. The message has the
+// diagnosis, and the code or command that repeats the failure.
 
 import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import { linesThatWrite } from '../../lab/session/plan/input.ts';
@@ -19,34 +20,39 @@ import { saveCounterexample } from './regressions.ts';
 import { linesReplayText, replayText } from './replay.ts';
 import type { PlanCounterexample } from './shrink.ts';
 
-/** The faults of a plan that a user has written are usually at its end. */
+/** A report shows only this many last lines of a user-written plan, whose faults are usually at the end. */
 const maxScriptLines = 8;
 
-export async function planError(found: PlanCounterexample): Promise<Error> {
-  const { plan, subject, checked, failure, isFlaky = false } = found;
+export async function planError(counterexample: PlanCounterexample): Promise<Error> {
+  const { plan, subject, checked, failure, isFlaky = false } = counterexample;
   const { seed, file = 'the run' } = plan;
-  const faults = scheduleText(found.schedule);
-  const isWritten = !checked.run.session.faults.hasSource;
-  const replay = isWritten ? replayOfLines(found) : replayText(plan, faults, isFlaky);
-  const run: Run = isWritten
+  const faults = scheduleText(counterexample.schedule);
+  const hasOnlyLines = !checked.run.session.faults.hasSource;
+  const replay = hasOnlyLines ? replayOfLines(counterexample) : replayText(plan, faults, isFlaky);
+  const run: Run = hasOnlyLines
     ? (options) => checkSubject(subject, { seed }, options)
     : underSchedule(subject, seed, faults);
   await subject.expectations.progress.step('looking for a fix');
-  const diagnosed = isPaced(plan) ? found : await diagnose(subject, checked, failure, plan.faults?.options);
-  const lines = isWritten ? plan.lines.flatMap(({ type }) => type.split('\n')) : [];
+  const diagnosed = isPaced(plan)
+    ? counterexample
+    : await diagnose(subject, checked, failure, plan.faults?.options);
+  const lines = hasOnlyLines ? plan.lines.flatMap(({ type }) => type.split('\n')) : [];
   const rows = [
     ...codeRow('script', lastOf(maxScriptLines, lines).join('\n')),
-    ...row('kept', (await saveCounterexample(found)) && `in ${plan.regressions}`),
+    ...row('kept', (await saveCounterexample(counterexample)) && `in ${plan.regressions}`),
   ];
   const name = `${file} with seed ${seed}`;
-  const log = (): string => scheduleReport(found, replay);
+  const log = (): string => scheduleReport(counterexample, replay);
   const report = runReport(name, await withPage(diagnosed, name, run), { repeat: replay, rows, log });
   const cause = checked.run.failure?.cause;
   const text = errorText(failureLine(failure), report);
   return new Error(text, cause === undefined ? {} : { cause });
 }
 
-/** A plan that a user has written has no call of `plans` to take a replay, so it is saved as a script if it can be one. */
+/**
+ * Returns how to repeat a user-written plan. There is no call of `plans` to which the user could add
+ * `replay`, so the plan is saved as a bash script if a script can express it.
+ */
 function replayOfLines({
   plan,
   subject: { files, expectations },
@@ -62,7 +68,7 @@ function replayOfLines({
   return savedScriptCommand(script, failure, 'npx swarmlab run');
 }
 
-/** @param replays one for each finding of a search at every request */
+/** Builds the error of `assertEveryRequest`. @param replays how to repeat each finding, in the same order */
 export function searchError(result: SearchResult & Review, replays: readonly string[]): Error {
   const { findings } = result;
   const observed = findings.map(({ position, failure }) => `run ${position}: ${failureLine(failure)}`);

@@ -1,4 +1,5 @@
-// One run of a plan, under the faults that it has.
+// Runs a plan (one test of `swarmlab/testing`) once: under its fixed fault schedule, under its generated
+// faults, or with only its command lines.
 
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
@@ -21,7 +22,7 @@ export function clientTestOf(plan: TestPlan, subject: Subject): ClientTest {
   return { subject, seed: plan.seed, faults: plan.faults?.options ?? {}, isPaced: isPaced(plan) };
 }
 
-/** In paced time, a run takes real seconds. */
+/** Whether virtual time follows the wall clock, so that a run takes real seconds. */
 export function isPaced({ program, speed }: TestPlan): boolean {
   return program !== undefined || Boolean(speed);
 }

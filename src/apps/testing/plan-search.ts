@@ -1,4 +1,6 @@
-// `holds(...).assert`: fast-check's plans, and then the search of each system among them.
+// Drives `holds(...).assert` in two phases. First `fc.assert` runs the plans, which are generated tests with
+// random faults. If all pass, each system among them (a swarm with a setup) is searched with chosen faults
+// (systems.ts). A failure in either phase also shrinks the values that the user has passed through `chain`.
 
 import type { Arbitrary, Parameters } from 'fast-check';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
@@ -13,7 +15,7 @@ import type { TestPlan } from './plan-options.ts';
 import type { PlanVerdict } from './plan-test.ts';
 import { type System, Systems } from './systems.ts';
 
-/** An interface could not extend the missing type in a project without fast-check. */
+/** Not an interface: in a project without fast-check, an interface could not extend the missing type. */
 export type AssertParameters = Parameters<[TestPlan]> & AbortOptions;
 
 type RunPlan = (plan: TestPlan) => Promise<PlanVerdict>;
@@ -21,7 +23,7 @@ type Describe = NonNullable<PlanVerdict['describe']>;
 /** Resolves to undefined if every case has passed. */
 type SearchSystem = (system: System, isShrinking: boolean) => Promise<Describe | undefined>;
 
-/** Only the last plan that fails while fast-check shrinks needs its report. */
+/** Defers the costly report: while fast-check shrinks, only the last plan that fails needs a report. */
 class FailedPlan extends Error {
   readonly describe: Describe;
 
@@ -44,48 +46,58 @@ export async function searchPlans(
   const systems = new Systems();
   let failedSetup: string | undefined;
   const property = fc.asyncProperty(plans, async (plan) => {
-    // Interrupts fast-check, which would shrink any other error.
+    // This error interrupts fast-check. Any other error would count as a failure and start shrinking.
     if (signal?.aborted) throw new fc.PreconditionFailure(true);
-    // The report shrinks the swarm and the faults, so fast-check only has to shrink the user's values.
+    // Skip plans with the setup that has just failed. The report shrinks the swarm and the faults itself
+    // (shrink.ts), so fast-check only has to shrink the user's values.
     const setup = planToRun(plan).faults && systems.setupOf(plan);
     if (setup !== undefined && setup === failedSetup) return;
     const { describe } = await run(plan);
     if (describe === undefined) return void systems.add(plan);
     failedSetup = setup;
-    throw isObserved(parameters) ? await describe() : new FailedPlan(describe);
+    throw needsReportEarly(parameters) ? await describe() : new FailedPlan(describe);
   });
   try {
     await fc.assert(property, parameters);
   } catch (error) {
     signal?.throwIfAborted();
-    throw await described(error);
+    throw await withReportAsCause(error);
   }
   signal?.throwIfAborted();
   for (const system of systems.all) await searchAndShrink(system, plans, search);
 }
 
-/** Whether fast-check passes the error of a plan to the user's code, or quotes it, before `described` gets it. */
-function isObserved(parameters: object): boolean {
+/** Whether fast-check quotes a plan's error, or passes it to the user's code, before `fc.assert` rejects. */
+function needsReportEarly(parameters: object): boolean {
   const settings = { ...fc.readConfigureGlobal(), ...parameters };
   return ['reporter', 'asyncReporter', 'includeErrorInReport', 'plugins'].some((key) => key in settings);
 }
 
 /** The error of `fc.assert`, with the report of the failed plan as its cause. */
-async function described(error: unknown): Promise<unknown> {
+async function withReportAsCause(error: unknown): Promise<unknown> {
   if (!(error instanceof Error) || !(error.cause instanceof Error)) return error;
   const cause = error.cause instanceof FailedPlan ? await error.cause.describe() : error.cause;
-  return errorAbove(cause, error.message.replace(/\nShrunk 0 time.*|\n+Hint: Enable verbose mode.*$/g, ''));
+  return framelessError(
+    cause,
+    error.message.replace(/\nShrunk 0 time.*|\n+Hint: Enable verbose mode.*$/g, ''),
+  );
 }
 
-/** Test runners print the cause last. It has the same stack frames, which would push it off the screen. */
-function errorAbove(cause: Error, message: string): Error {
+/**
+ * Wraps `cause` in an error without stack frames. Test runners print the cause last, and a second copy of its
+ * frames would push it off the screen.
+ */
+function framelessError(cause: Error, message: string): Error {
   const error = new Error(message, { cause });
-  // Vitest prints the errors of all tests that have one stack only once.
+  // Add the first line of the cause, because Vitest prints errors with equal stacks only once.
   error.stack = `${error.name}: ${message}\n${cause.message.split('\n')[0]}`;
   return error;
 }
 
-/** If that fails, it rejects with the smallest values of the user that fail too. */
+/**
+ * Searches one system. If a case fails, repeats the search with each smaller value from the user's `chain`,
+ * recursively, and rejects with the report for the smallest value that still fails.
+ */
 async function searchAndShrink(
   system: System,
   plans: Arbitrary<TestPlan>,
@@ -99,17 +111,20 @@ async function searchAndShrink(
   const lines = ['Property failed after the loss of a machine that it depends on'];
   if (system.plan.chainedValues !== undefined)
     lines.push(`Counterexample: ${fc.stringify([systemPlanOf(system.plan)])}`);
-  throw errorAbove(await describe(), lines.join('\n'));
+  throw framelessError(await describe(), lines.join('\n'));
 }
 
-const optionsOfOthers = [
+const misplacedOptions = [
   ...['properties', 'invariants', 'faults', 'replay', 'setup', 'runs'],
   ...Object.keys({ ...caveatChecks, ...systemChecks }),
 ];
 
-/** fast-check ignores the keys that it does not know, and each of its versions has others. */
+/**
+ * Rejects options of other functions, and misspellings. fast-check ignores unknown keys, and not all of them
+ * can be rejected here, because the valid keys differ between its versions.
+ */
 function checkParameters(parameters: object): void {
-  const misplaced = optionsOfOthers.find((key) => key in parameters);
+  const misplaced = misplacedOptions.find((key) => key in parameters);
   if (misplaced !== undefined)
     throw new ScenarioFailure(
       `assert has no option ${misplaced}: it takes those of fc.assert, such as numRuns and seed`,

@@ -29,7 +29,7 @@ export interface Expectations {
 
 export interface PlanSubject extends Subject {
   readonly expectations: Expectations;
-  /** Those of the current folder, which the lines can read. */
+  /** The files of the current folder, which the plan's lines can read. */
   readonly files: WorkloadFiles;
   /** Only with a project. */
   readonly deployments?: Deployments | undefined;
@@ -60,7 +60,7 @@ export async function subjectOf(plan: TestPlan, expectations: Expectations): Pro
     deployments,
     needsProperty: !isDeployedFirst(plan),
     invariants,
-    // How a client deals with the loss of its engine is what its test is about.
+    // Commands may fail when their own machine is lost. A client may not: its test is about that loss.
     ...(plan.faults && !hasClient(plan) && { excuses: excusesOwnMachine(plan.faults.options) }),
   };
 }

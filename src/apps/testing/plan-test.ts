@@ -1,4 +1,5 @@
-// Runs one plan of `swarmlab/testing`.
+// Runs one plan (a test of `swarmlab/testing`) for `holds`, and returns its verdict. A failure is shrunk and
+// reported only when the caller asks for the report.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { count } from '../../lab/base/wording.ts';
@@ -23,7 +24,7 @@ import { shrunk } from './shrink.ts';
 
 export interface PlanVerdict extends Pick<PlanSubject, 'deployments'> {
   readonly checked: CheckedRun;
-  /** Absent if the plan has passed. It shrinks the faults, which takes many runs. */
+  /** Builds the error of a failed plan; absent if it passed. It shrinks the faults, which takes many runs. */
   readonly describe?: () => Promise<Error>;
 }
 
@@ -32,9 +33,11 @@ export async function testPlan(given: TestPlan, expectations: Expectations): Pro
   const subject = await subjectOf(plan, expectations);
   const { deployments } = subject;
   const checked = await runPlanOnce(plan, subject);
-  // Fault lines come too late for a setup that calls `lab faults begin`, which only a run shows.
-  const beside = withFaultsBeside(plan);
-  if (beside !== plan && checked.run.session.faults.isRequested) return testPlan(beside, expectations);
+  // If the setup has called `lab faults begin`, fault commands after the setup come too late. Only a run
+  // reveals that call, so run the plan again with its faults as data.
+  const withFaultData = withFaultsBeside(plan);
+  if (withFaultData !== plan && checked.run.session.faults.isRequested)
+    return testPlan(withFaultData, expectations);
 
   const problem = await whyNotTested(plan, subject, checked);
   if (problem !== undefined)
@@ -67,7 +70,7 @@ async function whyNotTested(
 
 /**
  * Runs the client of a plan once for each fault at each of its requests.
- * @returns the result, and how to repeat each way in which it has failed
+ * @returns the result, and for each distinct failure the code that repeats it
  */
 export async function testEveryRequest(
   plan: TestPlan,

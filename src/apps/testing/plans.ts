@@ -50,7 +50,8 @@ function randomPlans(given: PlanOptions, setup: Setup, options: FaultOptions): A
     ...(regressions && { regressions }),
     [fc.toStringMethod]: planText,
   };
-  // Programs with a predicate of their own read the faults from the lines, and have fast-check shrink those.
+  // Write the faults as lines if possible: a user's own predicate reads them there, and relies on fast-check
+  // to shrink them.
   if (isOnlyLines(setup) && !dependOnRun(options))
     return parts.map(({ cluster, seed, rounds }) => ({
       ...withFaultLines(planIn(cluster, seed, given, setup), { options, rounds }),
@@ -93,7 +94,10 @@ function mostMachines(given: PlanOptions, { file, project }: Setup, options: Fau
   return generated;
 }
 
-/** A plan without faults. A workload that has a swarm takes only those parts of `generated` that the user has asked for. */
+/**
+ * Builds a plan without faults. A workload with its own swarm takes from `generated` only the parts for which
+ * the user has given options.
+ */
 function planIn(
   generated: ClusterRequest,
   seed: Seed,
@@ -162,7 +166,7 @@ function replayOfSchedule(replay: Replay, given: PlanOptions, setup: Setup): Arb
     ...(workers !== undefined && { workers: [workers] }),
   };
   const sized = given.cluster === undefined ? { ...given, ...size } : given;
-  // Up to 0.6.0 a stack file ran in generated swarms, whose machines its replays name.
+  // Keep the replay's size for a stack file: replays up to 0.6.0 name the machines of a generated swarm.
   const chosen = isOfStackFile(given, setup) ? sized : given;
   return fc.noShrink(clusters(sized)).map((cluster) => ({
     ...planIn(cluster, seed, chosen, setup),

@@ -1,4 +1,5 @@
-// The option `regressions` of `plans`.
+// The option `regressions` of `plans`: a JSON file in which `holds` saves each counterexample (a seed, a
+// swarm size and a fault schedule), so that later tests replay it before their random faults.
 
 import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import { withMeaning } from '../../tools/campaign/counterexample.ts';
@@ -7,7 +8,7 @@ import type { SavedCounterexample } from '../../tools/campaign/saved.ts';
 import type { TestPlan } from './plan-options.ts';
 import type { PlanCounterexample } from './shrink.ts';
 
-/** The counterexamples of the plan's file, each with a plan of its own swarm and seed. */
+/** Returns the saved counterexamples, each with a copy of `plan` that has the saved swarm size and seed. */
 export function savedPlans(plan: TestPlan): readonly (readonly [TestPlan, SavedCounterexample])[] {
   return (fileOf(plan)?.own ?? []).map((saved) => {
     const swarm = plan.swarms?.find(
@@ -17,9 +18,9 @@ export function savedPlans(plan: TestPlan): readonly (readonly [TestPlan, SavedC
   });
 }
 
-/** @returns whether the file has it now */
-export async function saveCounterexample(found: PlanCounterexample): Promise<boolean> {
-  const { plan, subject, failure, schedule, isFlaky } = found;
+/** @returns whether the file contains the counterexample afterwards */
+export async function saveCounterexample(counterexample: PlanCounterexample): Promise<boolean> {
+  const { plan, subject, failure, schedule, isFlaky } = counterexample;
   const file = fileOf(plan);
   if (file === undefined || plan.faults === undefined || isFlaky || failure.verdict === 'not tested')
     return false;

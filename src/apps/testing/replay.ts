@@ -1,4 +1,5 @@
-// The option `replay` of `plans`. It repeats a run that has a part in TypeScript, which no command line can.
+// The option `replay` of `plans`, which repeats one run. A run that includes TypeScript code needs it,
+// because no command line can repeat such a run.
 
 import { literalOf } from '../../lab/base/literal.ts';
 import type { Check, Seed } from '../../lab/base/validate.ts';
@@ -17,7 +18,7 @@ import { isRecord } from '../../simulation/model/is-record.ts';
 import { wholeNumber } from '../../tools/search/fault-options.ts';
 import type { TestPlan } from './plan-options.ts';
 
-/** A run whose faults came beside its workload. */
+/** A run whose faults were injected from a schedule, and not by its command lines. */
 export interface Replay {
   readonly seed: Seed;
   /** With `workers`, the size of the swarm, unless `cluster` or the workload gives it. */
@@ -27,7 +28,7 @@ export interface Replay {
   readonly faults: string;
 }
 
-/** A run whose faults were among its lines. It takes the place of all other options. */
+/** A run whose faults were injected by its command lines. This replay replaces all other options. */
 export interface LinesReplay extends Pick<Plan, 'cluster' | 'fresh' | 'until'> {
   readonly seed: Seed;
   /** A string runs on the first manager, when the line before it has ended. */
@@ -83,7 +84,7 @@ export function replayText(plan: TestPlan, faults: string, isFlaky: boolean): st
   ].join('\n');
 }
 
-/** What was generated of the size of its swarm. */
+/** Returns the generated parts of the swarm's size, which a replay must state. */
 function sizeOf({ cluster: { managers, workers = 0 }, projectSwarm }: TestPlan): Partial<Replay> {
   if (projectSwarm === undefined || projectSwarm.cluster !== undefined) return { managers, workers };
   return projectSwarm.size ?? {};

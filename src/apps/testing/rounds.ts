@@ -1,4 +1,5 @@
-// The fast-check generator of rounds of faults. A round is made of numbers, and gets its machines when it runs.
+// The fast-check generator of rounds: groups of faults that are repaired together. A generated round names no
+// machines. Its numbers are mapped to machines when it runs.
 
 import type { Arbitrary } from 'fast-check';
 import { sizeLimits } from '../../simulation/model/limits.ts';

@@ -18,7 +18,7 @@ export interface FaultEntry {
   readonly service?: string;
   /** Default: `0s`. */
   readonly at?: string;
-  /** How long until it is repaired. Default: it stays. */
+  /** How long until the fault is repaired. Default: the fault stays. */
   readonly for?: string;
 }
 

@@ -1,7 +1,10 @@
-// Shrinks the counterexample of a plan to the fewest faults in the smallest swarm.
+// Shrinks a failed plan (one test of `swarmlab/testing`) to the fewest faults in the smallest swarm.
 //
-// The faults of a larger swarm may be more than the options allow in a smaller one, such as two of its three managers.
-// So a smaller swarm gets its own: the plan's rounds, and then the search's cases with the same kinds of fault.
+// The fault schedule is shrunk first, in the plan's own swarm. Then each smaller swarm is tried, smallest
+// first. The schedule is not reused there, because it may exceed what the fault options allow: a crash of two
+// managers keeps the quorum with five managers, but not with three. Instead, a smaller swarm runs the plan's
+// generated faults, mapped to its own machines, and then the chosen faults of the search (systems.ts),
+// limited to the kinds in the shrunk schedule. The first run that fails in the same way is shrunk again.
 
 import { count } from '../../lab/base/wording.ts';
 import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
@@ -23,7 +26,10 @@ export interface PlanCounterexample extends Counterexample {
   readonly isFlaky?: boolean;
 }
 
-/** A limit in time would make the report depend on the computer. */
+/**
+ * Shrinking is limited by runs, because a time limit would make the report depend on the computer. A paced
+ * run follows the wall clock, and so takes real seconds.
+ */
 const maxRuns = { paced: 6, other: 600 };
 
 export async function shrunk(
@@ -35,43 +41,43 @@ export async function shrunk(
   const { faults } = checked.run.session;
   const first = { plan, subject, checked, failure, schedule: faults.schedule };
   if (!faults.hasSource || checked.run.failure?.hasTimedOut) return first;
-  const allowed = plan.schedule === undefined ? maxRuns[isPaced(plan) ? 'paced' : 'other'] : 0;
+  const runLimit = plan.schedule === undefined ? maxRuns[isPaced(plan) ? 'paced' : 'other'] : 0;
   let runs = 0;
   const mayContinue = async (): Promise<boolean> => {
     await subject.expectations.progress.step(`shrinking a counterexample, after ${count(runs, 'run')}`);
-    return runs++ < allowed;
+    return runs++ < runLimit;
   };
-  const withFewestFaults = async (found: PlanCounterexample): Promise<PlanCounterexample | undefined> => {
-    const fewest = await counterexampleOf(found.subject, { ...found, seed: found.plan.seed }, mayContinue);
-    return fewest && { ...fewest, plan: found.plan, subject: found.subject };
+  const withFewestFaults = async (failed: PlanCounterexample): Promise<PlanCounterexample | undefined> => {
+    const fewest = await counterexampleOf(failed.subject, { ...failed, seed: failed.plan.seed }, mayContinue);
+    return fewest && { ...fewest, plan: failed.plan, subject: failed.subject };
   };
-  const own = await withFewestFaults(first);
-  if (own === undefined) return { ...first, isFlaky: true };
-  if (allowed === 0) return own;
-  for await (const { checked: run, ...smaller } of runsInSmallerSwarms(own)) {
+  const inSameSwarm = await withFewestFaults(first);
+  if (inSameSwarm === undefined) return { ...first, isFlaky: true };
+  if (runLimit === 0) return inSameSwarm;
+  for await (const { checked: run, ...smaller } of runsInSmallerSwarms(inSameSwarm)) {
     const { broken } = run;
-    if (broken !== undefined && isSameFailure(broken, own.failure)) {
+    if (broken !== undefined && isSameFailure(broken, inSameSwarm.failure)) {
       const { schedule } = run.run.session.faults;
-      return (await withFewestFaults({ ...smaller, checked: run, failure: broken, schedule })) ?? own;
+      return (await withFewestFaults({ ...smaller, checked: run, failure: broken, schedule })) ?? inSameSwarm;
     }
     if (!(await mayContinue())) break;
   }
-  return own;
+  return inSameSwarm;
 }
 
 async function* runsInSmallerSwarms(
-  found: PlanCounterexample,
+  failed: PlanCounterexample,
 ): AsyncGenerator<Pick<PlanCounterexample, 'plan' | 'subject' | 'checked'>> {
-  const { swarms = [], faults, seed } = found.plan;
-  // The user may have replaced the swarm with `map`, and then none is smaller.
-  const position = swarms.findIndex((each) => equalData(each, swarmOf(found.plan)));
+  const { swarms = [], faults, seed } = failed.plan;
+  // If the user has replaced the swarm with `map`, it is not in the list, and no smaller swarm is tried.
+  const position = swarms.findIndex((each) => equalData(each, swarmOf(failed.plan)));
   for (const swarm of swarms.slice(0, Math.max(0, position))) {
-    const plan = { ...found.plan, ...swarm };
-    const subject = await subjectOf(plan, found.subject.expectations);
+    const plan = { ...failed.plan, ...swarm };
+    const subject = await subjectOf(plan, failed.subject.expectations);
     yield { plan, subject, checked: await runPlanOnce(plan, subject) };
     if (faults === undefined || hasClient(plan)) continue;
-    const used = found.schedule.faults.map(({ kind }) => kind);
-    const kinds = kindsOf(faults.options).filter((kind) => used.includes(kind));
+    const usedKinds = failed.schedule.faults.map(({ kind }) => kind);
+    const kinds = kindsOf(faults.options).filter((kind) => usedKinds.includes(kind));
     const options = kinds.length > 0 ? { ...faults.options, kinds } : faults.options;
     const runner = new CaseRunner(subject, options);
     for (const each of (await planCases(subject, [seed], options)).stages.flat())

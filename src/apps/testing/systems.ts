@@ -1,4 +1,9 @@
-// The search of `holds`. Plans that differ only in their seeds and faults test one system, which is searched once.
+// The search with which `holds` follows up its random faults. A plan is one generated test, and plans that
+// differ only in their seeds and faults test the same system: one setup on one swarm. Each system is searched
+// once, with cases: runs with chosen faults, such as the crash of each machine (tools/search/plan.ts).
+//
+// For example, the plans of `plans({ managers: [3], workers: [2, 3] })` form two systems. The first system
+// runs all its cases. The second skips each optional case whose equivalent has already run in the first.
 
 import { count } from '../../lab/base/wording.ts';
 import { assert } from '../../simulation/sim/assert.ts';
@@ -15,16 +20,17 @@ import { type Expectations, subjectOf } from './plan-subject.ts';
 import { type PlanVerdict, verdictOf } from './plan-test.ts';
 
 export interface System {
-  /** The first plan that has it. */
+  /** The first plan that tested this system. */
   readonly plan: TestPlan;
-  /** Those of all its plans. */
+  /** The seeds of all plans that tested this system. */
   readonly seeds: string[];
-  /** Equal for systems that differ only in their swarms. */
+  /** A key that is equal for systems that differ only in their swarms. */
   readonly setup: string;
 }
 
+/** Groups plans by system. */
 export class Systems {
-  /** Numbers the setup functions, which JSON leaves out. */
+  /** Gives each setup function a number for the setup key, because JSON omits functions. */
   readonly #scripts = new Map<unknown, number>();
   readonly #byKey = new Map<string, System>();
 
@@ -33,7 +39,8 @@ export class Systems {
   }
 
   setupOf(plan: TestPlan): string {
-    // `chain` makes a new function for each plan, which does the same for the same values.
+    // Ignore the function's identity under `chain`, which creates a new function for each plan. The chained
+    // values identify the setup instead.
     const script = plan.chainedValues === undefined ? plan.scenario?.script : undefined;
     if (!this.#scripts.has(script)) this.#scripts.set(script, this.#scripts.size);
     const { seed, cluster, machines, projectSwarm, swarms, ...rest } = systemPlanOf(plan) ?? plan;
@@ -50,37 +57,43 @@ export class Systems {
   }
 }
 
-/** Generated values can make every plan a system of its own. Beyond this many cases, one gets only its obligations. */
+/**
+ * Limits the optional cases (cases with a `key`) of all systems together, because generated values can make
+ * every plan a separate system. Once the limit is reached, later systems run only their required cases.
+ */
 const maxOptionalCases = 400;
 
-/** Searches systems one after the other. A case is left out if an equivalent one has run in another swarm. */
+/** Searches systems one by one. Skips an optional case if its equivalent has run in another swarm. */
 export class SystemSearch {
   readonly #tried = new Set<string>();
   readonly #bounds: Bound[] = [];
   #systemsCutShort = 0;
   #swarms = 0;
 
-  /** What holds for every system so far. */
+  /** The coverage that every system has reached so far. Undefined if any search was cut short. */
   get bound(): Bound | undefined {
     const [least] = this.#bounds.toSorted((one, other) => one.size - other.size);
     return this.#systemsCutShort > 0 ? undefined : least;
   }
 
   get gaps(): readonly Gap[] {
-    const cut = {
+    const cutShort = {
       id: 'search-cut-short',
       subject: 'the plans',
       message: `sets of machines and other kinds of fault in ${count(this.#systemsCutShort, 'setup')}: they got only random faults and the loss of each machine`,
       remedy: 'generate fewer values in one test',
     };
-    const gaps = [...this.#bounds.flatMap((each) => each.gaps), ...(this.#systemsCutShort > 0 ? [cut] : [])];
+    const gaps = [
+      ...this.#bounds.flatMap((each) => each.gaps),
+      ...(this.#systemsCutShort > 0 ? [cutShort] : []),
+    ];
     return [...new Map(gaps.map((gap) => [gap.message, gap])).values()];
   }
 
   /**
-   * @param record is called with each run
-   * @param isShrinking every case runs, because one of them has failed with a larger value
-   * @returns the first case that fails
+   * @param record is called after each run
+   * @param isShrinking skips no case, because a case has failed with a larger value from the user's `chain`
+   * @returns the verdict of the first case that fails
    */
   async run(
     { plan: given, seeds, setup }: System,
@@ -114,12 +127,13 @@ export class SystemSearch {
 
   #untried(plan: CasePlan, setup: string): CasePlan {
     const isNew = ({ key }: PlannedCase): boolean => key !== undefined && !this.#tried.has(`${setup} ${key}`);
-    const fresh = plan.stages.flat().filter(isNew);
-    const fits = this.#tried.size < maxOptionalCases;
-    if (fits) for (const { key } of fresh) this.#tried.add(`${setup} ${key}`);
-    else if (fresh.length > 0) this.#systemsCutShort += 1;
+    const newCases = plan.stages.flat().filter(isNew);
+    const hasBudget = this.#tried.size < maxOptionalCases;
+    if (hasBudget) for (const { key } of newCases) this.#tried.add(`${setup} ${key}`);
+    else if (newCases.length > 0) this.#systemsCutShort += 1;
     if (plan.bound !== undefined) this.#bounds.push(plan.bound);
-    const isRun = (each: PlannedCase): boolean => each.key === undefined || (fits && fresh.includes(each));
-    return { ...plan, stages: plan.stages.map((stage) => stage.filter(isRun)) };
+    const shouldRun = (each: PlannedCase): boolean =>
+      each.key === undefined || (hasBudget && newCases.includes(each));
+    return { ...plan, stages: plan.stages.map((stage) => stage.filter(shouldRun)) };
   }
 }

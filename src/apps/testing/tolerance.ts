@@ -1,4 +1,5 @@
-// `tolerance` of `swarmlab/testing`: the search of `swarmlab tolerance`, as a function.
+// `tolerance` of `swarmlab/testing`: the command `swarmlab tolerance` as a function. It runs a workload with
+// every set of failed machines up to a size, and reports how many failures each property tolerates.
 
 import type { LabProperty } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
@@ -44,9 +45,9 @@ export interface ToleranceOptions
     SystemOptions,
     CaveatOptions,
     AbortOptions {
-  /** Strings, or conditions in TypeScript. Default: the workload's own; without those, the default ones. */
+  /** Strings, or conditions in TypeScript. Default: the workload's properties, or else built-in ones. */
   readonly properties?: readonly (string | LabProperty)[] | undefined;
-  /** A run of a report, which is repeated before the search. If it fails, the call rejects with its last events. */
+  /** A run from a report, to repeat before the search. If it fails, the call rejects with its last events. */
   readonly replay?: Pick<Replay, 'seed' | 'faults'>;
 }
 
@@ -58,7 +59,7 @@ function wholeNumber(least: number): Check {
 }
 
 const checkOptions = options<ToleranceOptions>({
-  // Each is checked when it is parsed.
+  // Each property is validated when it is parsed.
   properties: list(checkedLater),
   replay: checkReplay,
   upTo: wholeNumber(1),
@@ -76,9 +77,9 @@ const checkOptions = options<ToleranceOptions>({
 
 /**
  * Tries every set of failures up to a size, in this process (docs/guides/tolerance.md).
- * @param targets none for the services of `given.swarm`
- * @throws Error for a file or an option with which the search would test nothing, or take too long; and for a
- * caveat that `strict` or `failOn` does not allow
+ * @param targets an empty list tests the services of `given.swarm`
+ * @throws Error if a file or an option would make the search test nothing or take too long, or if `strict` or
+ * `failOn` does not allow a caveat
  */
 export async function tolerance<Result = void>(
   targets: TestTarget<Result> | readonly TestTarget[],
@@ -88,14 +89,14 @@ export async function tolerance<Result = void>(
   if (given.seeds?.length === 0)
     throw new ScenarioFailure('tolerance.seeds is empty: give at least one seed');
 
-  const all = isList(targets)
+  const namedTargets = isList(targets)
     ? targets.map((each) => namedTarget('tolerance', each, given))
     : [namedTarget('tolerance', targets, given)];
   const progress = new TestProgress(given.signal);
   const answers: (readonly [FileTolerance, CaveatOptions])[] = [];
-  for (const target of all.length > 0 ? all : [{ name: given.swarm ?? '' }]) {
+  for (const target of namedTargets.length > 0 ? namedTargets : [{ name: given.swarm ?? '' }]) {
     try {
-      // Its `swarmlab.yml` may accept caveats.
+      // The target's `swarmlab.yml` may accept caveats.
       const caveatOptions = withSettings(given, given.project ?? target.file ?? given.swarm);
       answers.push([await search(target, given, progress), caveatOptions]);
     } catch (error) {
@@ -116,10 +117,10 @@ function isList(targets: unknown): targets is readonly TestTarget[] {
   return Array.isArray(targets);
 }
 
-/** A report is plain data, so the runs that explain its counterexamples are kept beside it. */
+/** The diagnosed run of each counterexample, kept outside the report because a report is plain data. */
 const failures = new WeakMap<Counterexample, DiagnosedRun>();
 
-/** The report for a terminal. `verbose` adds the sets, the slowest run and the evidence of each property. */
+/** Formats a report as text. `verbose` adds the sets, the slowest run and the evidence of each property. */
 export function toleranceText(
   report: ToleranceReport,
   { verbose = false }: { readonly verbose?: boolean } = {},
@@ -171,14 +172,14 @@ function runOf({ subject }: Runner, { seed, faults }: Pick<Replay, 'seed' | 'fau
   return underSchedule(subject, String(seed), faults);
 }
 
-/** @throws ScenarioFailure if the run fails. Otherwise it prints the outages */
+/** Repeats one run, and prints each property's longest outage. @throws ScenarioFailure if the run fails */
 async function repeat(runner: Runner, { seed, faults }: Pick<Replay, 'seed' | 'faults'>): Promise<void> {
   const checked = await runner.check(caseOf(String(seed), faults));
   const { broken, run } = checked;
   const name = `the replay with seed ${seed}`;
   if (broken !== undefined) {
-    const found = await withPage({ failure: broken, checked }, name, runOf(runner, { seed, faults }));
-    const report = runReport(name, found, { log: () => eventLog(run.session, broken.subject) });
+    const failure = await withPage({ failure: broken, checked }, name, runOf(runner, { seed, faults }));
+    const report = runReport(name, failure, { log: () => eventLog(run.session, broken.subject) });
     throw new ScenarioFailure(errorText(problemLines(run).join('\n'), report));
   }
   for (const each of outcomeOf(String(seed), checked).properties)

@@ -15,7 +15,7 @@ import type { UserFile } from './protocol.ts';
 /** The name of that worker. It receives a `CheckOrder` and sends `CheckProgress`. */
 export const checkerName = 'checker';
 
-/** What `swarmlab check PATH` gets in a folder. */
+/** The input of a check, equivalent to running `swarmlab check PATH` in a folder. */
 export interface CheckRequest {
   /** The name of the folder. */
   readonly folder: string;
@@ -23,16 +23,16 @@ export interface CheckRequest {
   readonly files: readonly UserFile[];
   /** A stack file, `swarmlab.yml`, or `.`. */
   readonly path: string;
-  /** That of the stack, if `path` is a stack file. Default: from the name of the file. */
+  /** The name of the stack, if `path` is a stack file. Default: from the name of the file. */
   readonly name?: string;
   /** The environment, by name. */
   readonly variables?: Readonly<Record<string, string>>;
 }
 
 export interface CheckOrder extends CheckRequest {
-  /** That of the findings. */
+  /** The language of the findings. */
   readonly language: Language;
-  /** They are written to `swarmlab.yml` first. */
+  /** The user's answers to the check's questions. They are written to `swarmlab.yml` before the check. */
   readonly answers?: readonly Change[];
 }
 
@@ -51,7 +51,7 @@ export type CheckProgress =
 export interface CheckReport {
   readonly verdict: Verdict;
   readonly headline: readonly [verdict: string, summary: string];
-  /** The table that the command prints first. */
+  /** The table of addresses, as in the short level of the report. */
   readonly addresses: Table;
   readonly form: CheckForm;
   readonly findings: readonly ReportedFinding[];
@@ -65,7 +65,7 @@ export interface CheckReport {
 export interface CheckForm {
   readonly managers: number;
   readonly workers: number;
-  /** That of the stack. Absent for a whole project, whose settings name its stacks. */
+  /** The name of the stack. Absent for a whole project, whose settings name its stacks. */
   readonly name?: string;
   /** In the order of their numbers. */
   readonly questions: readonly Pick<Question, 'topic' | 'text' | 'answers'>[];
@@ -82,9 +82,9 @@ export interface ReportedFinding {
 }
 
 export interface FileFix {
-  /** Those that it changes. */
+  /** The files that the fix changes, with their new content. */
   readonly files: readonly UserFile[];
   readonly diff: string;
-  /** What a real swarm needs besides. The simulated one is generated to fit the files. */
+  /** Commands that a real swarm also needs. The simulated swarm is generated to fit the files. */
   readonly commands: readonly string[];
 }

@@ -1,5 +1,5 @@
-// `swarmlab campaign`: runs a user's workload under chosen and random faults, and reports each cause of a violation with
-// a shrunk counterexample.
+// `swarmlab campaign`: runs a user's workload (a script, scenario, recording or stack) many times, under
+// chosen and random faults. For each cause of a violated property, it reports a shrunk counterexample.
 
 import { Regressions } from '../../../tools/campaign/regressions.ts';
 import { prepareCampaign } from '../../../tools/campaign/setup.ts';
@@ -41,7 +41,7 @@ export function campaignCommand(file: string | undefined, flags: CampaignFlags):
       html,
       junitFile,
       replayer: scheduleReplayer(result.summary, subject),
-      // A shard leaves the saving to `merge`.
+      // A shard (one part of a split campaign) saves no counterexamples. `campaign merge` saves them.
       saving: regressions && flags.shard === undefined ? { regressions, subject } : undefined,
     });
   });

@@ -1,4 +1,5 @@
-// `swarmlab campaign merge` and `swarmlab self-test merge`: read the results of shards and report them as one.
+// `swarmlab campaign merge` and `swarmlab self-test merge`: combine the results of shards into one report. A
+// shard is the part of the runs that one process makes with `--shard`.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { campaignFormat } from '../../../tools/campaign/json-lines.ts';

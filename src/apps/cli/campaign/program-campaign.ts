@@ -1,4 +1,5 @@
-// `swarmlab campaign SETUP -- COMMAND`: runs a program of the host once for each fault at each of its requests.
+// `swarmlab campaign SETUP -- COMMAND`: tests a real program, which runs on this computer and talks to the
+// simulated Docker Engine API. The program runs once for each fault at each of its requests.
 
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
@@ -34,7 +35,7 @@ export interface ProgramFlags
     StackOptions,
     Omit<HostProgram, 'command'>,
     ClientOptions {
-  /** Absent unless the user has given them. */
+  /** Undefined unless the user has given `--seeds`. */
   readonly seeds: readonly string[] | undefined;
   readonly faults?: string | undefined;
 }
@@ -143,7 +144,7 @@ async function runAll(
       print(outcomeLine(outcome));
       return { progress: false } as const;
     }
-    // A search takes minutes, and its first failures come in seconds.
+    // Print each new failure at once: a search takes minutes, but its first failures come in seconds.
     if (broken === undefined || done === total || !search.isNewFailure(outcome)) return {};
     return { message: `Run ${done} has failed (Ctrl-C for the report): ${broken.property}: ${broken.found}` };
   };

@@ -13,7 +13,8 @@ import { findingsSummary } from '../../../tools/stack-check/report/content.ts';
 import type { StackResult } from '../../../tools/stack-check/result.ts';
 
 /**
- * Accepting a finding lets the trials behind it run, so this checks again until they show nothing new.
+ * Accepts the findings in `swarmlab.yml`. A finding can block other trials (simulated failures), which run
+ * once it is accepted. So the check is repeated until it finds nothing new.
  * @param file `swarmlab.yml`
  */
 export async function saveBaseline(

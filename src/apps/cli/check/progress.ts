@@ -1,4 +1,4 @@
-// The progress of a stack check.
+// Shows the progress of `swarmlab check`, which counts trials: the failures that it tries on a stack.
 
 import process from 'node:process';
 import { count } from '../../../lab/base/wording.ts';
@@ -11,7 +11,7 @@ type OnTrial = NonNullable<CheckSettings['onTrial']>;
 
 /** A log gets a line of progress after this many milliseconds. Some CI services end a job that is silent for twice as long. */
 const progressInterval = 300_000;
-/** From this many seconds on, by its estimate or by the clock, a check is long. */
+/** A check counts as long if its estimated or its measured time reaches this many seconds. */
 const long = { estimated: 10, measured: 30 };
 /** The search for fixes takes about this many times as long as the check. */
 const searchFactor = 2;

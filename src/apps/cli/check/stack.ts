@@ -269,7 +269,7 @@ function warnAboutUnusedFlags(flags: StackFlags): void {
   else if (json === true) warnIgnored('with --json', { '--markdown': markdown, '--diff': diff });
 }
 
-/** A usage error if the setting came from a flag, and otherwise an error with its place in `swarmlab.yml`. */
+/** Returns a usage error for a setting from a flag, or else an error with its place in `swarmlab.yml`. */
 function attributed(error: UnfitSetting, file: string, flags: StackFlags): ScenarioFailure {
   const { property = [], survive = [] } = flags;
   if ([...property, ...survive].includes(error.line)) return new UsageError(error.message);

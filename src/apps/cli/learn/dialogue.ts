@@ -125,7 +125,7 @@ export class LessonDialogue {
       this.#player.revealSolution();
       this.#suggest();
     } else if (line === 'hint') {
-      // The hint of a question all but answers it.
+      // The final test gives no hint for a question, because the hint would almost answer it.
       const hint = this.#options.isTest && !this.#player.isRepair ? undefined : this.#player.hint();
       if (hint === undefined) this.#print.message(words.noHint);
       else this.#print.prose(words.hint, hint);
@@ -292,7 +292,7 @@ export class LessonDialogue {
     await this.#result.show(this.#shell);
     const { step, whatIf } = player.state.position;
     const isEnd = whatIf !== undefined || step + 1 === player.lesson.steps.length;
-    // On a screen, the ending would push the result out of sight.
+    // On a screen, wait for Enter before the closing text, which would scroll the result out of sight.
     const { isTest, console } = this.#options;
     if (isEnd && !isTest && console.screen === undefined) this.#finish();
     else this.#suggest();

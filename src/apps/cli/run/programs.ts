@@ -18,7 +18,7 @@ import type { RunFlags } from './flags.ts';
 export interface Runnable {
   /** The name of the file, with a number if it has several scenarios: `quorum-loss.ts 2/4`. */
   readonly name: string;
-  /** Only a scenario has one. It prints no output of its own, so its story is shown. */
+  /** Only a scenario has a title. A scenario prints no output itself, so its story (event log) is shown. */
   readonly title?: string;
   /** The seed without `--seed`. Default: 1. */
   readonly seed?: string;

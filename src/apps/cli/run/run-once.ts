@@ -1,7 +1,7 @@
 // `swarmlab run` with one seed: runs a script, a plan, a stack or one scenario, and prints its outcome.
 //
-// A scenario prints its story and its outcome on stdout. For anything else, stdout belongs to the user's commands,
-// so the outcome goes to stderr.
+// A scenario prints its story (event log) and its outcome on stdout. For anything else, stdout belongs to the
+// user's commands, so the outcome goes to stderr.
 
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
@@ -41,7 +41,7 @@ interface FinishedRun {
   readonly request: RunRequest;
   readonly outcome: ProgramOutcome;
   readonly review: Review;
-  /** That of `outcome`, unless the review has failed a run that passed. */
+  /** Equal to `outcome.result`, unless the review has failed a run that passed. */
   readonly result: ScriptOutcome;
   /** The diagnosis of its failure. */
   readonly report: string | undefined;
@@ -131,7 +131,7 @@ function printRemarks({ request: { program }, outcome, review, report }: Finishe
     printError(`warning: ${program.name} sets its own seed, so --seed is ignored`);
 }
 
-/** A guessed startup time is among them, because it counts towards the limit of a property. */
+/** A guessed startup time can cause a failure too, because it counts towards the time limit of a property. */
 function mayCauseFailure({ kind, id }: Caveat): boolean {
   return kind === 'not simulated' || id === 'startup-time';
 }

@@ -1,4 +1,4 @@
-// `swarmlab run --seeds`: a sweep over seeds alone. It prints each failure with the command that replays it.
+// `swarmlab run --seeds`: runs a file once per seed, and prints each failure with a command to replay it.
 
 import { basename } from 'node:path';
 import process from 'node:process';
@@ -164,7 +164,7 @@ async function runSeed(request: RunRequest | undefined, flags: RunFlags): Promis
   return { ...outcome, cause, request, outages, output: hasFailed(outcome) ? output : '' };
 }
 
-/** A run that passes prints nothing, so the commands that it has ignored would go unseen. */
+/** Lists the failed commands that a script has ignored, because a passing run prints no output. */
 function failedCommandLines(outcomes: readonly SeedsOutcome[]): readonly string[] {
   const all = distinctRuns(outcomes).flatMap(({ failedCommands = [], result: { seed } }) =>
     failedCommands.map((command) => ({ command, seed })),

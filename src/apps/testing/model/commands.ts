@@ -1,4 +1,4 @@
-// `swarmCommands`: the generators of the ready commands, for `fc.commands`.
+// `swarmCommands`: generates the built-in commands of model-based tests (steps.ts), for `fc.commands`.
 
 import type { Arbitrary } from 'fast-check';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';

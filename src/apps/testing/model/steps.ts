@@ -1,5 +1,5 @@
-// The ready commands of model-based tests. Each prints as the expression that it evaluates, so that the list of a
-// counterexample can be pasted into a scenario.
+// The built-in commands of model-based tests. Each command prints as the `lab` call that it makes, so that
+// the commands of a counterexample can be pasted into a scenario.
 
 import type { Command } from 'fast-check';
 import type { Lab } from '../../../lab/api/lab.ts';
@@ -19,7 +19,10 @@ function step(code: string, check: SwarmCommand['check'], run: SwarmCommand['run
   return { check, run: (model, lab) => unlessRaced(() => run(model, lab)), toString: () => code };
 }
 
-/** Docker refuses an update if the swarm has written the object since the client read it. fast-check skips that run. */
+/**
+ * Makes fast-check skip the run if Docker rejects an update because the swarm has written the object since
+ * the client read it.
+ */
 function unlessRaced(run: () => void): void {
   try {
     run();
@@ -104,7 +107,7 @@ export function label(name: string, key: string, value: string | undefined): Swa
 /** Long enough for a machine to reboot, for managers to reconnect, and for agents to learn who the managers are. */
 const settlingTime = '2m';
 
-/** Only while no machine has a fault: one that is away could lose every manager that it knows. */
+/** Runs only while no machine has a fault: an unreachable machine could lose every manager that it knows. */
 export function changeRole(name: string, verb: 'promote' | 'demote'): SwarmCommand {
   const role = verb === 'promote' ? 'manager' : 'worker';
   return step(
@@ -121,7 +124,7 @@ export function changeRole(name: string, verb: 'promote' | 'demote'): SwarmComma
   );
 }
 
-/** Leaves a majority of the managers, and a node for tasks. */
+/** Runs only if a majority of the managers, and one active node for tasks, remain without a fault. */
 export function fault(
   name: string,
   method: 'crash' | 'pause' | 'isolate' | 'reboot' | 'daemonRestart',

@@ -1,4 +1,5 @@
-// The report of a stack check for the page, in the words of the command, with each fix as changed files.
+// Builds the report of a stack check for the web page. It has the same wording as `swarmlab check`, and gives
+// each fix as a set of changed files.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { groupsOf } from '../../../lab/base/groups.ts';
@@ -27,7 +28,7 @@ export interface ReportContext {
   readonly t: Catalogue;
 }
 
-/** Before the search for fixes. */
+/** Builds the report that is shown before the search for fixes has ended. */
 export function reportOf(result: StackResult, context: ReportContext): CheckReport {
   const { builder, t } = context;
   const { tried, managers, workers } = result;
@@ -84,7 +85,7 @@ function reported(finding: Finding, builder: GridBuilder): Omit<ReportedFinding,
   return { name, severity, breaks, ...(replay && { replay }) };
 }
 
-/** Undefined if the fixes change no file, or cannot be made without the others. */
+/** Undefined if the fixes change no file, or cannot be applied without the fixes of other findings. */
 function fileFix(
   fixes: readonly Fix[],
   { managers, workers }: StackResult,

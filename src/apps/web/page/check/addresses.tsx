@@ -1,4 +1,4 @@
-// The table of addresses that the command prints first.
+// Shows what happens to each address (URL) of a project under faults, as `swarmlab check` prints it.
 
 import type { JSX } from 'preact';
 import type { Table } from '../../../../tools/report/report.ts';

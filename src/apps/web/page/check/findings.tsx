@@ -61,7 +61,7 @@ interface FixProps {
   readonly label: string;
 }
 
-/** A fix holds whole files, so it would discard the user's edits. */
+/** Disabled once the user has edited a file: a fix replaces whole files, and would discard the edits. */
 function FixButton({ check, fix, label }: FixProps): JSX.Element | null {
   if (fix === undefined) return null;
   return (
