@@ -216,6 +216,7 @@ async function leaderSentence(
   const delayed = {
     faults: schedule.faults.map((fault) => ({ ...fault, start: fault.start + quietPeriod })),
     until: (schedule.until ?? 0) + quietPeriod,
+    ...(schedule.slowJoinsAt !== undefined && { slowJoinsAt: schedule.slowJoinsAt + quietPeriod }),
   };
   if (faults.isDuringWorkload || !(await reruns.run(delayed, seed)).fails)
     return [`It may depend on who leads: ${leader} does here, and no other leader was tried.`];

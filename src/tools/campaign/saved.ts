@@ -54,6 +54,7 @@ export function fromSaved(saved: SavedCounterexample): FaultSource {
       targets: () => fault.targets.flatMap(aim),
       ...(fault.duration !== undefined && { duration: fault.duration + raise }),
     }));
+    if (schedule.slowJoinsAt !== undefined) injector.slowJoins(schedule.slowJoinsAt);
     yield* injector.play(planned, schedule.leaders);
     yield* injector.waitUntil(schedule.until ?? 0);
   };

@@ -78,7 +78,7 @@ export function* smallerSchedules(schedule: FaultSchedule): Generator<FaultSched
   for (const fault of faults)
     for (const duration of shorter(fault.duration ?? 0, shortestOf(fault)))
       yield replaced(fault, { ...fault, duration });
-  for (const time of shorter(until ?? 0)) yield { faults, until: time };
+  for (const time of shorter(until ?? 0)) yield { ...schedule, until: time };
   for (const fault of faults)
     for (const round of [Math.floor, Math.ceil]) {
       yield replaced(fault, { ...fault, start: round(fault.start / second) * second });

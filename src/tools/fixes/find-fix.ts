@@ -11,7 +11,7 @@ import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeOf } from '../../lab/observe/cause/cause-of.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
-import type { FaultSchedule } from '../../lab/session/faults/schedule.ts';
+import { type FaultSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
@@ -59,7 +59,7 @@ export async function findFix(
       const key = JSON.stringify(next.map(({ text }) => text).sort((a, b) => (a < b ? -1 : 1)));
       if (next.length > maxChanges || seen.has(key)) continue;
       seen.add(key);
-      queue.push({ changes: next, schedules: [...new Set([...schedules, session.faults.schedule])] });
+      queue.push({ changes: next, schedules: withSchedule(schedules, session.faults.schedule) });
     }
     queue.sort((a, b) => a.changes.length - b.changes.length);
   };
@@ -72,6 +72,12 @@ export async function findFix(
     queueFollowUps(attempt, failed.checked, failed.cause);
   }
   return undefined;
+}
+
+function withSchedule(schedules: readonly FaultSchedule[], added: FaultSchedule): readonly FaultSchedule[] {
+  return schedules.some((each) => scheduleText(each) === scheduleText(added))
+    ? schedules
+    : [...schedules, added];
 }
 
 function sentenceOf(changes: readonly Change[]): string {
@@ -89,8 +95,10 @@ class Trials {
   readonly #subject: Subject;
   readonly #seed: string;
   readonly #options: Search | undefined;
-  /** All properties except the one being fixed. Their failures are ignored: each needs a fix of its own. */
+  /** All properties except the one being fixed. A change need not fix them, but must not break them. */
   readonly #unrelated: readonly string[];
+  /** The properties that fail in the counterexample without any change. */
+  #alreadyFailing: readonly string[] | undefined;
   #events = 0;
 
   constructor(subject: Subject, first: CheckedRun, failure: PropertyFailure, options: Search | undefined) {
@@ -114,6 +122,7 @@ class Trials {
       workload: changed(this.#subject.workload, changes),
       keepsGoing: true,
     };
+    let isCounterexample = true;
     for await (const checked of this.#runs(subject, schedules)) {
       this.#events += checked.events;
       const failures = [checked.workloadFailure ?? [], checked.run.session.properties.failures].flat();
@@ -123,23 +132,46 @@ class Trials {
       );
       if (failure !== undefined) return { checked, cause: causeOfFailure(checked, failure) };
       if (changes.some((change) => blocksItsService(checked, change))) return { checked, cause: undefined };
+      if (isCounterexample && (await this.#breaksOthers(checked, schedules)))
+        return { checked, cause: undefined };
+      isCounterexample = false;
       if (!this.hasBudget) break;
     }
     return undefined;
   }
 
+  /** Whether the changed counterexample violates a property that the unchanged counterexample does not violate. */
+  async #breaksOthers(checked: CheckedRun, schedules: readonly FaultSchedule[]): Promise<boolean> {
+    const violatedIn = ({ run }: CheckedRun): readonly string[] =>
+      run.session.properties.failures.flatMap(({ property, verdict }) =>
+        verdict === 'not tested' ? [] : property,
+      );
+    if (violatedIn(checked).length === 0) return false;
+    // The original run ended at its first violation, so it has no verdict for the other properties.
+    this.#alreadyFailing ??= violatedIn(
+      await this.#replay({ ...this.#subject, keepsGoing: true }, schedules[0]),
+    );
+    return violatedIn(checked).some((property) => !this.#alreadyFailing?.includes(property));
+  }
+
+  #replay(subject: Subject, schedule: FaultSchedule | undefined): Promise<CheckedRun> {
+    // A fault may miss: a change may have moved a task off the machine on which it was to be killed.
+    const faults = schedule?.faults.length ? fromSchedule(schedule, { mayMiss: true }) : undefined;
+    return checkSubject(subject, { seed: this.#seed, faults }, this.#limit());
+  }
+
+  #limit(): { readonly maxEvents: number } {
+    return { maxEvents: eventBudget - this.#events };
+  }
+
   async *#runs(subject: Subject, schedules: readonly FaultSchedule[]): AsyncGenerator<CheckedRun> {
     const [seed, options] = [this.#seed, this.#options];
-    const limit = () => ({ maxEvents: eventBudget - this.#events });
-    for (const schedule of schedules) {
-      // A fault may miss: a change may have moved a task off the machine on which it was to be killed.
-      const faults = schedule.faults.length > 0 ? fromSchedule(schedule, { mayMiss: true }) : undefined;
-      yield await checkSubject(subject, { seed, faults }, limit());
-    }
+    for (const schedule of schedules) yield await this.#replay(subject, schedule);
     if (options === undefined) return;
     const runner = new CaseRunner(subject, options);
     const { stages } = await planCases(subject, [seed], options);
-    for (const each of stages.flat()) yield await runner.run({ ...each, ignored: this.#unrelated }, limit());
+    for (const each of stages.flat())
+      yield await runner.run({ ...each, ignored: this.#unrelated }, this.#limit());
     for (const randomSeed of options.seeds?.slice(0, maxSeeds) ?? [])
       yield await runUnderFaults(subject, randomSeed, options);
   }

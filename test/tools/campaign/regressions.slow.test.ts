@@ -101,3 +101,16 @@ test.each([
   expect(err).toContain(message);
   expect(readFileSync(path, 'utf8').trim()).toBe(text);
 });
+
+test('a saved counterexample keeps its slow joins, without which it may pass', async () => {
+  const faults = 'crash worker2 at 0s for 2m; slow-joins at 0s';
+  const path = write('slow.json', saved({ ...entry, faults }));
+  const { out } = await campaign(workload('db.sh', 'node.hostname==worker2'), path, {
+    ...harmless,
+    json: true,
+  });
+  expect(JSON.parse(out.split('\n')[0] ?? '')).toMatchObject({
+    seed: '7',
+    schedule: expect.stringContaining('slow-joins at 0s'),
+  });
+});

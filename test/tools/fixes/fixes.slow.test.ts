@@ -84,3 +84,15 @@ test('a change that passes only because it blocks the update is no fix', async (
   expect(code).toBe(1);
   expect(text).not.toContain('--replicas-max-per-node');
 });
+
+test('a change that breaks another property is no fix', async () => {
+  const lines = [
+    'lab cluster --managers 1 --workers 2',
+    'docker service create -q --name web --constraint node.role==worker nginx',
+    "sleep 15; lab property 'web.running >= 1 within 5s'",
+  ];
+  const reportOf = async (...more: string[]) =>
+    (await run([...lines, ...more], { faults: 'crash worker2 for 1m' })).text;
+  expect(await reportOf()).toContain('--replicas 2');
+  expect(await reportOf("lab property 'web.running <= 1'")).not.toContain('--replicas');
+});

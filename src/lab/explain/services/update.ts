@@ -326,7 +326,7 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
       next: msg(
         'oneMoreFailure',
         ((counted + 1) / slots).toFixed(2),
-        (counted + 1) / slots > limit ? action : '',
+        Math.fround((counted + 1) / slots) > Math.fround(limit) ? action : '',
       ),
     };
   }
