@@ -46,6 +46,7 @@ export const mayAwait: readonly string[] = [
   'src/tools/lessons/playthrough.ts',
   'src/tools/lessons/player.ts',
   'src/tools/campaign/report/html.ts',
+  'src/tools/report/rerun.ts',
   'src/tools/report/html/rerun-chart.ts',
   'src/tools/report/html/report.ts',
   'src/tools/tolerance/report/html.ts',

@@ -17,14 +17,3 @@ export function count(n: number, noun: string): string {
 export function compareStrings(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
-
-/** The rows of a table as lines, with `gap` spaces between its columns. */
-export function aligned(rows: readonly (readonly string[])[], gap = 3): readonly string[] {
-  const width = (column: number): number => Math.max(...rows.map((row) => row[column]?.length ?? 0));
-  return rows.map((row) =>
-    row
-      .map((text, i) => text.padEnd(width(i) + gap))
-      .join('')
-      .trimEnd(),
-  );
-}

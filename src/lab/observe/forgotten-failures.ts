@@ -1,5 +1,5 @@
-// Warns a test that looks for failed tasks after Swarm has dropped one from its task history, which keeps only the last
-// few tasks of each slot.
+// Warns a test that looks for failed tasks after Swarm has dropped one from its task history, which keeps
+// only the last few tasks of each slot.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { TaskState } from '../../simulation/model/state.ts';

@@ -1,9 +1,11 @@
-// Compares what a test has read from the managers' records with what really runs, and adds the caveat `stale-records`
-// if they differ. The managers notice a fault only after a delay, and never while they lack a quorum.
+// Compares what a test has read from the managers' records with what really runs, and adds the caveat
+// `stale-records` if they differ. The managers notice a fault only after a delay, and never while they lack a
+// quorum.
 //
-// Each read implies claims about machines, and `differenceFrom` checks each claim against the simulated world. For
-// example, a test crashes worker1 and at once asserts that `lab.running('web')` has 3 tasks. That read claims that the
-// container of each listed task runs. The container on worker1 does not, so the assertion has passed by accident.
+// Each read implies claims about machines, and `differenceFrom` checks each claim against the simulated
+// world. For example, a test crashes worker1 and at once asserts that `lab.running('web')` has 3 tasks. That
+// read claims that the container of each listed task runs. The container on worker1 does not, so the
+// assertion has passed by accident.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { hasDaemon } from '../../simulation/faults/actions.ts';
@@ -24,8 +26,8 @@ export interface ReadingRun {
 /** What a test has read, or has found to be true. */
 export type Read = {
   /**
-   * Set if the test allows for the time that the managers need to notice a fault, as a property with a limit does. A
-   * difference then counts only while they have no quorum, because they cannot correct their records.
+   * Set if the test allows for the time that the managers need to notice a fault, as a property with a limit
+   * does. A difference then counts only while they have no quorum, because they cannot correct their records.
    */
   readonly allowsDelay?: boolean;
 } & (

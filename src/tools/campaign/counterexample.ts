@@ -8,6 +8,7 @@ import type { Session } from '../../lab/session/session.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { checkSubject, type Subject } from '../run/check-test.ts';
+import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
 import type { SeedOutcome } from './outcome.ts';
 import { noteHits, type SavedCounterexample } from './saved.ts';
 import { shrinkSchedule } from './shrink-schedule.ts';
@@ -108,15 +109,6 @@ export async function withMeaning(
   const onSession = (session: Session): void => noteHits(session, found.property, hit);
   await checkSubject(subject, { seed: found.seed, faults }, { onSession });
   return hit.size === 0 ? found : { ...found, hit: Object.fromEntries(hit) };
-}
-
-interface EventLimit {
-  readonly maxEvents: number;
-}
-
-/** Limits the events of a rerun, because under another schedule a script may wait for a day. */
-export function eventLimitOf({ run }: CheckedRun): EventLimit {
-  return { maxEvents: 4 * run.session.swarm.world.handled + 100_000 };
 }
 
 /** When the property's current outage began; undefined if it has none. */

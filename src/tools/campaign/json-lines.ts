@@ -1,6 +1,7 @@
-// Writes and reads the `--json` output of a campaign. Each line is a JSON object. There is one line for each seed,
-// `{"seed":"7","passed":true,...}`, and a summary line at the end, `{"seeds":20,...}`. Each shard writes such a file, and
-// `swarmlab campaign merge` reads them. The reader skips other lines, so it accepts a whole CI log.
+// Writes and reads the `--json` output of a campaign. Each line is a JSON object. There is one line for each
+// seed, `{"seed":"7","passed":true,...}`, and a summary line at the end, `{"seeds":20,...}`. Each shard
+// writes such a file, and `swarmlab campaign merge` reads them. The reader skips other lines, so it accepts a
+// whole CI log.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
@@ -46,14 +47,16 @@ export function summaryLine(summary: CampaignSummary, wall: number | undefined):
     ...(gaps && { properties, notTested: gaps }),
     ...notSimulatedIn(outcomes),
     ...caveatsMember(summary.caveats),
-    // `case` is the first key, because `nextResult` would split the line at an object that starts with `seed`.
+    // `case` is the first key, because `nextResult` would split the line at an object that starts with
+    // `seed`.
     ...(listsCases && { cases: cases.map((each) => ({ case: each.case, ...each })) }),
   });
 }
 
 /**
- * Matches where the object of a seed or a summary starts. One line can hold two objects: if a shard was killed in the
- * middle of a line and the files were concatenated, the first object of the next file continues that line.
+ * Matches where the object of a seed or a summary starts. One line can hold two objects: if a shard was
+ * killed in the middle of a line and the files were concatenated, the first object of the next file continues
+ * that line.
  */
 const nextResult = /(?=\{"seed":"(?:[^"\\]|\\.)*","passed":|\{"seeds":\d)/;
 
@@ -136,8 +139,9 @@ function isFaultCounts(data: unknown): boolean {
 }
 
 /**
- * Adds the verdicts that a line of release 0.4.0 or earlier lacks. Those releases recorded only the first failure of a
- * seed. So the other properties of a failed seed become "not judged", and all properties of a passed seed have held.
+ * Adds the verdicts that a line of release 0.4.0 or earlier lacks. Those releases recorded only the first
+ * failure of a seed. So the other properties of a failed seed become "not judged", and all properties of a
+ * passed seed have held.
  */
 function withVerdicts(line: SeedLine): SeedOutcome {
   const { seed, broken, properties = [] } = line;

@@ -15,10 +15,10 @@ import { type FaultSchedule, scheduleText } from '../../lab/session/faults/sched
 import type { Session } from '../../lab/session/session.ts';
 import type { TargetedFault } from '../../simulation/faults/inject.ts';
 import { checkSubject, type Subject } from '../run/check-test.ts';
+import { eventLimitOf } from '../run/event-limit.ts';
 import {
   type Counterexample,
   confirm,
-  eventLimitOf,
   type MayContinue,
   only,
   type ShrunkCounterexample,

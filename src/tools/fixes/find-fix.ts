@@ -16,6 +16,7 @@ import type { Session } from '../../lab/session/session.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
+import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
 import { type Workload, withCluster } from '../run/workload.ts';
 import { planCases } from '../search/plan.ts';
 import { kindsOf } from '../search/random/rounds.ts';
@@ -99,6 +100,10 @@ class Trials {
   readonly #unrelated: readonly string[];
   /** The properties that fail in the counterexample without any change. */
   #alreadyFailing: readonly string[] | undefined;
+  /**
+   * A change can make a command wait for ever. Such a run must not use up the budget of the other attempts.
+   */
+  readonly #maxEventsOfRun: number;
   #events = 0;
 
   constructor(subject: Subject, first: CheckedRun, failure: PropertyFailure, options: Search | undefined) {
@@ -106,6 +111,7 @@ class Trials {
     const used = new Set(['crash', ...faults.schedule.faults.map(({ kind }) => kind)]);
     const kinds = options && kindsOf(options).filter((kind) => used.has(kind));
     this.#subject = subject;
+    this.#maxEventsOfRun = eventLimitOf(first).maxEvents;
     this.#seed = beginning.seed;
     this.#options = kinds && kinds.length > 0 ? { ...options, kinds } : options;
     this.#unrelated = properties.results.flatMap(({ text }) => (text === failure.property ? [] : text));
@@ -140,7 +146,10 @@ class Trials {
     return undefined;
   }
 
-  /** Whether the changed counterexample violates a property that the unchanged counterexample does not violate. */
+  /**
+   * Whether the changed counterexample violates a property that the unchanged counterexample does not
+   * violate.
+   */
   async #breaksOthers(checked: CheckedRun, schedules: readonly FaultSchedule[]): Promise<boolean> {
     const violatedIn = ({ run }: CheckedRun): readonly string[] =>
       run.session.properties.failures.flatMap(({ property, verdict }) =>
@@ -160,8 +169,8 @@ class Trials {
     return checkSubject(subject, { seed: this.#seed, faults }, this.#limit());
   }
 
-  #limit(): { readonly maxEvents: number } {
-    return { maxEvents: eventBudget - this.#events };
+  #limit(): EventLimit {
+    return { maxEvents: Math.min(this.#maxEventsOfRun, eventBudget - this.#events) };
   }
 
   async *#runs(subject: Subject, schedules: readonly FaultSchedule[]): AsyncGenerator<CheckedRun> {

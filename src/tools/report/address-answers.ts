@@ -40,8 +40,8 @@ export function sweepAddresses(
       return stop && episodes.length > 0 ? { name: stop.name, losesData } : [];
     });
     const own = stated.filter(({ condition }) => isAbout(condition, address, addresses));
-    // A run ends at its first violation. If that is the outage of a service that the route cannot do without, the
-    // address would have failed a moment later, so the outage counts for the address too.
+    // A run ends at its first violation. If that is the outage of a service that the route cannot do without,
+    // the address would have failed a moment later, so the outage counts for the address too.
     const implied = stated.flatMap(({ condition, episodes }) => {
       const hop = serviceCalled(serviceThatRuns(condition) ?? '', address.route)?.name;
       const counts =

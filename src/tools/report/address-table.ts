@@ -30,8 +30,8 @@ export function addressTable(
 }
 
 /**
- * Puts web addresses before plain ports, and within each the addresses that go down or lose data first. Aliases come
- * last. An alias is a further address of a service that has the same results.
+ * Puts web addresses before plain ports, and within each the addresses that go down or lose data first.
+ * Aliases come last. An alias is a further address of a service that has the same results.
  */
 function byPriority(answers: readonly AddressAnswer[]): readonly AddressAnswer[] {
   const sites = groupsOf(answers.toSorted(byImportance), siteOf);
@@ -47,7 +47,9 @@ function byImportance(a: AddressAnswer, b: AddressAnswer): number {
   return Number(isWebAddress(b.address)) - Number(isWebAddress(a.address)) || severityOf(b) - severityOf(a);
 }
 
-/** An outage ranks above a loss of data, because lost data also has a finding, and an outage may have none. */
+/**
+ * An outage ranks above a loss of data, because lost data also has a finding, and an outage may have none.
+ */
 function severityOf({ faults, dataLost = [] }: AddressAnswer): number {
   const order = ['up', 'not tested', 'unknown', 'loses data', 'down', 'broken'];
   return Math.max(order.indexOf(faults.state), dataLost.length > 0 ? order.indexOf('loses data') : 0);

@@ -1,4 +1,5 @@
-// The caveats of a report. The short level shows the most important caveats and counts all. The full level lists all.
+// The caveats of a report. The short level shows the most important caveats and counts all. The full level
+// lists all.
 
 import { caveatCount, caveatHeadings, caveatTexts } from '../sweep/caveat-text.ts';
 import type { Caveat } from '../sweep/caveats.ts';
@@ -7,7 +8,9 @@ import { sectionLines } from './text.ts';
 
 const maxOfKind = 3;
 
-/** Returns the conditions of a result. For a result without a failure, it adds what was assumed or left out. */
+/**
+ * Returns the conditions of a result. For a result without a failure, it adds what was assumed or left out.
+ */
 export function caveatRows(caveats: readonly Caveat[], hasFailed: boolean): readonly Row[] {
   const conditions = listRows('only if', caveatTexts(caveats, 'condition'));
   if (hasFailed) return conditions;

@@ -1,4 +1,5 @@
-// Builds the report entry for a failed run: what failed, under which faults, why, and how to fix and repeat it.
+// Builds the report entry for a failed run: what failed, under which faults, why, and how to fix and repeat
+// it.
 
 import { formatTime } from '../../lab/base/time.ts';
 import { listOf } from '../../lab/base/wording.ts';

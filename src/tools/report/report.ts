@@ -1,8 +1,9 @@
-// A report as data. Each command builds one `Report`, and `text.ts`, `markdown.ts` and `html/report.ts` render it.
+// A report as data. Each command builds one `Report`, and `text.ts`, `markdown.ts` and `html/report.ts`
+// render it.
 //
-// A report has two levels of detail. The short level is the default text: the verdict, each cause once, the questions,
-// and what was tried. The full level is `--verbose`, Markdown and HTML. It replaces the summaries of the short level
-// with the complete lists.
+// A report has two levels of detail. The short level is the default text: the verdict, each cause once, the
+// questions, and what was tried. The full level is `--verbose`, Markdown and HTML. It replaces the summaries
+// of the short level with the complete lists.
 
 import type { AddressAnswer } from '../project/routes/answers.ts';
 import type { Verdict } from '../sweep/evidence.ts';
@@ -32,7 +33,9 @@ export interface Report {
 /** The first row has the headings. */
 export type Table = readonly (readonly string[])[];
 
-/** What happens to each address of a project under faults. The short level shows only the most important rows. */
+/**
+ * What happens to each address of a project under faults. The short level shows only the most important rows.
+ */
 export interface AddressTable extends Readonly<Record<Level, Table>> {
   /** Sentences that explain the cells. */
   readonly notes: readonly string[];
@@ -58,10 +61,14 @@ export interface Entry extends Part {
   readonly tag?: Tag;
   readonly title: string;
   readonly rows: readonly Row[];
-  /** Replacements for `rows` in case the short report exceeds one screen, from the longest to the shortest. */
+  /**
+   * Replacements for `rows` in case the short report exceeds one screen, from the longest to the shortest.
+   */
   readonly shorter?: readonly (readonly Row[])[];
   readonly isQuestion?: true;
-  /** Full level: the faults and last events of the run, preformatted. It is lazy because it replays the run. */
+  /**
+   * Full level: the faults and last events of the run, preformatted. It is lazy because it replays the run.
+   */
   readonly log?: (() => string | undefined) | undefined;
   /** The run whose timeline HTML draws. */
   readonly timeline?: FailedRun | undefined;
@@ -159,8 +166,9 @@ export function lastOf(max: number, lines: readonly string[]): readonly string[]
 }
 
 /**
- * Tags the entries of each cause with its number, unless there is only one cause. The first entry of a cause stands for
- * it. Its further entries, such as other machines that fail in the same way, appear only at the full level.
+ * Tags the entries of each cause with its number, unless there is only one cause. The first entry of a cause
+ * stands for it. Its further entries, such as other machines that fail in the same way, appear only at the
+ * full level.
  */
 export function numbered(causes: readonly (readonly Entry[])[]): readonly Entry[] {
   return causes.flatMap((entries, i) => {

@@ -1,4 +1,5 @@
-// Describes how to run a counterexample again. Reports repeat a run to draw its timeline or to record its plan.
+// Describes how to run a counterexample again. Reports repeat a run to draw its timeline or to record its
+// plan.
 
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
@@ -10,7 +11,9 @@ export type Run = (options: Pick<CheckOptions, 'onSession'>) => Promise<CheckedR
 export interface FailedRun {
   /** Undefined if the workload is not available, as in a merge of shards on another machine. */
   readonly run: Run | undefined;
-  /** Recognises the failure of the counterexample. The timeline of a run that fails differently would mislead. */
+  /**
+   * Recognises the failure of the counterexample. The timeline of a run that fails differently would mislead.
+   */
   readonly isExpected: (failure: PropertyFailure) => boolean;
 }
 

@@ -28,7 +28,10 @@ export interface TextOptions {
   readonly level?: Level;
   /** Default: no colours. */
   readonly paint?: Paint;
-  /** The width at which prose wraps. Default: 100 at the short level. The full level does not wrap, to suit grep. */
+  /**
+   * The width at which prose wraps. Default: 100 at the short level. The full level does not wrap, to suit
+   * grep.
+   */
   readonly columns?: number | undefined;
 }
 
@@ -55,7 +58,9 @@ export function reportText(report: Report, { level = 'short', paint, columns }: 
   return (level === 'short' ? shortLines(shortened(shown), layout) : fullLines(shown, layout)).join('\n');
 }
 
-/** Renders the headline and the table, for a command that prints them before it knows the rest of the report. */
+/**
+ * Renders the headline and the table, for a command that prints them before it knows the rest of the report.
+ */
 export function reportHead({ verdict, headline, addresses }: Report, options: TextOptions): string {
   return reportText({ verdict, headline, addresses, entries: [] }, options);
 }
@@ -65,7 +70,10 @@ export function reportBody(report: Report, options: TextOptions): string {
   return reportText(report, options).slice(reportHead(report, options).length + 1);
 }
 
-/** Returns a paragraph for each link to the playground. Links are long, so they follow the report at every level. */
+/**
+ * Returns a paragraph for each link to the playground. Links are long, so they follow the report at every
+ * level.
+ */
 export function linkParagraphs({ entries }: Report): readonly string[] {
   return entries.flatMap(({ link }) =>
     link === undefined ? [] : `\n${printable(`${link.name} in the playground: ${linkLine(link)}`)}`,
@@ -73,15 +81,18 @@ export function linkParagraphs({ entries }: Report): readonly string[] {
 }
 
 /**
- * Shortens the entries from the last to the second, until the report fits on a screen. The first entry is the worst
- * cause and keeps its rows. If it is only a question, it is shortened too, after all others.
+ * Shortens the entries from the last to the second, until the report fits on a screen. The first entry is the
+ * worst cause and keeps its rows. If it is only a question, it is shortened too, after all others.
  */
 function shortened(report: Report): Report {
   const shorter = withShorterForms(report, [...report.entries.keys()].slice(1).reverse());
   return report.entries[0]?.isQuestion ? withShorterForms(shorter, [0]) : shorter;
 }
 
-/** Gives the entries at `indexes` their first shorter form, then their second, and so on, until the report fits. */
+/**
+ * Gives the entries at `indexes` their first shorter form, then their second, and so on, until the report
+ * fits.
+ */
 function withShorterForms(report: Report, indexes: readonly number[]): Report {
   const entries = [...report.entries];
   const result = { ...report, entries };
@@ -215,8 +226,9 @@ function tableLines(table: Table, { paint, columns }: Layout): readonly string[]
 }
 
 /**
- * Narrows the widest column, a character at a time, until the table fits or each is as narrow as its longest word. If
- * that is not enough, the first column gives up the rest: a cell that is too wide for it gets a line of its own.
+ * Narrows the widest column, a character at a time, until the table fits or each is as narrow as its longest
+ * word. If that is not enough, the first column gives up the rest: a cell that is too wide for it gets a line
+ * of its own.
  */
 function columnWidths(table: Table, terminalWidth: number): readonly number[] {
   const columns = (table[0] ?? []).map((_, i) => {
@@ -240,7 +252,8 @@ function columnWidths(table: Table, terminalWidth: number): readonly number[] {
 
 /**
  * Wraps a text. Secret values are masked first, because wrapping would split them. Each line is escaped
- * again afterwards, because wrapping can move `::` to its start, which GitHub Actions would take as a command.
+ * again afterwards, because wrapping can move `::` to its start, which GitHub Actions would take as a
+ * command.
  */
 function proseLines(text: string, columns: number): readonly string[] {
   return wrapped(printable(masked(text)), Math.max(minCellWidth, columns))

@@ -1,5 +1,5 @@
-// The runs of `swarmlab self-test`: one generated plan for each seed. Its outcomes have the format of a campaign's, so
-// the two commands share their shards, queues and reports.
+// The runs of `swarmlab self-test`: one generated plan for each seed. Its outcomes have the format of a
+// campaign's, so the two commands share their shards, queues and reports.
 
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { withProperties } from '../../lab/session/plan/with-properties.ts';

@@ -65,7 +65,7 @@ describe('merge', () => {
     const { code, out, err, junit } = await merge(...texts());
     expect([code, err]).toEqual([0, '']);
     expect(out).toMatch(
-      /^4 seeds: 4 passed, 0 failed \(.*\nTried .*\nSeeds run: 1\.\.4\nFaults injected: [1-9]/,
+      /^4 seeds: 4 passed, 0 failed \(.*\nTried .*\nSeeds run: 1\.\.4\nFaults injected: [1-9]/m,
     );
     expect(junit).toContain('tests="4" failures="0"');
   });
@@ -121,7 +121,7 @@ describe('merge', () => {
     const released = readFileSync(new URL('released-shard.jsonl', import.meta.url), 'utf8');
     const { code, out, err } = await merge(released);
     expect(code).toBe(1);
-    expect(out).toMatch(/^seed 20: db keeps its data: .*\n12 seeds: 10 passed, 2 failed \(/s);
+    expect(out).toMatch(/^seed 20: db keeps its data: .*\n12 seeds: 10 passed, 2 failed \(/ms);
     expect(out).toContain('Faults injected: not recorded for 12 seeds');
     expect(err).toMatch(/^note: 1\.json is from an earlier release, [^\n]*\n$/);
     expect((await merge(`${firstLines(released, 2)}{"seeds":2}\n`)).code).toBe(0);
@@ -155,7 +155,7 @@ describe('a campaign', () => {
     const flags = { seeds: ['11'], faultKinds: ['drain'], property: ['managers 0'] };
     const { code, out, err } = await check(setup, flags);
     expect([code, err]).toEqual([1, expect.stringContaining('not tested: no fault was injected')]);
-    expect(out).toMatch(/^1 seed: 0 passed, 0 failed, 1 not tested .*Faults injected: none/s);
+    expect(out).toMatch(/^1 seed: 0 passed, 0 failed, 1 not tested .*Faults injected: none/ms);
     expect((await merge((await check(setup, { ...flags, json: true })).out)).code).toBe(1);
   });
 

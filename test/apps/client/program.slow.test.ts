@@ -46,7 +46,7 @@ test("the program gets the simulated swarm, and none of Docker's other variables
     console.log(Object.keys(env).filter((name) => /^(DOCKER|BUILDX)_/.test(name)).sort().join(), require('fs').readdirSync(env.DOCKER_CONFIG).join());
     console.log('second:', env.SWARMLAB_MANAGERS.split(' ')[1] === env.DOCKER_HOST, '\\x1b[2Jend'); process.exit(9)`;
   const { code, out } = await campaign(node(show), { machine: 'manager2', allowExit: 'any' });
-  expect(out).toMatch(/^run 1: .* the program fails without an injected fault: it exits with 9\n/);
+  expect(out).toMatch(/^run 1: .* the program fails without an injected fault: it exits with 9\n/m);
   expect(out).toContain('manager2  GET /info  200');
   expect(out).toContain(
     'its output:\n\n    DOCKER_CONFIG,DOCKER_HOST config.json,contexts\n    second: true end\n',

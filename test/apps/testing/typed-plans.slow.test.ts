@@ -85,7 +85,7 @@ test.each<[PlanOptions, number]>([
   [{ scenario, workers: [4] }, 5],
 ])('%j has %i nodes', async (options, count) => {
   const property = holds({ name: 'size', when: 'eventually', holds: (lab) => lab.nodes().length === count });
-  await property.assert(plans(options), { numRuns: 1 });
+  await property.assert(plans({ ...options, faults: { kinds: ['crash'], concurrent: 1 } }), { numRuns: 1 });
   expect(property.verdict).toBe('held');
 });
 

@@ -34,9 +34,9 @@ test('a search has one entry for each cause, and no "no outage" beside a lasting
     property: ['a', 'b', 'c'].map((name) => `${name}.running >= 1 within 1m`),
   };
   const { out, text } = await search([databases], flags);
-  expect(out.split('Answers:')[0]?.match(/breaks with.*\n.*/g)).toEqual([
-    'breaks with 1: worker1: a task waits for a machine\n    {a, b}.running >= 1 within 1m',
-    'breaks with 1: worker2: a task waits for a machine\n    c.running >= 1 within 1m',
+  expect(out.match(/property +.*\n +fails with .*/g)?.map((rows) => rows.replace(/\s+/g, ' '))).toEqual([
+    'property {a, b}.running >= 1 within 1m fails with worker1',
+    'property c.running >= 1 within 1m fails with worker2',
   ]);
   expect(text).toContain('does not tolerate every single machine - ');
   expect(text).not.toContain('no outage');
@@ -56,7 +56,7 @@ test('data that is lost comes first, apart from data that waits for its machine'
     properties,
   });
   const text = toleranceText(report, { verbose: true });
-  expect(text).toMatch(/Single points of failure:\n.*: data is lost\n +free keeps its data\n/);
+  expect(text).toMatch(/^RESULT .*\n\n.*lacks the old data\.\n +property +free keeps its data\n/);
   expect(toleranceText(report).match(/its new task lacks the old data/g)).toHaveLength(1);
 });
 
@@ -71,8 +71,8 @@ test('a campaign lists its violations by cause', async () => {
     json: true,
   };
   const { text } = await check(databases, flags);
-  expect(text).toMatch(/may only run on worker1 \(seed \d\) \{a, b\}\.running >= 1 within 1m swarmlab run/);
-  expect(text).toMatch(/may only run on worker2 \(seed \d\) c\.running/);
+  expect(text).toMatch(/may only run on worker1 \(seed \d\) violates \{a, b\}\.running >= 1 within 1m /);
+  expect(text).toMatch(/may only run on worker2 \(seed \d\) violates c\.running/);
 });
 
 test('a campaign calls the faults that it injected as it calls those that it did not', async () => {

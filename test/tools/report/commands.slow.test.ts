@@ -17,16 +17,16 @@ describe('a campaign', () => {
   test('that fails shows the shrunk counterexample of the text report, with its timeline', async () => {
     const { code, out, text, markup } = await check(script, lostWorker);
     expect(code).toBe(1);
-    expect(text).toContain('violated 2 seeds: 0 passed, 2 failed');
+    expect(text).toMatch(/FAILED \S+pinned.sh: 2 of 2 seeds, 1 cause 2 seeds: 0 passed, 2 failed/);
     const [run, play] = [/swarmlab run .*/, /swarmlab play .*/].map((command) => command.exec(out)?.[0]);
-    expect(text).toContain(`Run it again ${run} Watch it ${play} The last events`);
-    expect(text).toContain('Faults, shrunk');
+    for (const part of [`repeat ${run}`, `watch ${play}`, 'The last events']) expect(text).toContain(part);
+    expect(text).toMatch(/fault crash of worker1 for 30s .* It fails in 20 of 20 other seeds/);
     expect(text).toContain('replicas of db down to 0 of 1 running');
     expect(text).toContain('requests Not measured: no requests were sent');
     expect(text).toContain('no fault hit manager1, manager2 and manager3');
     expect(text).toContain('Not measured: no run passed with it, and 3 violated it');
     expect(gridsOf(markup)).toEqual([
-      [...[1, 2, 3].map((n) => `manager${n} none none`), 'worker1 3 3'],
+      [...[1, 2, 3].map((n) => `manager${n} - -`), 'worker1 3 3'],
       ['manager1 ?', 'manager2 ? ?', 'manager3 ? ? ?', 'worker1 ? ? ? ✕ 3/3'],
     ]);
   });
@@ -35,8 +35,8 @@ describe('a campaign', () => {
     const flags = { ...lostWorker, faultDuration: '2s', json: true };
     const { code, out, text, markup } = await check(script, flags);
     expect(code).toBe(0);
-    expect(text).toContain('held 2 seeds: 2 passed, 0 failed');
-    expect(text).not.toContain('Counterexamples');
+    expect(text).toMatch(/PASSED .* 2 seeds: 2 passed, 0 failed/);
+    expect(text).not.toContain('Findings');
     expect(markup).toMatch(/aria-label="Recovery times\. \d+s to \d+s: [1-9]/);
     const without = await captured(() =>
       checkCommand(script, { seeds: ['1', '2'], workers: 1, verbose: true, ...flags }),
@@ -48,17 +48,17 @@ describe('a campaign', () => {
     const copy = file('copy.sh', pinned);
     const shard = await check(copy, { ...lostWorker, json: true, shard: { number: 1, of: 2 } });
     expect(shard.text).toContain('--shard 1/2');
-    expect(shard.text).toContain('Faults, not shrunk');
+    expect(shard.text).toContain('The faults were not shrunk.');
     const merge = () => report((flags) => mergeCommand([file('1.json', shard.out)], flags));
     const { text } = await merge();
     expect(text).toMatch(/INCOMPLETE.*Why this campaign cannot pass.*2\/2.*replicas of db/);
     file('copy.sh', `${pinned}sleep 1\n`);
-    expect((await merge()).text).toMatch(/Not measured: there is no timeline.*Run it again swarmlab run/);
+    expect((await merge()).text).toMatch(/repeat swarmlab run .*Not measured: there is no timeline/);
   });
 
   test('on generated swarms draws the plan that failed, and no grid', async () => {
     const { text } = await check(undefined, { seeds: ['1'], property: ['never has quorum'], json: true });
-    expect(text).toMatch(/violated at .* leader .*Run it again swarmlab self-test --seeds 1/);
+    expect(text).toMatch(/repeat swarmlab self-test --seeds 1 .*violated at .* leader /);
     expect(text).toContain('Not measured: the seeds share no swarm');
   });
 });
@@ -69,15 +69,15 @@ describe('a tolerance search', () => {
       property: ['has quorum', 'db.running >= 1 within 20s'],
       require: 1,
     });
-    expect(text).toMatch(/violated \S+pinned.sh: does not tolerate/);
+    expect(text).toMatch(/FAILED \S+pinned.sh: the failure of one machine can break it/);
     expect(gridsOf(markup).map((rows) => rows.map((row) => row.replace(/ \d+s/g, '')))).toEqual([
       ['manager1 ✓', 'manager2 ✓ ✓', 'manager3 ✓ ✓ ✓', 'worker1 ↳ ↳ ↳ ✕'],
       ['manager1 ✓', 'manager2 ✕ ✓', 'manager3 ✕ ✕ ✓', 'worker1 ✓ ✓ ✓ ✓'],
     ]);
     expect(text).toMatch(
-      /with 2: any 2 of manager1, manager2, manager3: .* leader none with a quorum for 1m /,
+      /fails with any 2 of manager1, manager2, manager3 .* leader none with a quorum for 1m /,
     );
-    expect(text.match(/swarmlab run /g)).toHaveLength(8);
+    expect(text.match(/swarmlab run /g)).toHaveLength(6);
     expect(text).not.toContain('no timeline');
   });
 
@@ -97,7 +97,7 @@ describe('a tolerance search', () => {
       toleranceCommand([three], { ...flags, shard: { number: 1, of: 9 } }),
     );
     const { text, markup } = await report((html) => toleranceMergeCommand([file('t.json', out)], html));
-    expect(text).toMatch(/not tested \S+ no tolerance was shown; the search is incomplete/);
+    expect(text).toMatch(/NOT TESTED \S+ no tolerance was shown Incomplete: /);
     expect(gridsOf(markup)).toEqual([['manager1 ?', 'manager2 ? ?', 'manager3 ? ? ?']]);
   });
 });
@@ -111,7 +111,7 @@ describe('a stack check', () => {
   test('shows its table, and each finding with its fix', async () => {
     const { code, text, markup } = await check(stack);
     expect(code).toBe(1);
-    expect(text).toContain('violated shop: failed with 1 finding');
+    expect(text).toContain('FAILED shop: 1 error');
     expect(gridsOf(markup)[0]?.[0]).toMatch(/^db ✓ ok .*✕ FAIL 1/);
     expect(text).toMatch(/\(data-left-behind\).*merge into the file.*constraints:.*shop.yml --show 1/);
   });
@@ -135,12 +135,12 @@ test.each([
 ])('%s that cannot run replaces the earlier report with its error', async (_, run) => {
   const { code, err, text } = await run();
   expect(code).toBe(err.startsWith('--up-to') ? 2 : 1);
-  expect(text).toContain(`not tested There is no result Why ${err.trim().split('\n')[0]}`);
+  expect(text).toContain(`NOT TESTED There is no result Why ${err.trim().split('\n')[0]}`);
 });
 
 test('a command that is killed leaves no earlier report behind', async () => {
   const { text } = await report((flags) => HtmlFile.open(flags, ['check']).then(() => 0));
-  expect(text).toContain('not tested There is no result Why The command has not finished.');
+  expect(text).toContain('NOT TESTED There is no result Why The command has not finished.');
 });
 
 test.each([

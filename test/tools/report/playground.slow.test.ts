@@ -90,8 +90,8 @@ lab property 'web.running >= 1 within 20s'
   test('of a tolerance search shows its cause', async () => {
     const report = await tolerance([file('pinned.sh', pinned)], { upTo: 1, spare: ['managers'], playground });
     expect((await follow(report)).violated).toBe('db.running >= 1 within 20s');
-    expect(report.out).toContain('`swarmlab play`');
-    expect(report.text).toMatch(/Watch it Open it in the playground swarmlab play \S+pinned.sh --seed 1/);
+    expect(report.out).toContain('swarmlab play ');
+    expect(report.text).toMatch(/watch swarmlab play \S+pinned.sh --seed 1 .*Open it in the playground/);
   });
 
   const planOf = (...lines: readonly string[]): Plan => ({

@@ -36,7 +36,7 @@ test('a finding is Chinese, with its fix and its price, and keeps its name and c
 test('the report has no English sentence', () => {
   const report = chineseReport(result);
   expect(report).toMatch(
-    /^shop：未通过，发现 3 个问题。\n.*\n2 {2}错误： .* \(data-left-behind\)\n {3}位置 {5}shop\.yml:/s,
+    /^未通过 {2}shop：3 个错误\n.*\n错误 2 {2}shop\.yml:[^\n]* \(data-left-behind\)\n.*\n结果：\n/s,
   );
   expect(englishLines(report)).toEqual([]);
 });

@@ -71,7 +71,7 @@ volumes: { rows: {} }
   const { code, out, err } = await run([at('base.yml'), at('prod.yml')], flags);
   expect(code).toBe(1);
   expect(out).toMatch(
-    /^1 {2}error: .*\(two-writers\)\n +where .*prod\.yml:5\n.*merge into .*prod\.yml,.*\n2 {2}warning: .*base\.yml:3\n.*merge into .*base\.yml,.*\nRoles:.*\nAssumed /ms,
+    /^error 1 {2}[^\n]*prod\.yml:5: [^\n]*\(two-writers\)\n.*merge into .*prod\.yml,.*\nwarning 2 {2}[^\n]*base\.yml:3: .*merge into .*base\.yml,.*\nRoles:.*\nAssumed /ms,
   );
   expect(out.match(/^\+\+\+ .*|^::\w+ .*?::/gm)?.map((line) => line.replace(at(''), ''))).toEqual([
     '::error file=/prod.yml,line=5,title=swarmlab%3A two-writers::',
@@ -126,7 +126,7 @@ describe('a baseline', () => {
     const { code, out, err } = await run([at('later.yml')]);
     expect([code, out]).toEqual([
       1,
-      expect.stringMatching(/error: db starts without its data.*\n.*\n +new +it has become an error/),
+      expect.stringMatching(/error 1 .*: db starts without its data.*\n +new +it has become an error/),
     ]);
     expect(err).not.toContain('matches nothing');
   });

@@ -24,18 +24,21 @@ test('the verbose text has the worst finding first, with its line, and fits a te
     isVerbose: true,
   });
   expect(report).toMatch(
-    /^shop: failed with 2 findings\.\n.*\n(?:.+\n)*\n1 {2}error: db loses its data .*\n {3}where +shop\.yml:3\n/,
+    /^FAILED {2}shop: 1 error, 1 warning, 1 question\n\nerror 1 {2}shop\.yml:3: db loses its data /,
   );
-  expect(report).toMatch(/^migrate(?: +n\/a){8}$/m);
+  expect(report).toMatch(/^ {2}migrate(?: +n\/a){8}$/m);
   expect(report).toContain('/srv/a\\x1b[31m');
   // Code is not wrapped, so that it can be pasted.
-  expect(report.split('\n').filter((line) => line.length > 80 && !line.includes('- { finding'))).toEqual([]);
+  expect(report.split('\n').filter((line) => line.length > 80 && !/- \{ finding|# or /.test(line))).toEqual(
+    [],
+  );
 });
 
 test('Markdown shows severities, and names as they are', () => {
-  expect(reportMarkdown(stackReport(result, { file: 'shop.yml' })).match(/^### \d\. \w+/gm)).toEqual([
-    '### 1. error',
-    '### 2. warning',
+  expect(reportMarkdown(stackReport(result, { file: 'shop.yml' })).match(/^### \w+ \d/gm)).toEqual([
+    '### error 1',
+    '### warning 2',
+    '### question 1',
   ]);
   expect(reportMarkdown(stackReport(result, { file: 'shop.yml' }))).toContain('/srv/a\\\\x1b\\[31m\\&lt;');
 });

@@ -39,9 +39,9 @@ test('a cell has the condition on which it rests, but not if an error explains i
   expect(report).toMatch(/^ +db1:5432 .* lost \(db1\)$/m);
 });
 
-test('a verbose report has a heading for its caveats, and calls no outage ok', () => {
+test('a verbose report counts and lists its caveats, and calls no outage ok', () => {
   const report = reportText(result, { ...options, isVerbose: true });
-  expect(report).toMatch(/gap \d+s.*\nCaveats\n.*\nAssumed/s);
+  expect(report).toMatch(/It has \d+ caveats.*gap \d+s.*\nAssumed/s);
   expect(report).not.toMatch(/ok \d+s/);
 });
 

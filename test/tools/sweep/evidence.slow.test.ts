@@ -271,7 +271,7 @@ describe('requests', () => {
   test('an isolation is judged by them', async () => {
     const lines = ['lab cluster --managers 1 --workers 1', db.replace('nginx', '-p 80:80 nginx')];
     expect((await search(lines, { fault: 'cut' })).out).toMatch(
-      /breaks with 1: worker1.*\n +db responds within 2m/,
+      /property +db responds within 2m\n +fails with +worker1\n/,
     );
   });
 });

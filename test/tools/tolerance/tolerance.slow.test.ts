@@ -181,7 +181,7 @@ test('the answer claims nothing for runs that are missing, and ignores supersets
   const singles = answerOf(plan, outcomes.slice(0, 14));
   expect(singles).toMatchObject({ tolerates: 1, minimalFailures: [], complete: false });
   expect(toleranceText({ ...singles, files: [singles] }, { verbose: true })).toMatch(
-    /^Incomplete: tried 4 of 14 sets.*\(more is not shown\)/s,
+    /^Incomplete: tried 4 of 14 sets.*\(more is not shown\)/ms,
   );
 });
 

@@ -10,7 +10,10 @@ import { Progress } from '../../../tools/io/output.ts';
 import type { PlaygroundLink } from '../../../tools/report/playground-link.ts';
 import type { Run } from '../../../tools/report/rerun.ts';
 
-/** Repeats and shrinks failed runs. A run is either a user's workload with a fault schedule, or a generated plan. */
+/**
+ * Repeats and shrinks failed runs. A run is either a user's workload with a fault schedule, or a generated
+ * plan.
+ */
 export interface Replayer {
   /** Returns the command line that repeats a run, or undefined for a result of an earlier release. */
   readonly command: (outcome: SeedOutcome) => string | undefined;
@@ -23,13 +26,19 @@ export interface Replayer {
 }
 
 interface Options {
-  /** `skip` leaves the runs as they are. `stop` gives them their logs, but makes no further runs to shrink them. */
+  /**
+   * `skip` leaves the runs as they are. `stop` gives them their logs, but makes no further runs to shrink
+   * them.
+   */
   readonly shrinking: 'run' | 'stop' | 'skip';
   /** The address of the playground to which counterexamples link. */
   readonly playground: string | undefined;
 }
 
-/** The number of events that shrinking one counterexample may take. Trying it with other seeds may take as many. */
+/**
+ * The number of events that shrinking one counterexample may take. Trying it with other seeds may take as
+ * many.
+ */
 const eventBudget = 1_500_000;
 
 /** Ctrl-C ends the shrinking, and the counterexamples are reported as they are by then. */

@@ -77,7 +77,9 @@ export async function printReport(result: SeedsResult, options: ReportOptions): 
   return verdict === 'held' ? exitCodes.passed : exitCodes.failed;
 }
 
-/** Returns the counterexamples to save: the violations of runs that were not themselves saved counterexamples. */
+/**
+ * Returns the counterexamples to save: the violations of runs that were not themselves saved counterexamples.
+ */
 async function unsaved(
   failed: readonly SeedOutcome[],
   subject: Subject | undefined,

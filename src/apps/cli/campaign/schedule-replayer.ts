@@ -21,7 +21,8 @@ export function scheduleReplayer({ run, outcomes }: CampaignSummary, subject: Su
   const command = ({ seed, schedule: faults = 'none', lostOwnMachine }: SeedOutcome): string | undefined => {
     if (file === undefined || test === undefined) return undefined;
     const { properties: property, invariants, stack } = test;
-    // The campaign excuses a command that fails because its own machine is lost. `swarmlab run` would stop there.
+    // The campaign excuses a command that fails because its own machine is lost. `swarmlab run` would stop
+    // there.
     const keepGoing = lostOwnMachine !== undefined;
     return runCommandLine(namedFile({ file, test }), {
       ...stack,
@@ -53,10 +54,10 @@ export function scheduleReplayer({ run, outcomes }: CampaignSummary, subject: Su
         schedule: scheduleText(found.schedule),
         ...(lostOwnMachine !== undefined && { lostOwnMachine }),
       };
-      const log = (): string => scheduleReport(found, command(outcome) ?? replay, found.reliability);
+      const log = (): string => scheduleReport(found, command(outcome) ?? replay);
       const diagnosed =
         (await mayContinue(0)) && (await diagnose(subject, found.checked, found.failure, search));
-      return { ...(diagnosed || found), outcome, replay, log };
+      return { ...(diagnosed || found), outcome, replay, log, reliability: found.reliability };
     },
   };
 }

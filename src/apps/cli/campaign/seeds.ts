@@ -1,5 +1,5 @@
-// Makes the runs of one shard of a campaign or self-test: the saved counterexamples, the cases that the search chooses,
-// and one random run for each seed. With `--json`, it prints a line as each seed ends.
+// Makes the runs of one shard of a campaign or self-test: the saved counterexamples, the cases that the
+// search chooses, and one random run for each seed. With `--json`, it prints a line as each seed ends.
 
 import { count } from '../../../lab/base/wording.ts';
 import { outcomeLine } from '../../../tools/campaign/json-lines.ts';
@@ -108,7 +108,10 @@ export async function runSeeds(
   return { summary, wall, isTerminated: stop.received() === 'SIGTERM' };
 }
 
-/** Says how many runs the campaign will make. @param seeds undefined with `--for`, which has no fixed number */
+/**
+ * Says how many runs the campaign will make.
+ * @param seeds undefined with `--for`, which has no fixed number
+ */
 function announcement({ size, budget }: CaseSearch, saved: number, seeds: number | undefined): string {
   const parts = [
     ...(saved > 0 ? [count(saved, 'saved counterexample')] : []),

@@ -38,7 +38,10 @@ export async function failureReport(
   return parts.length === 0 ? undefined : parts.join('\n\n');
 }
 
-/** The entries omit what each property observed, which the run has printed, and the command line, which the user has. */
+/**
+ * The entries omit what each property observed, which the run has printed, and the command line, which the
+ * user has.
+ */
 async function causesOf(program: Runnable, checked: CheckedRun): Promise<readonly Entry[]> {
   const { properties, faults } = checked.run.session;
   const failures = [...properties.failures];

@@ -1,5 +1,5 @@
-// Repeats and shrinks runs whose faults are lines of their plans. These are the runs of the self-test, and those of
-// campaigns up to release 0.3.0.
+// Repeats and shrinks runs whose faults are lines of their plans. These are the runs of the self-test, and
+// those of campaigns up to release 0.3.0.
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
@@ -46,8 +46,9 @@ async function smallestPlan(
   { outcome, failure }: SeedFailure,
   mayContinue: MayContinue,
 ): Promise<Plan> {
-  // Two kinds of plan stay whole. If a property was not tested, the reader looks for a misspelled name in the setup,
-  // which shrinking would remove. A step of a round trip also fails without the steps before it, but then shows no bug.
+  // Two kinds of plan stay whole. If a property was not tested, the reader looks for a misspelled name in the
+  // setup, which shrinking would remove. A step of a round trip also fails without the steps before it, but
+  // then shows no bug.
   if (failure.verdict === 'not tested') return plan;
   if (failure.property === 'lab expect' && selfTestName(plan) !== undefined) return plan;
   let events = 0;

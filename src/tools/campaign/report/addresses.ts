@@ -28,7 +28,10 @@ export function campaignAddresses({ run, properties, failed }: CampaignSummary):
   return sweepAddresses(run?.addresses, outages, 'under random faults');
 }
 
-/** A run has several faults, so the machine that mattered is known only if a task waits for exactly one machine. */
+/**
+ * A run has several faults, so the machine that mattered is known only if a task waits for exactly one
+ * machine.
+ */
 function lostMachine([machine, ...others]: readonly string[] = []): string {
   return machine !== undefined && others.length === 0 ? machine : 'some faults';
 }

@@ -1,4 +1,5 @@
-// A counterexample as preformatted text: its faults or script, its last events, and the command that repeats it.
+// A counterexample as preformatted text: its faults or script, its last events, and the command that repeats
+// it.
 
 import { formatTime } from '../../../lab/base/time.ts';
 import type { PropertyFailure } from '../../../lab/properties/failure.ts';
@@ -19,11 +20,7 @@ export function planReport(failure: PropertyFailure, plan: Plan, session: Sessio
 }
 
 /** Describes a workload under a fault schedule. */
-export function scheduleReport(
-  counterexample: Counterexample,
-  replay: string,
-  reliability: readonly string[] = [],
-): string {
+export function scheduleReport(counterexample: Counterexample, replay: string): string {
   const { failure, checked, beforeRepair } = counterexample;
   const { session, requests, output } = checked.run;
   const { isDuringWorkload, beganAt = 0 } = session.faults;
@@ -37,8 +34,7 @@ export function scheduleReport(
   const sent =
     requests === undefined ? [] : [section("The client's requests", requests.join('\n') || 'none')];
   const printed = output === undefined ? [] : [section('The end of its output', output.join('\n') || 'none')];
-  const tried = reliability.length > 0 ? [reliability.join('\n')] : [];
-  return report(failure, [cause, ...tried, ...sent, ...printed].join('\n\n'), session, replay, beforeRepair);
+  return report(failure, [cause, ...sent, ...printed].join('\n\n'), session, replay, beforeRepair);
 }
 
 /** Returns the part of the schedule that the run has reached, as `lab` command lines. */

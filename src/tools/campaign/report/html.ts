@@ -1,4 +1,5 @@
-// The HTML report of a campaign. It adds two charts: the machines that had faults together, and the recovery times.
+// The HTML report of a campaign. It adds two charts: the machines that had faults together, and the recovery
+// times.
 
 import { count } from '../../../lab/base/wording.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
@@ -39,7 +40,10 @@ interface PairCount {
   failed: number;
 }
 
-/** Counts for each pair of machines the runs in which both had a fault at once. A machine also pairs with itself. */
+/**
+ * Counts for each pair of machines the runs in which both had a fault at once. A machine also pairs with
+ * itself.
+ */
 export function countPairs(
   outcomes: readonly Pick<SeedOutcome, 'schedule' | 'passed'>[],
 ): ReadonlyMap<string, Readonly<PairCount>> {

@@ -38,6 +38,8 @@ export interface SeedFailure extends RunFailure {
   readonly outcome: SeedOutcome;
   /** The command line that repeats the run. */
   readonly replay: string;
+  /** Sentences on how often other seeds fail under the same faults. Absent if the faults were not shrunk. */
+  readonly reliability?: readonly string[];
   readonly log?: Entry['log'];
   readonly run?: Run | undefined;
   readonly link?: PlaygroundLink | undefined;
@@ -97,7 +99,9 @@ export function campaignReport(
   };
 }
 
-/** Groups the violations of all runs by their kind of cause, or else by their property. Lost data comes first. */
+/**
+ * Groups the violations of all runs by their kind of cause, or else by their property. Lost data comes first.
+ */
 function violationGroups(failed: readonly SeedOutcome[]): readonly Group<Violation>[] {
   const all = failed.flatMap((outcome) => violationsOf(outcome).map((each) => ({ ...each, outcome })));
   const rank = ({ causeKind }: Violation): number => Number(causeKind !== 'data lost');
@@ -107,10 +111,12 @@ function violationGroups(failed: readonly SeedOutcome[]): readonly Group<Violati
 
 /** @param similar the violations in all runs that have the same cause as this counterexample */
 function entryOf(found: SeedFailure, similar: Group<Violation> | undefined): Entry {
-  const { checked, failure, outcome, replay, run, link } = found;
+  const { checked, failure, outcome, replay, run, link, reliability } = found;
   const entry = failureEntry(found, replay, checked === undefined ? recordedRows(found) : undefined);
   const details = [
     ...(similar === undefined ? [] : [...row('found as', violationText(similar)), ...violatedRows(similar)]),
+    ...listRows('seeds', reliability ?? []),
+    ...row('note', reliability === undefined && outcome.schedule && 'The faults were not shrunk.'),
     ...codeRow('watch', playCommandLine(replay)),
   ];
   const name = `${isSaved(outcome) ? 'saved counterexample, ' : ''}seed ${outcome.seed}`;
@@ -133,7 +139,10 @@ function recordedRows({ failure, outcome }: SeedFailure): readonly Row[] {
   ];
 }
 
-/** Describes violations that no counterexample stands for. Shrinking could change their cause, so they keep all faults. */
+/**
+ * Describes violations that no counterexample stands for. Shrinking could change their cause, so they keep
+ * all faults.
+ */
 function unshrunkEntry(group: Group<Violation>, replayOf: ReplayOf): Entry {
   return {
     only: 'full',

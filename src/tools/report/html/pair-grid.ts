@@ -3,7 +3,9 @@
 import { type Content, type Html, html } from './html.ts';
 import { legend, note, scrolling, signs, swatch, type Tone } from './page.ts';
 
-/** `partial`: it fails only in some runs. `implied`: the pair was skipped, because a part of it already fails. */
+/**
+ * `partial`: it fails only in some runs. `implied`: the pair was skipped, because a part of it already fails.
+ */
 export type PairTone = Tone | 'partial' | 'implied';
 
 export interface PairCell {

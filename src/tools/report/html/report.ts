@@ -1,4 +1,5 @@
-// Renders the full level of a report as HTML. It adds what text cannot show: routes, timelines and coloured grids.
+// Renders the full level of a report as HTML. It adds what text cannot show: routes, timelines and coloured
+// grids.
 
 import { linkLine, type PlaygroundLink } from '../playground-link.ts';
 import { type Entry, entriesAt, type Grid, type Report, type Row, type Section } from '../report.ts';

@@ -1,5 +1,6 @@
-// Draws the timeline of a counterexample: a lane each for faults, the leader, replicas and requests, on one time
-// axis. Positions are percentages, so the chart fits any width without a script, and its text keeps its size.
+// Draws the timeline of a counterexample: a lane each for faults, the leader, replicas and requests, on one
+// time axis. Positions are percentages, so the chart fits any width without a script, and its text keeps its
+// size.
 
 import { formatTime } from '../../../lab/base/time.ts';
 import { tickStep } from '../../../lab/base/time-axis.ts';
@@ -49,7 +50,9 @@ interface Axis {
 
 interface Lane {
   readonly label: string;
-  /** What the lane shows, in a few words. Screen readers get it instead of the content, unless it is empty. */
+  /**
+   * What the lane shows, in a few words. Screen readers get it instead of the content, unless it is empty.
+   */
   readonly summary: string;
   readonly content: Content;
 }

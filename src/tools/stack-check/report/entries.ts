@@ -1,5 +1,5 @@
-// The entries of a stack check's report. The short level groups the errors by cause, and puts each warning under the
-// question on which it rests. The full level has one entry for each finding.
+// The entries of a stack check's report. The short level groups the errors by cause, and puts each warning
+// under the question on which it rests. The full level has one entry for each finding.
 
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { render } from '../../../lab/explain/catalogue/message.ts';
@@ -54,15 +54,18 @@ export function findingEntry(finding: FindingWithFix, index: number, context: Co
 }
 
 /**
- * Returns a key that is equal for the same mistake in several services. The path of a setting below `volumes` differs
- * from service to service, so only its start counts.
+ * Returns a key that is equal for the same mistake in several services. The path of a setting below `volumes`
+ * differs from service to service, so only its start counts.
  */
 export function causeOf({ name, cause, why }: FindingWithFix): unknown {
   if (findingRecords[name].cause === 'varies') return [name, why];
   return [name, cause[0] === 'volumes' ? 'volumes' : cause];
 }
 
-/** Describes the errors of one cause. An error with a fix stands for them, because mere advice may not suit all. */
+/**
+ * Describes the errors of one cause. An error with a fix stands for them, because mere advice may not suit
+ * all.
+ */
 export function errorEntry(group: Group<FindingWithFix>, context: Context): Entry {
   const first = group.find(({ fix }) => fix !== undefined) ?? group[0];
   const findings = [first, ...group.filter((each) => each !== first)] as const;
@@ -147,7 +150,9 @@ function sameRows(findings: Group<FindingWithFix>, { t }: Context): readonly Row
   return row(t.label('same for'), others.length > 0 && t.list(others, 8));
 }
 
-/** Shows the fix for all these findings, or for the first if that is too long. A fix is never shown in part. */
+/**
+ * Shows the fix for all these findings, or for the first if that is too long. A fix is never shown in part.
+ */
 function fixRows(findings: Group<FindingWithFix>, context: Context): readonly Row[] {
   const { result, t } = context;
   const [first] = findings;

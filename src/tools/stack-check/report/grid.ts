@@ -57,7 +57,8 @@ function lookOf({ verdict, severity, staysSilent, waitsForMachine, update }: Cel
   if (verdict === 'not applicable') return {};
   if (verdict === 'not tested') return { tone: 'unknown' };
   if (verdict === 'violated') return { tone: severity === 'error' ? 'bad' : 'partial', sign: '✕' };
-  // These cells have no finding, because the stack file asks for this behaviour. But the service is not healthy either.
+  // These cells have no finding, because the stack file asks for this behaviour. But the service is not
+  // healthy either.
   if (staysSilent || waitsForMachine || update === 'paused') return { tone: 'partial', sign: '!' };
   return { tone: 'good', sign: '✓' };
 }

@@ -34,7 +34,9 @@ import { isSettledBy, type Question, questionsOf } from './questions.ts';
 
 const maxErrors = 6;
 const maxQuestions = 3;
-/** A longer cell takes several lines, so the next row says `as above` instead of repeating it. In characters. */
+/**
+ * A longer cell takes several lines, so the next row says `as above` instead of repeating it. In characters.
+ */
 const longCell = 60;
 
 /** For a language other than English, pass its catalogue and a result from `localizeResult`. */
@@ -94,8 +96,8 @@ export function stackReport(result: Result, options: ReportOptions, t: Catalogue
 }
 
 /**
- * Chooses the questions to ask, and prefers questions on which a warning rests. It skips questions about exit codes,
- * because users rarely know the exit code of their server.
+ * Chooses the questions to ask, and prefers questions on which a warning rests. It skips questions about exit
+ * codes, because users rarely know the exit code of their server.
  */
 function askedAmong<Q extends Question>(questions: readonly Q[]): readonly Q[] {
   const answerable = questions.filter(({ topic }) => topic !== 'exit code');
@@ -112,7 +114,9 @@ function withoutRepeats(table: Table, t: Catalogue): Table {
   );
 }
 
-/** The notes about outages that last as long as a machine is down. A check can pass despite such an outage. */
+/**
+ * The notes about outages that last as long as a machine is down. A check can pass despite such an outage.
+ */
 const lastingOutages: readonly Fact['name'][] = [
   'pinned',
   'waits-for-room',

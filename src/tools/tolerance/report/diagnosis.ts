@@ -1,4 +1,5 @@
-// Runs the first counterexamples of a tolerance search again, so that its report can name their causes and fixes.
+// Runs the first counterexamples of a tolerance search again, so that its report can name their causes and
+// fixes.
 
 import { isSameFailure, type PropertyFailure } from '../../../lab/properties/failure.ts';
 import { diagnose, type RunFailure } from '../../fixes/diagnose.ts';
@@ -43,7 +44,10 @@ export async function diagnosed(
   return all;
 }
 
-/** Runs the counterexample with only its own property. The others can change a run, by their requests or its length. */
+/**
+ * Runs the counterexample with only its own property. The others can change a run, by their requests or its
+ * length.
+ */
 async function failsAlone(
   { subject }: Runner,
   { seed, faults, replay }: Counterexample,

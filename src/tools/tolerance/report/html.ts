@@ -1,5 +1,5 @@
-// The HTML report of a tolerance search. For each property, it adds a grid of the pairs of machines, and a histogram of
-// the recovery times.
+// The HTML report of a tolerance search. For each property, it adds a grid of the pairs of machines, and a
+// histogram of the recovery times.
 
 import { count } from '../../../lab/base/wording.ts';
 import { timeText } from '../../../lab/session/faults/schedule.ts';

@@ -119,7 +119,10 @@ interface EntryContext extends SearchContext {
   readonly subject: Subject | undefined;
 }
 
-/** Returns an entry for each group of sets. The short level shows only the first, which then lists the other groups. */
+/**
+ * Returns an entry for each group of sets. The short level shows only the first, which then lists the other
+ * groups.
+ */
 function causeEntries([first, ...others]: Group<CauseGroup>, context: EntryContext): readonly Entry[] {
   const similar = others.map((group) => `${setsText(group)}: ${propertyNames(group)}`);
   return [

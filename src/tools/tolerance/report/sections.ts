@@ -1,4 +1,5 @@
-// The sections of a tolerance search's report: the answer for each property, with every set of failures that breaks it.
+// The sections of a tolerance search's report: the answer for each property, with every set of failures that
+// breaks it.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
@@ -24,7 +25,10 @@ export function toleranceSections(file: FileTolerance): readonly Section[] {
   ];
 }
 
-/** Returns the notes that are not caveats. The released JSON key `notes` also repeats the caveats that are gaps. */
+/**
+ * Returns the notes that are not caveats. The released JSON key `notes` also repeats the caveats that are
+ * gaps.
+ */
 export function notesOf({ notes, caveats }: FileTolerance): readonly string[] {
   return notes.filter((note) => !caveats?.some(({ text }) => note === `${text}.`));
 }
@@ -82,7 +86,10 @@ function momentLines({ answer, example: { set } }: Breakage, search: SearchScope
   ];
 }
 
-/** The answers, worst first. Properties that differ only in their service and have the same answer share a row. */
+/**
+ * The answers, worst first. Properties that differ only in their service and have the same answer share a
+ * row.
+ */
 function answers({ properties, search }: FileTolerance): Section {
   const answerOf = (each: PropertyTolerance) =>
     toleratesText(each, search) + (each.complete ? '' : ' (incomplete)');

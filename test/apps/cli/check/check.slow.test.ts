@@ -121,7 +121,7 @@ test('a stack check takes its name and variables from flags, and quotes them in 
   writeFileSync(stack, "services:\n  db: { image: 'postgres:$TAG', env_file: db.env }\n");
   writeFileSync(env, 'TAG=16\n');
   const { out } = await check(stack, '--name', 'live', '--env-file', env, '--verbose');
-  expect(out).toMatch(/^live: failed with 1 finding\./);
+  expect(out).toMatch(/^FAILED {2}live: 1 error\n/);
   expect(out).toContain('postgres:16');
   expect(out).toContain(`swarmlab check '${stack}' --name live --dotenv ${env} --show 1`);
 });

@@ -64,15 +64,23 @@ describePage('the stage', 'vite.web.config.ts', (open) => {
     ];
     expect((cards?.height ?? 0) / (stage?.height ?? 1)).toBeGreaterThan(0.55);
 
+    // Records every state, because a busy computer can skip a short one between two polls.
+    const states = await page.evaluateHandle(() => {
+      const seen = new Set<string>();
+      new MutationObserver(() => {
+        const belief = document.querySelector('[data-machine="worker2"] .belief')?.textContent;
+        const isReplaced = document.querySelector('[data-machine="worker1"] .task') !== null;
+        if (belief) seen.add(isReplaced ? 'replaced' : belief);
+      }).observe(document.body, { childList: true, characterData: true, subtree: true });
+      return seen;
+    });
     await page.getByRole('button', { name: /Take the power of worker2/ }).click();
-    const lost = page.getByRole('article', { name: 'worker2' });
-    await lost.getByText('managers say ready').waitFor();
-    await page.waitForFunction(
-      () =>
-        document.querySelector('[data-machine="worker2"] .belief')?.textContent === 'managers say down' &&
-        document.querySelector('[data-machine="worker1"] .task') === null,
-    );
     await page.locator('[data-machine="worker1"] .task').waitFor();
+    expect(await states.evaluate((seen) => [...seen])).toEqual([
+      'managers say ready',
+      'managers say down',
+      'replaced',
+    ]);
     expect(await problemsOf(page, 'replaced', ['.node'])).toEqual([]);
 
     await type(page, 'docker service ls');
