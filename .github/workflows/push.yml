@@ -6,11 +6,25 @@ permissions:
   contents: read
 
 jobs:
+  # Together, these jobs run every step of .ci/run. test/architecture/workflows.test.ts checks that.
   run:
+    name: ${{ matrix.steps }} ${{ matrix.shard }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { steps: types lint manifest package, shard: "" }
+          - { steps: docker real-swarm random-faults elections tour, shard: "" }
+          - { steps: tests, shard: 1/4 }
+          - { steps: tests, shard: 2/4 }
+          - { steps: tests, shard: 3/4 }
+          - { steps: tests, shard: 4/4 }
     uses: ./.github/workflows/script.yml
     with:
       script: .ci/run
-      timeout-minutes: 45
+      steps: ${{ matrix.steps }}
+      shard: ${{ matrix.shard }}
+      timeout-minutes: 25
 
   # The scripts in .ci/ need Debian. Here, a test whose program or platform is missing is skipped.
   other-systems:

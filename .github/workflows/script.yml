@@ -7,6 +7,14 @@ on:
       script:
         type: string
         required: true
+      steps:
+        description: The steps to run, separated by spaces. By default, all steps run.
+        type: string
+        default: ""
+      shard:
+        description: The part of the tests to run, such as 1/4. By default, all tests run.
+        type: string
+        default: ""
       timeout-minutes:
         type: number
         required: true
@@ -38,9 +46,13 @@ jobs:
           curl -fsSL https://download.docker.com/linux/static/stable/x86_64/docker-28.2.2.tgz |
             tar -xz -C /usr/local/bin --strip-components=1 docker/docker
       - name: Run ${{ inputs.script }}
+        shell: bash
         env:
           SCRIPT: ${{ inputs.script }}
+          STEPS: ${{ inputs.steps }}
+          SHARD: ${{ inputs.shard }}
           FIRST_SEED: ${{ inputs.first-seed }}
         run: |
           git config --global --add safe.directory '*'
-          "$SCRIPT"
+          read -ra steps <<<"$STEPS"
+          "$SCRIPT" "${steps[@]}"

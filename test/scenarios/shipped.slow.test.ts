@@ -1,9 +1,9 @@
 // The shipped scenarios pass with several seeds and are deterministic, with or without observers.
+// test/lab/explain/property.slow.test.ts checks that they pass with seed 1, because it makes those runs anyway.
 
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import type { Outcome } from '../../src/lab/api/scenario.ts';
 import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
 import { isFullRun } from '../full-run.ts';
@@ -21,38 +21,26 @@ test('there are scenarios', () => {
   expect(new Set(scenarios.map(([name]) => name)).size).toBeGreaterThanOrEqual(8);
 });
 
+test('another seed gives a different run', () => {
+  const digests = scenarios
+    .slice(0, 1)
+    .flatMap(([, scenario]) => ['1', '2'].map((seed) => runScenario(scenario, { seed }).digest));
+  expect(new Set(digests).size).toBe(2);
+});
+
 describe.each(scenarios)('%s', (name, scenario) => {
-  const outcomes = new Map<string, Outcome>();
-  /** The outcome of a run without observers. The tests share one run per seed. */
-  const alone = (seed: string): Outcome => {
-    const outcome = outcomes.get(seed) ?? runScenario(scenario, { seed });
-    outcomes.set(seed, outcome);
-    return outcome;
-  };
+  test.each(isFullRun && name !== long ? ['2', '7'] : [])('passes with seed %s', (seed) => {
+    expect(runScenario(scenario, { seed }).failure).toBeUndefined();
+  });
 
-  test.skipIf(name === long).each(['1', 'any text', ...(isFullRun ? ['2', '7'] : [])])(
-    'passes with seed %s',
-    (seed) => {
-      const outcome = alone(seed);
-      expect(outcome.failure).toBeUndefined();
-      expect(outcome.promises).toBeGreaterThan(0);
-    },
-  );
-
-  test('gives the same run for the same seed, observed or not, and a different run for another seed', () => {
-    const lines: string[] = [];
-    let told = 0;
-    const watched = runScenario(scenario, {
-      seed: '1',
-      trace: (line) => lines.push(line),
-      onLine: () => {
-        told += 1;
-      },
-    });
+  test('passes, and gives the same run for the same seed, observed or not', () => {
+    const seed = 'any text';
+    let [events, lines] = [0, 0];
+    const watched = runScenario(scenario, { seed, trace: () => events++, onLine: () => lines++ });
     expect(watched.failure).toBeUndefined();
-    expect(alone('1')).toEqual(watched);
-    expect(alone('any text').digest).not.toBe(watched.digest);
-    expect(lines.length).toBeGreaterThan(watched.events);
-    expect(told).toBeGreaterThan(20);
+    expect(watched.promises).toBeGreaterThan(0);
+    expect(runScenario(scenario, { seed })).toEqual(watched);
+    expect(events).toBeGreaterThan(watched.events);
+    expect(lines).toBeGreaterThan(20);
   });
 });

@@ -37,7 +37,10 @@ export function playUntil(scenario: Scenario, seed: string, time: number): { rea
   return run({ ...scenario, limits: { time: `${time}us` } }, seed);
 }
 
-function run(scenario: Scenario, seed: string): { readonly outcome: Outcome; readonly world: SwarmWorld } {
+export function run(
+  scenario: Scenario,
+  seed: string,
+): { readonly outcome: Outcome; readonly world: SwarmWorld } {
   let ended: SwarmWorld | undefined;
   const outcome = runScenario(scenario, {
     seed,

@@ -7,7 +7,7 @@ import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { minute, second } from '../../../src/simulation/model/duration.ts';
 import { isFullRun } from '../../full-run.ts';
-import { explainIn, playUntil, shippedScenarios } from './harness.ts';
+import { explainIn, playUntil, run, shippedScenarios } from './harness.ts';
 import { styleViolations } from './style-rules.ts';
 
 const scenarios = shippedScenarios();
@@ -74,7 +74,10 @@ test('every explanation at any time follows the style rules and has a root', () 
 test.each(scenarios.map((scenario) => [scenario.title, scenario] as const))(
   'everything that can be explained at the end of: %s',
   (_title, scenario) => {
-    const record = RunRecord.of(playUntil(scenario, '1', 60 * minute).world);
+    const { outcome, world } = run(scenario, '1');
+    // test/scenarios/shipped.slow.test.ts leaves the default seed to this test.
+    expect(outcome.failure).toBeUndefined();
+    const record = RunRecord.of(world);
     const all = questions(record);
     // For a run with many tasks, a sample is enough.
     const stride = Math.ceil(all.length / maxSubjects);
