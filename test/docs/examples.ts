@@ -17,10 +17,10 @@ interface PageRun {
 
 const generated = ['docs/reference/cli.md', 'docs/reference/commands.md'];
 
-/** The pages for users that are written by hand. */
+/** The pages for users that are written by hand, and the tour of the core. */
 export const examplePages = pagePaths().filter(
   (path) =>
-    /^(?:README\.md|docs\/(?:getting-started|guides|reference|concepts)\/)/.test(path) &&
+    /^(?:README\.md|docs\/dev\/core\.md|docs\/(?:getting-started|guides|reference|concepts)\/)/.test(path) &&
     !generated.includes(path),
 );
 

@@ -36,11 +36,14 @@ function isInPackage(path: string): boolean {
 
 const packagePages = [...new Set([...pagePaths(), ...inDocs])].filter(isInPackage);
 
+/** The READMEs end with links for contributors, and say that those pages are only in the repository. */
+const forUsers = (text: string) => text.replace(/^## (?:Contributing|参与开发)\n[^#]*/m, '');
+
 test('the pages of the package link only to files of the package', () => {
   expect(packagePages).toEqual(expect.arrayContaining(['README.md', 'docs/fidelity.md']));
   expect(packagePages).not.toContain('docs/dev/mutants.md');
   const dangling = packagePages.flatMap((page) =>
-    linksOf(proseOf(page))
+    linksOf(forUsers(proseOf(page)))
       .filter(([, path]) => path && !isInPackage(posix.join(posix.dirname(page), path)))
       .map(([link]) => `${page}: ${link}`),
   );
@@ -52,7 +55,7 @@ test('the pages of the package name no file that only a checkout has', () => {
   const named = packagePages.flatMap((page) =>
     // The words after the language of a code block are not shown.
     [
-      ...readFileSync(page, 'utf8')
+      ...forUsers(readFileSync(page, 'utf8'))
         .replace(/^`{3,}.*/gm, '')
         .matchAll(ofCheckout),
     ].map(([path]) => `${page}: ${path}`),
@@ -90,4 +93,14 @@ test.each([...new Set([...pagePaths(), ...inDocs])])('the links and source paths
     ([, path = '']) => !existsSync(path),
   );
   expect([...broken, ...paths].map(([text]) => text)).toEqual([]);
+});
+
+test('the tour of the core names only files and functions that exist', () => {
+  const prose = proseOf('docs/dev/core.md');
+  const files = new Set(prose.match(/(?<=`)(?:sim|raft|manager)\/[\w/-]+\.ts(?=`)/g));
+  expect(files.size).toBe(21);
+  const code = [...files].map((file) => readFileSync(`src/simulation/${file}`, 'utf8')).join('\n');
+  const functions = prose.match(/(?<=`)[a-z]+(?:[A-Z][a-z]+)+(?=`)/g) ?? [];
+  expect(functions.length).toBeGreaterThan(15);
+  expect(functions.filter((name) => !code.includes(`function ${name}`))).toEqual([]);
 });
