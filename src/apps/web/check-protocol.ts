@@ -1,4 +1,5 @@
-// The messages between the page and the worker that runs one stack check.
+// The messages between the page and the worker that runs one stack check. The check runs "trials",
+// each of which simulates one failure. Its "grid" shows how each address and service fares in each failure.
 
 import type { Language } from '../../lab/base/language.ts';
 import type { Severity } from '../../tools/project/load/finding-records.ts';
@@ -29,6 +30,7 @@ export interface CheckRequest {
   readonly variables?: Readonly<Record<string, string>>;
 }
 
+/** The message that starts a check. */
 export interface CheckOrder extends CheckRequest {
   /** The language of the findings. */
   readonly language: Language;
@@ -43,7 +45,7 @@ export type CheckProgress =
   | { readonly kind: 'choice'; readonly lines: readonly string[] }
   /** `part` is the share of the trials that have ended. */
   | { readonly kind: 'trials'; readonly grid: Grid; readonly part: number }
-  /** The search for fixes has begun. */
+  /** The trials have ended. The report has no fixes yet, because the search for them has just begun. */
   | { readonly kind: 'findings'; readonly grid: Grid; readonly report: CheckReport }
   | { readonly kind: 'done'; readonly report: CheckReport }
   | { readonly kind: 'failed'; readonly reason: string; readonly unset?: readonly UnsetVariable[] };
@@ -75,7 +77,9 @@ export interface CheckForm {
 export interface ReportedFinding {
   readonly name: string;
   readonly severity: Severity;
+  /** The symptom, such as `db starts without its data`. */
   readonly breaks: string;
+  /** The details, as labelled rows of text. */
   readonly rows: readonly Row[];
   readonly replay?: Replay;
   readonly fix?: FileFix;

@@ -11,7 +11,7 @@ export interface PropertyView {
   /** As the user wrote it. */
   readonly text: string;
   readonly operator: Operator;
-  /** How long an outage may last. */
+  /** How long an outage, a period in which the condition is false, may last. */
   readonly within: number;
   readonly statedAt: number;
   /** When it was first met. */
@@ -23,7 +23,7 @@ export interface PropertyView {
   readonly failure: PropertyEvent | undefined;
 }
 
-/** A property has not held. */
+/** The timeline event of a property that was violated, or could not be tested. */
 export interface PropertyEvent extends Pick<ReportedCause, 'cause' | 'causeKind'> {
   readonly what: 'property';
   readonly at: number;

@@ -38,7 +38,7 @@ export function reportOf(result: StackResult, context: ReportContext): CheckRepo
     addresses: stackReport(result, { file: '' }, t).addresses?.short ?? [],
     form: formOf(result, context),
     findings: result.findings.map((finding) => ({
-      ...reported(finding, builder),
+      ...findingSummary(finding, builder),
       rows: causeRows(finding, t),
     })),
     sections: sections(result, t),
@@ -64,28 +64,31 @@ export function reportWithFixes(fixed: ResultWithFixes, context: ReportContext):
   const { project, builder, t } = context;
   // The form shows the name, so the steps of a fix need not say that it is a guess.
   const { isNameGuessed: _, ...result } = fixed;
-  const offered = (fixes: readonly Fix[]): { readonly fix?: FileFix } => {
+  const fixField = (fixes: readonly Fix[]): { readonly fix?: FileFix } => {
     const fix = fileFix(fixes, result, project);
     return fix === undefined ? {} : { fix };
   };
   return {
     ...reportOf(result, context),
     findings: result.findings.map((finding) => ({
-      ...reported(finding, builder),
+      ...findingSummary(finding, builder),
       rows: findingRows(finding, result, project.stacks[0]?.path ?? '', t),
-      ...offered(finding.fix ? [finding.fix] : []),
+      ...fixField(finding.fix ? [finding.fix] : []),
     })),
-    ...offered([...new Set(result.findings.flatMap(({ fix }) => fix ?? []))]),
+    ...fixField([...new Set(result.findings.flatMap(({ fix }) => fix ?? []))]),
   };
 }
 
-function reported(finding: Finding, builder: GridBuilder): Omit<ReportedFinding, 'rows'> {
+function findingSummary(finding: Finding, builder: GridBuilder): Omit<ReportedFinding, 'rows'> {
   const { name, severity, breaks } = finding;
   const replay = builder.replayOf(finding);
   return { name, severity, breaks, ...(replay && { replay }) };
 }
 
-/** Undefined if the fixes change no file, or cannot be applied without the fixes of other findings. */
+/**
+ * Returns the files that `fixes` change. The settings change too if a fix promotes workers to managers.
+ * Undefined if the fixes change no file, or cannot be applied without the fixes of other findings.
+ */
 function fileFix(
   fixes: readonly Fix[],
   { managers, workers }: StackResult,
@@ -94,21 +97,22 @@ function fileFix(
   const stacks = stackFilesOf(project);
   const [settings, settingsPath] = project.settings;
   const size = promoted({ managers, workers }, fixes);
-  const resized = (['managers', 'workers'] as const).map((key) => ({ at: [key], value: size[key] ?? 0 }));
-  let texts: readonly string[];
+  const sizeEntries = (['managers', 'workers'] as const).map((key) => ({ at: [key], value: size[key] ?? 0 }));
+  // The new text of each stack file and then of the settings, in the same order as in `edits`.
+  let fixedTexts: readonly string[];
   try {
-    texts = [
+    fixedTexts = [
       ...fixedFiles(stacks, fixes)
         .flatMap(sourcesOf)
         .map(({ text }) => text),
-      size.managers === managers ? settings : withEntries(settings, resized),
+      size.managers === managers ? settings : withEntries(settings, sizeEntries),
     ];
   } catch (error) {
     if (error instanceof ScenarioFailure) return undefined;
     throw error;
   }
   const edits = [...stacks.flatMap(sourcesOf), { path: settingsPath, text: settings }]
-    .map(({ path = '', text }, i) => ({ name: path, before: text, text: texts[i] ?? text }))
+    .map(({ path = '', text }, i) => ({ name: path, before: text, text: fixedTexts[i] ?? text }))
     .filter(({ before, text }) => before !== text);
   if (edits.length === 0) return undefined;
   return {

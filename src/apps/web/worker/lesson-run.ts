@@ -2,7 +2,7 @@
 //
 // The lesson controls the clock. Time stands still while the learner reads, and runs during a "drive":
 //
-//   1. The commands of a block run, and for a solution those of the following blocks too.
+//   1. The commands of a block (a group of suggested commands) run. For a solution, the later blocks run too.
 //   2. The drive waits for the step's goal, unless the learner has a block left to run.
 //   3. It ends when the step is done, or at its deadline. The page then shows what the goal still needs.
 
@@ -83,7 +83,7 @@ export class LessonRun {
   readonly run: Run;
   readonly #player: LessonPlayer;
   readonly #controls: LessonControls;
-  readonly #notice: UnmetNotice;
+  readonly #unmetNotice: UnmetNotice;
   /** `#choice.lesson` is the player's lesson, or a translation of it. */
   #choice: LessonChoice;
   #drive: Drive | undefined;
@@ -95,13 +95,13 @@ export class LessonRun {
   #outputIndex: number | undefined;
   /** The lines of the command that the learner is entering. */
   #command = '';
-  /** The learner's own command has not ended yet. */
+  /** A command that the learner typed, and the lesson did not suggest, has not ended yet. */
   #awaitsOwnCommand = false;
   /** The learner has run a command other than the suggested ones. */
   #hasDetour = false;
   /** Which conditions of the step's goal hold, and a key for the state in which they were evaluated. */
-  #checked: { readonly run: string; readonly lines: readonly boolean[] } | undefined;
-  /** Waiting will not reach the goal, as of the last notice. */
+  #cachedChecklist: { readonly key: string; readonly areMet: readonly boolean[] } | undefined;
+  /** Waiting will not reach the goal, as of the last `#showUnmet`. */
   #isStuck = false;
   /** The last view that was sent, as JSON. */
   #sent = '';
@@ -126,8 +126,8 @@ export class LessonRun {
       concealPast: () => run.type(firstMachine(run.session), '', false, 'end'),
       advance: (limit, mayContinue) => run.advance(limit, mayContinue),
     });
-    this.#notice = new UnmetNotice(this.#player, controls.clock);
-    run.onOutput = (text) => this.#record(text);
+    this.#unmetNotice = new UnmetNotice(this.#player, controls.clock);
+    run.onOutput = (text) => this.#recordOutput(text);
     run.onFailure = (failure) => this.#player.onFailure(failure);
   }
 
@@ -198,7 +198,7 @@ export class LessonRun {
         if (this.#drive !== undefined || player.state.phase !== 'working' || player.nextBlock === undefined)
           break;
         player.answer('skipped');
-        this.#notice.hide();
+        this.#unmetNotice.hide();
         this.#runNext();
         this.#startDrive('block');
         break;
@@ -211,7 +211,7 @@ export class LessonRun {
         break;
       case 'solution':
         player.revealSolution();
-        this.#notice.hide();
+        this.#unmetNotice.hide();
         break;
       case 'check':
         this.#showUnmet();
@@ -219,8 +219,8 @@ export class LessonRun {
       case 'next':
         if (player.state.phase !== 'done' || !player.next()) break;
         this.#outputs = [];
-        this.#checked = undefined;
-        this.#notice.hide();
+        this.#cachedChecklist = undefined;
+        this.#unmetNotice.hide();
         this.#pollAt = this.run.now;
         this.#stop();
         break;
@@ -239,12 +239,12 @@ export class LessonRun {
     this.#command = isContinued ? `${this.#command}\n${text}` : text;
     player.onCommand(this.#command);
     this.#pollAt = this.run.now;
-    this.#notice.invalidate();
+    this.#unmetNotice.invalidate();
     this.#isStuck = false;
     if (player.state.commandsRun > state.commandsRun) {
-      this.#notice.hide();
-      this.#recordFor(nextBlock);
-      this.#record(queryOutput ?? '');
+      this.#unmetNotice.hide();
+      this.#recordOutputOf(nextBlock);
+      this.#recordOutput(queryOutput ?? '');
       this.#startDrive('block');
     } else if (queryOutput === undefined && text.trim() !== '' && this.#drive === undefined) {
       this.#awaitsOwnCommand = state.phase === 'working';
@@ -269,7 +269,7 @@ export class LessonRun {
       ? await run.advance(limit, () => terminals.isBusy && mayContinue())
       : await run.advance(Math.min(limit, this.#pollAt), mayContinue);
     if (!terminals.isBusy && (wasBusy || run.now >= this.#pollAt)) await this.#poll();
-    this.#steer();
+    this.#adjustSpeed();
     this.sendView();
     return isReached;
   }
@@ -278,8 +278,8 @@ export class LessonRun {
   sendView(): void {
     const { name, lesson, seed, isTest } = this.#choice;
     const { state, isRepair, isCauseHidden, ownCommands } = this.#player;
-    const unmet = this.#notice.text(lesson.language);
-    const reason = unmet && this.#notice.reasonFor(unmet);
+    const unmet = this.#unmetNotice.text(lesson.language);
+    const reason = unmet && this.#unmetNotice.reasonFor(unmet);
     const view = {
       name,
       seed,
@@ -318,26 +318,26 @@ export class LessonRun {
   #checklist(): NonNullable<LessonView['checklist']> {
     const { lesson, seed } = this.#choice;
     const { state, isAtPrompt } = this.#player;
-    const run = JSON.stringify([state.phase, this.run.lines.length, this.run.swarm.changes]);
-    if (this.#checked?.run !== run && isAtPrompt && this.#drive === undefined)
-      this.#checked = { run, lines: this.#player.checklist() };
+    const key = JSON.stringify([state.phase, this.run.lines.length, this.run.swarm.changes]);
+    if (this.#cachedChecklist?.key !== key && isAtPrompt && this.#drive === undefined)
+      this.#cachedChecklist = { key, areMet: this.#player.checklist() };
     const goal = sectionAt(variantOf(lesson, seed), state.position)?.until ?? [];
     return goal.map((line, i) => ({
       text: conditionText(line, lesson.language),
-      isMet: this.#checked?.lines[i] === true,
+      isMet: this.#cachedChecklist?.areMet[i] === true,
     }));
   }
 
   #showUnmet(): void {
     this.#isStuck = this.#player.isStuck;
-    this.#notice.show(this.#choice.lesson.language);
+    this.#unmetNotice.show(this.#choice.lesson.language);
   }
 
   /** Evaluates the goal, and decides what the clock does next. */
   async #poll(): Promise<void> {
     const player = this.#player;
     // While the result is shown, each poll runs one block.
-    this.#recordFor(player.state.phase === 'showing' ? player.nextBlock : undefined);
+    this.#recordOutputOf(player.state.phase === 'showing' ? player.nextBlock : undefined);
     const hasChanged = await player.poll();
     this.#pollAt = this.run.now + (hasChanged ? 0 : pollInterval);
     if (this.#hasEnded) {
@@ -368,14 +368,14 @@ export class LessonRun {
   #afterOwnCommand(): void {
     this.#awaitsOwnCommand = false;
     const isOnItsWay = this.#player.isOnItsWay();
-    this.#notice.hide();
+    this.#unmetNotice.hide();
     if (isOnItsWay) this.#startDrive('goal');
     // Hide the unmet goal while a question is open, because it would give the answer away.
     else if (!this.#player.isAsking) this.#showUnmet();
   }
 
   /** Sets the speed of the drive, or gives up at its deadline. */
-  #steer(): void {
+  #adjustSpeed(): void {
     if (this.#drive === undefined) return;
     const { clock, setSpeed, skipsWaits } = this.#controls;
     const level = Math.floor((clock() - this.#drive.startedAt) / speedUpInterval);
@@ -404,16 +404,16 @@ export class LessonRun {
   }
 
   #runNext(): void {
-    this.#recordFor(this.#player.nextBlock);
+    this.#recordOutputOf(this.#player.nextBlock);
     this.#player.runNext();
   }
 
-  #recordFor(block: CommandBlock | undefined): void {
+  #recordOutputOf(block: CommandBlock | undefined): void {
     const { before, after } = this.#player.section;
     this.#outputIndex = block && commandBlocks([...before, ...after]).indexOf(block);
   }
 
-  #record(text: string): void {
+  #recordOutput(text: string): void {
     this.#player.onOutput(text);
     const index = this.#outputIndex;
     if (index === undefined) return;

@@ -1,5 +1,5 @@
 // Controls the speed of virtual time in the playground: the chosen speed, or slow motion during an election
-// and when a node is marked down. It also pauses when a property is violated.
+// and when a node is marked down (a "loss"). It also pauses when a property is violated.
 
 import type { Run } from './run.ts';
 import type { Timeline } from './timeline.ts';
@@ -14,14 +14,15 @@ const lossShown = 2_500;
 export class Pace {
   /** Virtual time per wall-clock time; 0 while paused. */
   speed = 0;
+  /** Whether slow motion is enabled, for losses as well as elections. */
   slowsElections = false;
   /** Wall-clock time in milliseconds. */
   readonly #clock: () => number;
-  /** The wall-clock time at which slow motion ends. */
+  /** The wall-clock time at which the slow motion for an election ends. */
   #slowUntil = 0;
   /** The number of elections seen, so that each is slowed down only once. */
   #campaigns = 0;
-  /** How often a node was seen marked down, and the wall-clock time at which that slow motion ends. */
+  /** The number of losses seen, and the wall-clock time at which the slow motion for a loss ends. */
   #losses = { seen: 0, shownUntil: 0 };
   /** The number of violations seen, so that each pauses only once. */
   #violations = 0;
@@ -76,10 +77,10 @@ export class Pace {
   }
 
   /** Starts slow motion if an election has just started and the page shows it. @returns whether it did */
-  detectElection({ campaigns, isLed }: Timeline, showsRaft: boolean): boolean {
+  detectElection({ campaigns, isLed: hasLeader }: Timeline, showsRaft: boolean): boolean {
     const isNew = campaigns > this.#campaigns;
     this.#campaigns = campaigns;
-    if (isLed) this.endSlowMotion();
+    if (hasLeader) this.endSlowMotion();
     if (!isNew || !showsRaft || !this.slowsElections || this.speed <= slowMotion) return false;
     this.#slowUntil = this.#clock() + maxSlowMotion;
     this.#remainder = 0;

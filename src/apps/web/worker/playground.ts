@@ -56,16 +56,18 @@ export class Playground {
   readonly #branches: Branches;
   readonly #pace: Pace;
   readonly #questions: Questions;
-  #beside: ComparisonBranch | undefined;
+  /** The branch that is drawn beside the shown one. */
+  #comparison: ComparisonBranch | undefined;
   #lesson: LessonRun | undefined;
   /** The wall-clock time of the last turn. */
-  #last: number;
-  #behind = false;
+  #lastTurnAt: number;
+  /** Whether the simulation cannot keep up with the chosen speed. */
+  #isTooSlow = false;
   /**
    * The wall-clock time of the next frame. The gap is at least as long as the last frame took to build, so
    * that slow frames of thousands of machines leave the simulation half of the time.
    */
-  #nextFrame = 0;
+  #nextFrameAt = 0;
   #viewBuilder = new ViewModelBuilder();
   readonly #sent = new SentState();
   readonly #terminals: TerminalFeed;
@@ -84,7 +86,7 @@ export class Playground {
     this.#questions = new Questions(this.#branches, post, clock, why);
     this.#terminals = new TerminalFeed(post);
     this.#maxObjects = maxObjects;
-    this.#last = clock();
+    this.#lastTurnAt = clock();
   }
 
   /** The open lesson, if its branch is shown. */
@@ -102,9 +104,10 @@ export class Playground {
     return this.#branches.past === undefined ? this.#pace.slowedSpeed : this.#pace.speed;
   }
 
+  /** Handles a message from the page. */
   async take(message: ToWorker): Promise<void> {
     if (message.kind === 'begin') {
-      if (message.world.kind === 'live') this.#follow(message.world.address);
+      if (message.world.kind === 'live') this.#followServer(message.world.address);
       else await this.#begin(message.world);
       return;
     }
@@ -127,7 +130,7 @@ export class Playground {
         break;
       case 'speed':
         this.#pace.endSlowMotion();
-        // A served run cannot be paused, so the page stays at this moment.
+        // A run that mirrors a server (`served`) cannot be paused, so the page stays at this moment.
         if (message.speed === 0 && this.#branches.run.served !== undefined) this.#branches.freeze();
         break;
       case 'slow-elections':
@@ -152,7 +155,7 @@ export class Playground {
       }
       case 'beside': {
         const branch = message.branch === undefined ? undefined : this.#branches.all[message.branch];
-        this.#beside = branch && new ComparisonBranch(branch.run);
+        this.#comparison = branch && new ComparisonBranch(branch.run);
         this.#sent.forget();
         break;
       }
@@ -175,24 +178,24 @@ export class Playground {
       default:
         await this.#takeLesson(message);
     }
-    this.#frame();
+    this.#sendFrame();
   }
 
   /** Advances virtual time by what is due, for at most `budget` milliseconds, and sends a frame. */
   async turn(budget: number): Promise<void> {
     const started = this.#clock();
-    const elapsed = started - this.#last;
-    this.#last = started;
+    const elapsed = started - this.#lastTurnAt;
+    this.#lastTurnAt = started;
     if (this.#branches.all.length === 0) return;
     const { served } = this.#branches.run;
     const player = this.#shownLesson ?? this.#branches.run;
     // Compared branches advance together.
-    const waits = this.#beside?.isBehind(this.#branches.now) ?? false;
+    const waitsForComparison = this.#comparison?.isBehind(this.#branches.now) ?? false;
     if (served !== undefined) this.#branches.run.follow(served, () => this.#clock() - started < budget);
     if (served !== undefined && this.#branches.past === undefined) {
       // The server sets the speed.
-    } else if (waits) {
-      this.#behind = this.#pace.speed > 0;
+    } else if (waitsForComparison) {
+      this.#isTooSlow = this.#pace.speed > 0;
     } else if (this.#pace.speed > 0) {
       const due = this.#pace.takeDue(elapsed, this.#actualSpeed);
       if (this.#branches.past !== undefined) this.#playPast(this.#branches.now + due);
@@ -207,14 +210,14 @@ export class Playground {
             !this.#pace.detectElection(this.#branches.run.timeline, showsRaft),
         );
         // Time that did not fit into this turn is dropped.
-        this.#behind = !isDone && this.#clock() - started >= budget;
+        this.#isTooSlow = !isDone && this.#clock() - started >= budget;
       }
     } else if (this.#branches.past === undefined)
       await player.advance(this.#branches.run.now, () => this.#clock() - started < budget);
     await this.#showReplay();
-    await this.#followBeside(budget);
+    await this.#advanceComparison(budget);
     await this.#questions.advanceWhatIf(budget);
-    if (this.#clock() >= this.#nextFrame) this.#frame();
+    if (this.#clock() >= this.#nextFrameAt) this.#sendFrame();
   }
 
   /** The virtual times at which the shown branch violates a property or loses data, in order. */
@@ -247,14 +250,14 @@ export class Playground {
     const { name, plan, watched } = replay;
     const replayed = await runOf(plan, run.files);
     this.#branches.all.push({ name, run: replayed, ...(watched && { trial: focusOf(watched, replayed) }) });
-    this.#beside = undefined;
+    this.#comparison = undefined;
     this.#pace.speed = 0;
     this.#show(this.#branches.all.length - 1);
     this.#pauseAtFirstViolation();
   }
 
   /** Follows the live run of a server. */
-  #follow(address: string): void {
+  #followServer(address: string): void {
     const served = follow(address, (news) => {
       const run = new Run(news.base);
       run.served = news;
@@ -273,7 +276,7 @@ export class Playground {
     if (branches === undefined) return;
     this.#replace(branches, shown);
     if (!isRestored) this.#pauseAtFirstViolation();
-    this.#frame();
+    this.#sendFrame();
   }
 
   async #takeLesson(message: LessonMessage): Promise<void> {
@@ -339,12 +342,13 @@ export class Playground {
     this.#questions.cancelWhatIf();
     this.#branches.all[index] = { name: 'lesson', run: lesson.run, isLesson: true };
     this.#lesson = lesson;
-    this.#beside = undefined;
+    this.#comparison = undefined;
     this.#pace.speed = 0;
     this.#show(index);
     lesson.sendView();
   }
 
+  /** Replays a trial, one failure test of a stack check. Its branch replaces that of an earlier trial. */
   async #showTrial({ name, replay, skipsWaits }: ShowTrial): Promise<void> {
     const { withSampleData } = await import('../../../tools/stack-check/show.ts');
     const sample =
@@ -358,14 +362,14 @@ export class Playground {
     this.#questions.cancelWhatIf();
     const { run } = opened;
     this.#branches.all[index] = { name, run, trial: focusOf({ ...replay, written: sample?.places }, run) };
-    this.#beside = undefined;
+    this.#comparison = undefined;
     this.#show(index);
     if (skipsWaits) {
       this.#pace.speed = 0;
       this.#pauseAtFirstViolation();
     } else this.#seek(startOf(replay));
     // Opening the plan has taken wall-clock time, which must not count as watched.
-    this.#last = this.#clock();
+    this.#lastTurnAt = this.#clock();
   }
 
   #closeLesson(): void {
@@ -375,6 +379,10 @@ export class Playground {
     this.#post({ kind: 'lesson', view: undefined });
   }
 
+  /**
+   * Runs a typed line. In the past, or on a server's run, a read-only command is answered at once, and any
+   * other line starts a new branch. `others` are fallback machines, in case the requested terminal is busy.
+   */
   async #type({ machine: requested, text, clicked, others = [] }: Line): Promise<void> {
     if (this.#showsProof) this.#seek(this.#branches.run.now);
     const isPresent = this.#branches.past === undefined && this.#branches.run.served === undefined;
@@ -428,7 +436,7 @@ export class Playground {
     this.#questions.cancelWhatIf();
     this.#closeLesson();
     this.#branches.all = [...branches];
-    this.#beside = undefined;
+    this.#comparison = undefined;
     this.#show(shown);
   }
 
@@ -438,10 +446,10 @@ export class Playground {
   }
 
   /** Advances the comparison branch to the moment that is shown. */
-  async #followBeside(budget: number): Promise<void> {
+  async #advanceComparison(budget: number): Promise<void> {
     const started = this.#clock();
-    if (this.#beside?.isBehind(this.#branches.now))
-      await this.#beside.run.advance(this.#branches.now, () => this.#clock() - started < budget);
+    if (this.#comparison?.isBehind(this.#branches.now))
+      await this.#comparison.run.advance(this.#branches.now, () => this.#clock() - started < budget);
   }
 
   /** The updates to draw. In a lesson, each update also gets the requests that were sent during it. */
@@ -457,7 +465,7 @@ export class Playground {
     this.#post({ kind: 'notice', notice: { what: 'broken', text: bugText(error) } });
   };
 
-  #frame(): void {
+  #sendFrame(): void {
     const started = this.#clock();
     const run = this.#branches.run;
     const swarm = this.#branches.swarm;
@@ -479,7 +487,7 @@ export class Playground {
       now: swarm.world.now,
       end: run.now,
       speed: this.#actualSpeed,
-      behind: this.#behind,
+      behind: this.#isTooSlow,
       ...this.#sent.news(
         swarm.world,
         picture,
@@ -492,11 +500,11 @@ export class Playground {
       flights: flights.take(),
       ...(legs.length > 0 && { requests: legs }),
       ...this.#network.news(run, swarm),
-      ...(this.#beside && { beside: this.#beside.frameAt(this.#branches.now) }),
+      ...(this.#comparison && { beside: this.#comparison.frameAt(this.#branches.now) }),
     };
     if (this.#sent.isNew(frame)) this.#post({ kind: 'frame', frame });
     const end = this.#clock();
-    this.#nextFrame = end + Math.max(minFrameGap, end - started);
+    this.#nextFrameAt = end + Math.max(minFrameGap, end - started);
   }
 }
 

@@ -1,5 +1,5 @@
 // Records when each property of a session was stated, met and violated, for the page's timeline. Only the
-// session's current world is covered.
+// session's current world (its simulated swarm, which a command can replace) is covered.
 
 import { english } from '../../../lab/explain/catalogue/english.ts';
 import { render } from '../../../lab/explain/catalogue/message.ts';
@@ -16,7 +16,7 @@ import type { Timeline } from './timeline.ts';
 
 interface Entry extends Pick<StatedProperty, 'monitor' | 'statedAt'> {
   readonly swarm: Swarm;
-  /** The outages that a persistent property had in earlier worlds. They are not shown. */
+  /** The outages that a `--persistent` property had in earlier worlds. They are not shown. */
   readonly earlierOutages: ReadonlySet<Outage>;
   metAt?: number;
   endedAt?: number;
@@ -53,34 +53,38 @@ export class PropertyHistory {
     if (hasChanged) timeline.takeProperties(this.#entries.map(viewOf), this.#newEvents.splice(0));
   }
 
-  /** @returns whether it has changed */
+  /** Updates an entry from its monitor. @returns whether the entry has changed */
   #refresh(entry: Entry): boolean {
     const { monitor, shown } = entry;
     const { metSince, outage, wasMet } = monitor.state;
-    const hasEnded = entry.endedAt === undefined && !monitor.isActive && (wasMet || monitor.hasFailed);
+    const hasJustEnded = entry.endedAt === undefined && !monitor.isActive && (wasMet || monitor.hasFailed);
     // Use `hasEvidence`, not `wasMet`: a `never` property counts as met before it has been evaluated.
     const isFirstMet = entry.metAt === undefined && monitor.hasEvidence;
     const isSame = shown !== undefined && shown.metSince === metSince && shown.outage === outage;
-    if (isSame && !hasEnded && !isFirstMet) return false;
+    if (isSame && !hasJustEnded && !isFirstMet) return false;
     entry.shown = { metSince, outage };
     if (isFirstMet) entry.metAt = monitor.now;
-    if (hasEnded) entry.endedAt = monitor.now;
+    if (hasJustEnded) entry.endedAt = monitor.now;
     return true;
   }
 
   #onFailure(failure: PropertyFailure, probed: ProbedCondition | undefined): void {
-    const { property, verdict = 'violated', never = false, subject } = failure;
+    const { property, verdict = 'violated', never: wasNeverTrue = false, subject } = failure;
     const { cause, causeKind } = reportedCause(failure, probed, this.#session);
-    const found =
+    // If too few tasks run (a shortfall), the event uses the wording of the explanations instead of `cause`.
+    const detailedCause =
       probed?.condition?.kind === 'running' ? violationCause(failure, probed, this.#session) : undefined;
     const event: PropertyEvent = {
       what: 'property',
       at: this.#session.swarm.world.now,
       property,
       verdict,
-      wasNeverTrue: never,
+      wasNeverTrue,
       subject,
-      cause: found?.kind === 'shortfall' ? render(causeText(found).line, english).replace(/\.$/, '') : cause,
+      cause:
+        detailedCause?.kind === 'shortfall'
+          ? render(causeText(detailedCause).line, english).replace(/\.$/, '')
+          : cause,
       ...(causeKind && { causeKind }),
     };
     const entry = this.#entries.find(

@@ -57,21 +57,24 @@ export class Timeline implements Watcher<SwarmTypes> {
   readonly #images = new Set<string>();
   readonly #timelineEvents: TimelineEvent[] = [];
   readonly #terms: Term[] = [];
+  /** The periods in which some service is starting or updating. */
   readonly #busy = new Spans();
+  /** The periods in which some service lacks tasks, and is neither starting nor updating. */
   readonly #missing = new Spans();
-  /** Services that have changed since they were last checked. */
+  /** The IDs of services that may have changed since they were last checked. */
   readonly #touched = new Set<string>();
   /** The IDs of services that have run all their tasks since they were created or scaled up. */
   readonly #complete = new Set<string>();
-  readonly #failures = new Map<string, number>();
+  /** The time of each service's last `task-failed` entry, by service ID. */
+  readonly #lastFailureAt = new Map<string, number>();
   /** The IDs of services with tasks for which no node fits. */
   readonly #pending = new Set<string>();
   /** The IDs of `docker swarm init` commands in progress. */
   readonly #inits = new Set<number>();
   #isQuorumLost = false;
   /** Whether a fault or a change of membership may have changed the quorum. */
-  #checksQuorum = true;
-  /** Whether a campaign that cannot win was recorded since the quorum last changed. */
+  #needsQuorumCheck = true;
+  /** Whether a hopeless campaign, one that reaches no majority, was seen since the quorum last changed. */
   #sawHopelessCampaign = false;
   /** The number of Raft election campaigns. Of several that cannot win, only the first is counted. */
   campaigns = 0;
@@ -85,7 +88,7 @@ export class Timeline implements Watcher<SwarmTypes> {
     this.#swarm = swarm;
     this.#tracker = ContainerTracker.of(swarm);
     this.#downtimes = new Downtimes(this.#tracker);
-    for (const service of this.#states().flatMap((state) => state.list('service')))
+    for (const service of this.#swarmStores().flatMap((state) => state.list('service')))
       this.#downtimes.set(service.spec.name, shouldBeUp(service));
     this.#containers.resume(swarm.world);
     this.#now = swarm.world.now;
@@ -103,8 +106,8 @@ export class Timeline implements Watcher<SwarmTypes> {
     const isEarlier = ({ from }: { readonly from: number }): boolean => from < until;
     const before = terms.filter(isEarlier).map((term) => ({ ...term }));
     const last = before.at(-1);
-    const [now] = this.#terms;
-    if (last !== undefined && now?.term === last.term) this.#terms.splice(0, 1, { ...last });
+    const [first] = this.#terms;
+    if (last !== undefined && first?.term === last.term) this.#terms.splice(0, 1, { ...last });
     else if (last !== undefined) this.#terms.unshift(last);
     this.#terms.unshift(...before.slice(0, -1));
     this.#timelineEvents.unshift(...timelineEvents.filter(({ at }) => at <= until));
@@ -114,7 +117,7 @@ export class Timeline implements Watcher<SwarmTypes> {
     this.#marks = undefined;
   }
 
-  /** The same object while nothing has changed. */
+  /** Everything that the page's timeline draws. Returns the same object while nothing has changed. */
   get marks(): Marks {
     this.#marks ??= {
       terms: this.#terms.map((term) => ({ ...term })),
@@ -132,6 +135,7 @@ export class Timeline implements Watcher<SwarmTypes> {
     return this.#timelineEvents.length;
   }
 
+  /** Whether there is a leader now. */
   get isLed(): boolean {
     const current = this.#terms.at(-1);
     return current !== undefined && current.to === undefined;
@@ -165,7 +169,7 @@ export class Timeline implements Watcher<SwarmTypes> {
     else if (body.kind === 'restart') this.#restart(body.host);
     else if (body.kind === 'heal') this.#record({ what: 'healed' });
     else this.#record(cutOff(body) ?? { what: 'fault', text: capitalizedFaultText(body), fault: body });
-    this.#checksQuorum = true;
+    this.#needsQuorumCheck = true;
     this.#touchAll();
   }
 
@@ -187,7 +191,7 @@ export class Timeline implements Watcher<SwarmTypes> {
       this.#swarm.managerOf(current.leader) === undefined
     )
       this.#depose();
-    if (this.#checksQuorum) this.#checkQuorum();
+    if (this.#needsQuorumCheck) this.#checkQuorum();
     if (this.#touched.size > 0) this.#checkServices();
     if (this.#downtimes.update(this.#now)) this.#marks = undefined;
   }
@@ -206,7 +210,7 @@ export class Timeline implements Watcher<SwarmTypes> {
         return;
       }
       case 'raft.discarded': {
-        const [state] = this.#states();
+        const [state] = this.#swarmStores();
         const entries = summarizeDiscarded(
           note.entries,
           (id) => state?.get('node', id)?.description?.hostname ?? id,
@@ -225,7 +229,7 @@ export class Timeline implements Watcher<SwarmTypes> {
           this.#record({ what: this.#inits.delete(note.command) ? 'initialized' : 'joined', machine: host });
         else if ('done' in note && note.done === 'left') this.#record({ what: 'left', machine: host });
         else return;
-        this.#checksQuorum = true;
+        this.#needsQuorumCheck = true;
         this.#touchAll();
         return;
       case 'raft.deposed':
@@ -240,11 +244,11 @@ export class Timeline implements Watcher<SwarmTypes> {
 
   #crash(machine: string): void {
     this.#record({ what: 'power-lost', machine });
-    const tasks = this.#states().flatMap((state) => {
+    const tasks = this.#swarmStores().flatMap((state) => {
       const node = state
         .list('node')
         .findLast(({ description, status }) => description?.hostname === machine && status.state !== 'down');
-      return node === undefined ? [] : state.tasksOfNode(node.id).filter(isReported).map(cardName);
+      return node === undefined ? [] : state.tasksOfNode(node.id).filter(isReportedRunning).map(cardName);
     });
     if (tasks.length > 0) this.#record({ what: 'tasks-lost', machine, tasks: tasks.sort(compareNatural) });
   }
@@ -271,14 +275,15 @@ export class Timeline implements Watcher<SwarmTypes> {
     this.#record({ what: 'asks', machine: host, term });
   }
 
+  /** Records that `host` has become a leader. */
   #announce(host: string, term: number): void {
-    this.#checksQuorum = true;
-    const sizeAt = (machine: string) => this.#swarm.managerOf(machine)?.store.tables.node.size ?? 0;
+    this.#needsQuorumCheck = true;
+    const nodeCountAt = (machine: string) => this.#swarm.managerOf(machine)?.store.tables.node.size ?? 0;
     const current = this.isLed ? this.#terms.at(-1)?.leader : undefined;
-    const isElsewhere = raftGroups(this.#swarm).some(({ leader }) => leader === current && leader !== host);
+    const isOtherSwarm = raftGroups(this.#swarm).some(({ leader }) => leader === current && leader !== host);
     // Of several swarms, the timeline shows the terms of the largest.
-    if (current === undefined || !isElsewhere || sizeAt(host) > sizeAt(current)) {
-      if (isElsewhere) this.#endTerm();
+    if (current === undefined || !isOtherSwarm || nodeCountAt(host) > nodeCountAt(current)) {
+      if (isOtherSwarm) this.#endTerm();
       else this.#depose();
       this.#terms.push({ from: this.#now, term, leader: host });
     }
@@ -286,7 +291,7 @@ export class Timeline implements Watcher<SwarmTypes> {
   }
 
   #checkQuorum(): void {
-    this.#checksQuorum = false;
+    this.#needsQuorumCheck = false;
     const groups = raftGroups(this.#swarm);
     const isLost =
       groups.length === 0
@@ -298,7 +303,7 @@ export class Timeline implements Watcher<SwarmTypes> {
     this.#record({ what: isLost ? 'quorum-lost' : 'quorum-back' });
   }
 
-  #states(): readonly Reader[] {
+  #swarmStores(): readonly Reader[] {
     return raftGroups(this.#swarm).map(({ state }) => state);
   }
 
@@ -374,9 +379,9 @@ export class Timeline implements Watcher<SwarmTypes> {
     const store = reader(manager.store);
     if (state === TaskState.Running) this.#started(store, task);
     if (state !== TaskState.Failed && state !== TaskState.Rejected) return;
-    if (this.#now - (this.#failures.get(task.serviceId) ?? Number.NEGATIVE_INFINITY) < failureInterval)
+    if (this.#now - (this.#lastFailureAt.get(task.serviceId) ?? Number.NEGATIVE_INFINITY) < failureInterval)
       return;
-    this.#failures.set(task.serviceId, this.#now);
+    this.#lastFailureAt.set(task.serviceId, this.#now);
     this.#record({ what: 'task-failed', task: cardName(task), machine: hostOf(store, task), error: err });
   }
 
@@ -406,18 +411,18 @@ export class Timeline implements Watcher<SwarmTypes> {
   }
 
   #touchAll(): void {
-    for (const { id } of this.#states().flatMap((state) => state.list('service'))) this.#touched.add(id);
+    for (const { id } of this.#swarmStores().flatMap((state) => state.list('service'))) this.#touched.add(id);
   }
 
   /** Checks the services that have changed. */
   #checkServices(): void {
-    const states = this.#states();
+    const states = this.#swarmStores();
     if (states.length === 0) return;
     for (const id of this.#touched) {
       const state = states.find((each) => each.get('service', id) !== undefined);
       const service = state?.get('service', id);
       if (state === undefined || service === undefined) {
-        this.#mark(id, false, false);
+        this.#updateSpans(id, false, false);
         continue;
       }
       const tasks = state.tasksOfService(id);
@@ -427,28 +432,28 @@ export class Timeline implements Watcher<SwarmTypes> {
         this.#pending.add(id);
         this.#record({ what: 'pending', service: service.spec.name });
       }
-      const reported = tasks.filter(isReported);
+      const reported = tasks.filter(isReportedRunning);
       // While thousands of tasks start one by one, it is enough to know that some are missing.
       const running = reported.length < wanted ? reported.length : this.#countRunning(service, reported);
       const update = service.updateStatus?.state;
       const isUpdating = update === 'updating' || update === 'rollback_started';
       const isComplete = running >= wanted;
-      const was = this.#complete.has(id);
+      const wasComplete = this.#complete.has(id);
       // A global service wants no task until its first one is created.
       if (isComplete && !isUpdating && wanted > 0) {
         this.#complete.add(id);
-        if (!was) {
+        if (!wasComplete) {
           this.#record({ what: 'whole', service: service.spec.name, running, wanted });
         }
       }
       // A service is starting until all its tasks have run once. After that, tasks that do not run are missing.
-      const starts = !was && !isComplete && !this.#pending.has(id);
-      this.#mark(id, isUpdating || starts, !(isComplete || isUpdating || starts));
+      const isStarting = !wasComplete && !isComplete && !this.#pending.has(id);
+      this.#updateSpans(id, isUpdating || isStarting, !(isComplete || isUpdating || isStarting));
     }
     this.#touched.clear();
   }
 
-  /** Counts the reported tasks with a healthy container. The managers may not know of a power loss yet. */
+  /** Counts the tasks with a healthy container. The managers may not know of a power loss yet. */
   #countRunning({ spec }: Service, reported: readonly Task[]): number {
     const healthy = new Set(
       this.#tracker.list(spec.name).flatMap(({ task, isHealthy }) => (isHealthy ? task.id : [])),
@@ -456,7 +461,7 @@ export class Timeline implements Watcher<SwarmTypes> {
     return reported.filter(({ id }) => healthy.has(id)).length;
   }
 
-  #mark(id: string, isBusy: boolean, isMissing: boolean): void {
+  #updateSpans(id: string, isBusy: boolean, isMissing: boolean): void {
     const changed = this.#busy.set(id, isBusy, this.#now);
     if (this.#missing.set(id, isMissing, this.#now) || changed) this.#marks = undefined;
   }
@@ -466,7 +471,7 @@ function hostOf(state: Reader, { nodeId }: Task): string {
   return state.get('node', nodeId)?.description?.hostname ?? nodeId;
 }
 
-function isReported({ status, desiredState }: Task): boolean {
+function isReportedRunning({ status, desiredState }: Task): boolean {
   return status.state === TaskState.Running && desiredState <= TaskState.Running;
 }
 

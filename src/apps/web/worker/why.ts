@@ -18,10 +18,11 @@ export type Why = (run: ReplayableRun, subject: string) => Promise<PageExplanati
 export interface ExplainRequest {
   readonly id: number;
   readonly subject: string;
-  /** The run's origin is large, so it is sent only when it changes. */
+  /** `origin`, the saved world that the run started from, is large, so it is sent only when it changes. */
   readonly run: Omit<ReplayableRun, 'origin'> & { readonly origin: ReplayableRun['origin'] | 'as before' };
 }
 
+/** The explainer thread's response. `refused` is an error for the user, and `broken` a bug in swarmlab. */
 export type Finding = { readonly id: number } & (
   | { readonly explanation: PageExplanation }
   | { readonly refused: string }
@@ -40,26 +41,26 @@ function answerFrom(record: RunRecord, subject: string): PageExplanation {
 
 /** The sending side of the explainer thread. */
 export interface Thread {
-  postMessage(question: ExplainRequest): void;
+  postMessage(request: ExplainRequest): void;
 }
 
 /**
  * Explains in another thread.
  * @param start starts the thread at the first request, with a callback for its responses
  */
-export function whyThere(start: (onFinding: (finding: Finding) => void) => Thread): Why {
-  const waiting = new Map<number, (finding: Finding) => void>();
-  let asked = 0;
+export function whyThere(start: (onResponse: (response: Finding) => void) => Thread): Why {
+  const waiting = new Map<number, (response: Finding) => void>();
+  let lastId = 0;
   let sentOrigin: ReplayableRun['origin'];
   let thread: Thread | undefined;
-  const onFinding = (finding: Finding): void => {
-    waiting.get(finding.id)?.(finding);
-    waiting.delete(finding.id);
+  const onResponse = (response: Finding): void => {
+    waiting.get(response.id)?.(response);
+    waiting.delete(response.id);
   };
   return async ({ seed, journal, handled, now, digest, origin }, subject) => {
-    asked += 1;
-    const inquiry: ExplainRequest = {
-      id: asked,
+    lastId += 1;
+    const request: ExplainRequest = {
+      id: lastId,
       subject,
       run: {
         seed,
@@ -71,12 +72,12 @@ export function whyThere(start: (onFinding: (finding: Finding) => void) => Threa
       },
     };
     sentOrigin = origin;
-    thread ??= start(onFinding);
-    thread.postMessage(inquiry);
-    const finding = await new Promise<Finding>((resolve) => waiting.set(inquiry.id, resolve));
-    if ('refused' in finding) throw new ScenarioFailure(finding.refused);
-    if ('broken' in finding) throw new Error(finding.broken);
-    return finding.explanation;
+    thread ??= start(onResponse);
+    thread.postMessage(request);
+    const response = await new Promise<Finding>((resolve) => waiting.set(request.id, resolve));
+    if ('refused' in response) throw new ScenarioFailure(response.refused);
+    if ('broken' in response) throw new Error(response.broken);
+    return response.explanation;
   };
 }
 

@@ -7,25 +7,27 @@ import { isCaptioned } from '../state/subject.ts';
 import { machines, now } from '../state/world.ts';
 
 /** How long a card is highlighted, in wall-clock milliseconds. */
-const glow = 1_200;
+const highlightDuration = 1_200;
 /** If more tasks than this change at once, none is highlighted. */
-const most = 10;
+const maxHighlighted = 10;
+/** Nothing is highlighted after a jump of this many virtual microseconds or more. */
+const longJump = 60_000_000;
 
 export const changedTasks = signal<ReadonlySet<string>>(new Set());
 
 /** Starts highlighting the tasks that change. */
 export function watchChanges(): void {
   let before: readonly MachineViewModel[] = [];
-  let at = 0;
+  let previousTime = 0;
   let timer = 0;
   effect(() => {
     const after = machines.value;
-    const moment = now.peek();
-    const forward = moment >= at && moment - at < 60_000_000 && before.length > 0;
-    const changed = forward ? differing(before, after) : [];
+    const time = now.peek();
+    const isSmallAdvance = time >= previousTime && time - previousTime < longJump && before.length > 0;
+    const changed = isSmallAdvance ? changedTaskIds(before, after) : [];
     before = after;
-    at = moment;
-    if (changed.length === 0 || changed.length > most) return;
+    previousTime = time;
+    if (changed.length === 0 || changed.length > maxHighlighted) return;
     // Under a lesson's or replay's caption, a lasting highlight would be mistaken for the text's subject.
     changedTasks.value = new Set(prefersReducedMotion.peek() && isCaptioned.peek() ? [] : changed);
     clearTimeout(timer);
@@ -33,12 +35,12 @@ export function watchChanges(): void {
     if (!prefersReducedMotion.peek())
       timer = window.setTimeout(() => {
         changedTasks.value = new Set();
-      }, glow);
+      }, highlightDuration);
   });
 }
 
 /** The IDs of tasks that are new or have changed their state. */
-function differing(before: readonly MachineViewModel[], after: readonly MachineViewModel[]): string[] {
+function changedTaskIds(before: readonly MachineViewModel[], after: readonly MachineViewModel[]): string[] {
   return after.flatMap((machine, i) => {
     const former = before[i];
     if (former === machine || former === undefined) return [];

@@ -21,21 +21,22 @@ import { maxPlates, Scene } from './subject/scene.tsx';
 
 /** The headline for screen readers. While time runs it changes at most every 2 s, so users can follow. */
 const announced = signal('');
-const pause = 2_000;
+const announceInterval = 2_000;
 /** Below this speed the headline is announced at once. */
-const slow = 0.1;
-const isSlow = computed(() => speed.value < slow);
+const slowSpeed = 0.1;
+const isSlow = computed(() => speed.value < slowSpeed);
 const sentence = computed(() => headline.value.join(' ').trim());
 
-function follow(): () => void {
-  let last = 0;
+function announceHeadlines(): () => void {
+  let announcedAt = 0;
   let timer = 0;
   const stop = effect(() => {
     const next = sentence.value;
     clearTimeout(timer);
-    const wait = isSlow.value || announced.peek() === '' ? 0 : last + pause - performance.now();
+    const wait =
+      isSlow.value || announced.peek() === '' ? 0 : announcedAt + announceInterval - performance.now();
     const announce = () => {
-      last = performance.now();
+      announcedAt = performance.now();
       announced.value = next;
     };
     if (wait <= 0) announce();
@@ -49,7 +50,7 @@ function follow(): () => void {
 
 /** Only the announcement is delayed: the visible headline always matches the drawing below it. */
 export function Headline(): JSX.Element {
-  useEffect(follow, []);
+  useEffect(announceHeadlines, []);
   const [head, more] = headline.value;
   return (
     <>
@@ -92,7 +93,8 @@ export function Diagram(): JSX.Element {
   const count = machines.value.length;
   // On a phone, `main` also holds the terminal and the story.
   const Root = phone.value ? 'div' : 'main';
-  if (beside.value !== undefined && count <= maxDetailedMachines) {
+  const isComparingBranches = beside.value !== undefined;
+  if (isComparingBranches && count <= maxDetailedMachines) {
     return (
       <Root class="stage" id="stage">
         <CompareHeadline />

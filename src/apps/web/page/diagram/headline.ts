@@ -1,5 +1,6 @@
 // Selects the fact that the headline above the diagram reports: the first one that is true, in a fixed order
-// with the most serious first. headline-text.ts turns it into text.
+// with the most serious first. headline-text.ts turns it into text. A machine's `truth` is its real
+// state, which the managers may not know yet. A service's `shortage` says why some of its tasks do not run.
 
 import {
   hasQuorum,
@@ -18,6 +19,7 @@ import {
 import type { Marks, TimelineEvent } from '../../protocol.ts';
 import { second } from '../timeline/format-time.ts';
 
+/** A manager has discarded Raft log entries that conflict with the leader's log. */
 export type Discard = Extract<TimelineEvent, { readonly what: 'discarded' }>;
 
 /** How long discarded entries make the headline. */
@@ -44,6 +46,7 @@ export type Headline =
   | { readonly what: 'no manager' }
   | { readonly what: 'swarms'; readonly count: number; readonly withoutQuorum: number }
   | ({ readonly what: 'no quorum'; readonly reachable: number; readonly needed: number } & Count)
+  /** `machine` is a candidate that asks for votes. `silent`: how long there has been no leader. */
   | { readonly what: 'asks'; readonly machine: string; readonly silent: number | undefined }
   | { readonly what: 'no leader'; readonly silent: number | undefined }
   | ({ readonly what: 'split' } & SplitVote)
@@ -76,6 +79,7 @@ export type Headline =
   | ({ readonly what: 'well'; readonly tasks: number } & Members)
   /** There are only jobs. */
   | ({ readonly what: 'jobs'; readonly jobs: readonly string[]; readonly completed: Share } & Members)
+  /** No task should run, and `outside` machines are in no swarm. */
   | ({ readonly what: 'outside'; readonly members: number; readonly outside: number } & Members)
   /** No task should run. `isIdle` is true if no task is still running either. */
   | ({ readonly what: 'empty'; readonly isIdle: boolean } & Members);
@@ -149,15 +153,15 @@ function leaderHeadline(
   silent: number | undefined,
 ): Headline | undefined {
   const lost = machines.filter(({ truth }) => truth !== 'on');
-  const able = managers.filter(({ name }) => !lost.some((machine) => machine.name === name));
-  if (able.some(({ name }) => name === leader)) return undefined;
-  const winner = able.find(({ state }) => state === 'leads');
+  const workingManagers = managers.filter(({ name }) => !lost.some((machine) => machine.name === name));
+  if (workingManagers.some(({ name }) => name === leader)) return undefined;
+  const winner = workingManagers.find(({ state }) => state === 'leads');
   if (winner !== undefined) return { what: 'elected', machine: winner.name };
   if (split !== undefined) return { what: 'split', ...split };
   const leaders = managers.filter(({ state }) => state === 'leads').map(({ name }) => name);
   const [outage] = outagesOf(lost.filter(({ name }) => leaders.includes(name)));
   if (outage !== undefined) return { what: 'leader lost', outage };
-  const candidate = able.find(({ state }) => state === 'asks');
+  const candidate = workingManagers.find(({ state }) => state === 'asks');
   return candidate === undefined
     ? { what: 'no leader', silent }
     : { what: 'asks', machine: candidate.name, silent };
@@ -169,14 +173,14 @@ function serviceHeadline(
   count: Count,
 ): Headline | undefined {
   const services = picture.services.filter(({ completed }) => completed === undefined);
-  const about = ({ name, update, running, wanted }: ServiceViewModel) => ({
+  const updateFacts = ({ name, update, running, wanted }: ServiceViewModel) => ({
     service: name,
     isRollback: update?.startsWith('rollback') === true,
     running,
     wanted,
   });
   const paused = services.find(({ update }) => update === 'paused' || update === 'rollback_paused');
-  if (paused !== undefined) return { what: 'paused', ...about(paused), shortage: paused.shortage };
+  if (paused !== undefined) return { what: 'paused', ...updateFacts(paused), shortage: paused.shortage };
   const troubled = services.filter(({ shortage }) => shortage !== undefined && !isStarting(shortage));
   const down = troubled.filter(
     ({ id, running }) =>
@@ -186,10 +190,10 @@ function serviceHeadline(
   const cause = down[0]?.shortage;
   if (cause !== undefined)
     return { what: 'down', services: down.map(({ name }) => name), shortage: cause, ...count };
-  const holders = machines.filter((machine) => givenUpOn(machine).length > 0);
-  if (holders.length > 0) {
+  const withGivenUpTasks = machines.filter((machine) => givenUpOn(machine).length > 0);
+  if (withGivenUpTasks.length > 0) {
     const running = services.reduce((sum, service) => sum + containersOf(service, machines), 0);
-    const names = holders.map(({ name }) => name);
+    const names = withGivenUpTasks.map(({ name }) => name);
     return {
       what: 'given up',
       twice: runningTwice(machines),
@@ -200,7 +204,7 @@ function serviceHeadline(
   }
   const updating = services.find(({ updated }) => updated !== undefined);
   if (updating !== undefined && troubled.length === 0)
-    return { what: 'updating', ...about(updating), updated: updating.updated ?? 0 };
+    return { what: 'updating', ...updateFacts(updating), updated: updating.updated ?? 0 };
   const shortage = mainShortage(troubled.length > 0 ? troubled : services);
   return shortage && { what: 'missing', shortage, ...count };
 }

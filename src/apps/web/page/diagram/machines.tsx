@@ -1,4 +1,5 @@
 // Machines as cards, with their ports, labels and tasks, and the node entries that have no machine.
+// A machine's `truth` is its real state, and its `belief` is the node status that the managers have stored.
 
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
@@ -133,11 +134,11 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
   const t = texts.value;
   const { name, truth, belief, availability, role, leads, tasks, ports, cutFrom } = machine;
   const [showsEnded, setShowsEnded] = useState(false);
-  const isDoubted = belief !== undefined && belief !== 'ready';
-  const look =
+  const isBelievedNotReady = belief !== undefined && belief !== 'ready';
+  const stateClass =
     truth !== 'on'
       ? truth
-      : isDoubted
+      : isBelievedNotReady
         ? 'unsure'
         : availability === 'drain'
           ? 'drain'
@@ -146,6 +147,7 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
             : '';
   const ended = tasks.filter(hasEnded).reverse();
   const failed = ended.filter(({ state }) => reportedOf(state) === 'failed').length;
+  // Ended tasks are folded behind a button, except for a single task that has failed.
   const isFolded = ended.length > 1 || ended.length > failed;
   const living = tasks
     .filter((task) => !hasEnded(task))
@@ -162,7 +164,7 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
   );
   return (
     <article
-      class={`node ${look} ${same ? 'same' : ''} ${namedClass(name)}`}
+      class={`node ${stateClass} ${same ? 'same' : ''} ${namedClass(name)}`}
       aria-label={name}
       data-machine={name}
     >
@@ -198,7 +200,7 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
           {ports !== undefined && <Ports ports={ports} />}
         </p>
         {cutFrom !== undefined && <p class="belief alarm">{t.cannotReach(cutFrom)}</p>}
-        {belief !== undefined && (truth !== 'on' || isDoubted) && (
+        {belief !== undefined && (truth !== 'on' || isBelievedNotReady) && (
           <p class="belief">{t.swarmSays(t.beliefs[belief])}</p>
         )}
         {belief === undefined && role !== 'none' && <p class="belief">{t.unknownToManagers}</p>}

@@ -1,5 +1,5 @@
-// Messages in flight between managers. In slow motion a message is drawn at its real position. At 1x it would be
-// too fast to see, so its flight is stretched. Above 10x each link shows a count.
+// Draws the messages in flight between managers. In slow motion a message is drawn at its real position. At
+// 1x it would be too fast to see, so its flight is stretched. Above 10x each link shows a count.
 
 import { effect, signal } from '@preact/signals';
 import type { JSX } from 'preact';
@@ -20,13 +20,13 @@ import { drawn, type Instant, useMotion } from './motion.ts';
 import { between, type Place, type RingShape } from './ring-layout.ts';
 
 /** How long a message is shown at 1x, in wall-clock milliseconds. */
-const stretched = 450;
+const stretchedDuration = 450;
 /** A reply that would have to wait longer than this for its request's animation is not drawn. */
 const longestWait = 1_500;
 /** Above this speed, messages are counted instead of drawn. */
-const counted = 10;
+const maxDrawnSpeed = 10;
 
-interface Seen {
+interface ShownFlight {
   readonly flight: Flight;
   /** When its animation starts, in wall-clock milliseconds; undefined if it is drawn at its real position. */
   readonly begins: number | undefined;
@@ -37,9 +37,10 @@ type Counts = ReadonlyMap<string, number>;
 
 const noCounts: Counts = new Map();
 
-const seen = signal<readonly Seen[]>([]);
+const shownFlights = signal<readonly ShownFlight[]>([]);
 /** Counts of the last wall-clock second. */
 const counts = signal(noCounts);
+/** The counts of the current wall-clock second, which replace `counts` when it ends. */
 let counting = { since: 0, messages: noCounts };
 
 /**
@@ -48,62 +49,67 @@ let counting = { since: 0, messages: noCounts };
  * @param isBack whether virtual time has moved backwards
  */
 export function takeFlights({ now, speed, flights }: Frame, at: number, isBack: boolean): void {
-  if (speed > counted) {
+  if (speed > maxDrawnSpeed) {
     if (at - counting.since > 1_000) {
       counts.value = counting.messages;
       counting = { since: at, messages: noCounts };
     }
     counting = { ...counting, messages: countAll(flights, counting.messages) };
-    seen.value = [];
+    shownFlights.value = [];
   } else {
     counts.value = noCounts;
-    const before = isBack ? [] : seen.value.filter((each) => isUnderWay(each, { now, at }));
-    seen.value = flights.reduce<readonly Seen[]>((all, flight) => admit(all, flight, { speed, at }), before);
+    const before = isBack ? [] : shownFlights.value.filter((each) => isUnderWay(each, { now, at }));
+    shownFlights.value = flights.reduce<readonly ShownFlight[]>(
+      (all, flight) => withFlight(all, flight, { speed, at }),
+      before,
+    );
   }
 }
 
 /** Removes the messages that have arrived. */
 effect(() => {
   const instant = drawn.value;
-  const all = seen.peek();
+  const all = shownFlights.peek();
   if (all.some((each) => !isUnderWay(each, instant))) {
-    seen.value = all.filter((each) => isUnderWay(each, instant));
+    shownFlights.value = all.filter((each) => isUnderWay(each, instant));
   }
 });
 
 function countAll(flights: readonly Flight[], before: Counts): Counts {
   const counts = new Map(before);
   for (const { from, to } of flights) {
-    const way = from < to ? `${from}/${to}` : `${to}/${from}`;
-    counts.set(way, (counts.get(way) ?? 0) + 1);
+    const link = from < to ? `${from}/${to}` : `${to}/${from}`;
+    counts.set(link, (counts.get(link) ?? 0) + 1);
   }
   return counts;
 }
 
-function admit(
-  all: readonly Seen[],
+function withFlight(
+  all: readonly ShownFlight[],
   flight: Flight,
   { speed, at }: { readonly speed: number; readonly at: number },
-): readonly Seen[] {
+): readonly ShownFlight[] {
   if (all.some((each) => each.flight.id === flight.id)) return all;
   // Time is paused, or slow enough to draw real positions.
   if (speed < slowSpeed) return [...all, { flight, begins: undefined }];
-  const asked = all.findLast((each) => each.flight.from === flight.to && each.flight.to === flight.from);
-  const begins = Math.max(at, asked?.begins === undefined ? 0 : asked.begins + stretched);
+  const request = all.findLast((each) => each.flight.from === flight.to && each.flight.to === flight.from);
+  const begins = Math.max(at, request?.begins === undefined ? 0 : request.begins + stretchedDuration);
   return begins - at > longestWait ? all : [...all, { flight, begins }];
 }
 
-function isUnderWay({ flight, begins }: Seen, { now, at }: Instant): boolean {
-  return begins === undefined ? now <= (flight.due ?? flight.sent + lostAfter) : at < begins + stretched;
+function isUnderWay({ flight, begins }: ShownFlight, { now, at }: Instant): boolean {
+  return begins === undefined
+    ? now <= (flight.due ?? flight.sent + lostDuration)
+    : at < begins + stretchedDuration;
 }
 
 /** The duration with which a lost message is drawn, in virtual microseconds. */
-const lostAfter = 500;
+const lostDuration = 500;
 
 /** The progress of a message from 0 to 1; negative while it waits to be drawn. */
-function wayOf({ flight, begins }: Seen, { now, at }: Instant): number {
-  if (begins !== undefined) return (at - begins) / stretched;
-  return (now - flight.sent) / Math.max(1, (flight.due ?? flight.sent + lostAfter) - flight.sent);
+function progressOf({ flight, begins }: ShownFlight, { now, at }: Instant): number {
+  if (begins !== undefined) return (at - begins) / stretchedDuration;
+  return (now - flight.sent) / Math.max(1, (flight.due ?? flight.sent + lostDuration) - flight.sent);
 }
 
 const answers: ReadonlySet<FlightKind> = new Set([
@@ -138,13 +144,14 @@ export function kindOf(message: RaftMessageFields): FlightKind {
 /** Below this speed, messages are drawn at their real positions. */
 export const slowSpeed = 0.1;
 
-const otherKinds: ReadonlySet<FlightKind> = new Set(['tasks', 'report', 'other']);
+const unlabelledKinds: ReadonlySet<FlightKind> = new Set(['tasks', 'report', 'other']);
 
 interface Dot {
   readonly flight: Pick<Flight, 'event' | 'from' | 'to' | 'kind'>;
   readonly key: string;
   /** From 0 to 1. */
-  readonly way: number;
+  readonly progress: number;
+  /** Whether it is drawn at its real position, as in slow motion. */
   readonly isSlow: boolean;
   readonly isLost: boolean;
   /** The message's position in the list of Raft messages, from 1. */
@@ -155,26 +162,28 @@ interface Dot {
  * The dots to draw. In slow motion, Raft messages come from the swarm's current list and not from `flights`,
  * because a message may have been dropped or delayed since it was sent.
  */
-function dotsOf(flights: readonly Seen[], { managers, messages }: SwarmView): readonly Dot[] {
+function dotsOf(flights: readonly ShownFlight[], { managers, messages }: SwarmView): readonly Dot[] {
   // Messages to a manager that does not run are lost.
   const dead = managers.filter(({ state }) => isCrossedOut(state)).map(({ name }) => name);
   const pending = speed.value < slowSpeed ? messages : [];
-  const isSame = ({ flight }: Seen, { event, to, due }: RaftMessageViewModel) =>
+  const isSame = ({ flight }: ShownFlight, { event, to, due }: RaftMessageViewModel) =>
     flight.event === event && flight.to === to && flight.due === due;
   const others = flights.flatMap((each): Dot[] => {
     const { flight, begins } = each;
     const isLost = flight.due === undefined || dead.includes(flight.to);
     const isSlow = begins === undefined;
     const isListed = isSlow
-      ? !isLost && !otherKinds.has(flight.kind)
+      ? !isLost && !unlabelledKinds.has(flight.kind)
       : pending.some((one) => isSame(each, one));
-    return isListed ? [] : [{ flight, key: `${flight.id}`, way: wayOf(each, drawn.value), isSlow, isLost }];
+    return isListed
+      ? []
+      : [{ flight, key: `${flight.id}`, progress: progressOf(each, drawn.value), isSlow, isLost }];
   });
   const listed = pending.map((message, i): Dot => {
     const sent = flights.find((each) => each.begins === undefined && isSame(each, message));
-    const way = sent === undefined ? 0.5 : Math.min(1, wayOf(sent, drawn.value));
+    const progress = sent === undefined ? 0.5 : Math.min(1, progressOf(sent, drawn.value));
     const flight = { ...message, kind: kindOf(message) };
-    return { flight, key: `raft ${message.seq}`, way, isSlow: true, isLost: false, number: i + 1 };
+    return { flight, key: `raft ${message.seq}`, progress, isSlow: true, isLost: false, number: i + 1 };
   });
   return [...others, ...listed];
 }
@@ -187,7 +196,7 @@ interface MessagesProps {
 }
 
 export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Element {
-  const flights = seen.value;
+  const flights = shownFlights.value;
   useMotion(flights.length > 0 && !prefersReducedMotion.value);
   const placeOf = (name: string) =>
     shape.places[swarm.managers.findIndex((manager) => manager.name === name)];
@@ -197,19 +206,19 @@ export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Eleme
     return <Counted placeOf={placeOf} flights={flights} radius={shape.radius} />;
   return (
     <>
-      {dots.map(({ flight, key, way, isSlow, isLost, number }) => {
+      {dots.map(({ flight, key, progress, isSlow, isLost, number }) => {
         const [from, to] = [placeOf(flight.from), placeOf(flight.to)];
-        if (from === undefined || to === undefined || way < 0 || way > 1) return null;
+        if (from === undefined || to === undefined || progress < 0 || progress > 1) return null;
         const hasNumber = isNumbered && number !== undefined;
         // Messages that leave a manager together would hide each other at its edge.
-        const shown = isNumbered && isSlow ? 0.3 + 0.55 * way : way;
+        const drawnProgress = isNumbered && isSlow ? 0.3 + 0.55 * progress : progress;
         const start = between(from, to, shape.radius, 0);
-        const { x, y } = between(from, to, shape.radius, isLost ? shown * 0.75 : shown);
+        const { x, y } = between(from, to, shape.radius, isLost ? drawnProgress * 0.75 : drawnProgress);
         const finish = between(from, to, shape.radius, 1);
         const size = hasNumber ? 9 : shape.small || isNumbered ? 3.5 : isSlow ? 6 : 3.5;
         // Labels are placed outside the ring, where they cover no manager.
-        const isLevel = Math.abs(to.y - from.y) < shape.radius;
-        const side = isLevel ? 0 : from.x + to.x < 2 * middle ? -1 : 1;
+        const isHorizontal = Math.abs(to.y - from.y) < shape.radius;
+        const side = isHorizontal ? 0 : from.x + to.x < 2 * middle ? -1 : 1;
         return (
           <g key={key}>
             {isSlow && (
@@ -227,10 +236,10 @@ export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Eleme
                 {number}
               </text>
             )}
-            {isSlow && !shape.small && !isNumbered && !otherKinds.has(flight.kind) && (
+            {isSlow && !shape.small && !isNumbered && !unlabelledKinds.has(flight.kind) && (
               <Pill
                 x={x}
-                y={isLevel ? y - 24 : y + 4}
+                y={isHorizontal ? y - 24 : y + 4}
                 side={side}
                 words={texts.value.messages[flight.kind]}
                 lost={isLost}
@@ -296,7 +305,7 @@ export function Pill({ x, y, side = 0, words, lost }: PillProps): JSX.Element {
 /** The messages in flight as a list, for users without a pointer. */
 export function MessagesInFlight(): JSX.Element | null {
   const t = texts.value;
-  const flights = seen.value.filter(({ begins }) => begins === undefined);
+  const flights = shownFlights.value.filter(({ begins }) => begins === undefined);
   if (flights.length === 0) return null;
   return (
     <div class="stack tight">
@@ -318,7 +327,7 @@ const mostListed = 12;
 
 interface CountedProps {
   readonly placeOf: (name: string) => Place | undefined;
-  readonly flights: readonly Seen[];
+  readonly flights: readonly ShownFlight[];
   readonly radius: number;
 }
 
@@ -330,13 +339,13 @@ function Counted({ placeOf, flights, radius }: CountedProps): JSX.Element {
   );
   return (
     <>
-      {[...messages].map(([way, count]) => {
-        const [a, b] = way.split('/').map(placeOf);
+      {[...messages].map(([link, count]) => {
+        const [a, b] = link.split('/').map(placeOf);
         if (a === undefined || b === undefined) return null;
         const [start, finish] = [between(a, b, radius, 0), between(a, b, radius, 1)];
         const [x, y] = [(a.x + b.x) / 2, (a.y + b.y) / 2];
         return (
-          <g key={way}>
+          <g key={link}>
             <path
               class="busy-wire"
               d={`M${start.x} ${start.y}L${finish.x} ${finish.y}`}

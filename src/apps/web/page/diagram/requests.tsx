@@ -1,5 +1,6 @@
-// Requests in flight: from the published port to a machine, on to the task that it chooses, and back. They are drawn
-// in an overlay, between the positions of the diagram's elements.
+// Draws requests in flight over the diagram: from the published port to a machine, on to the task that it
+// chooses, and back. Each of these hops is a `RequestLeg`. A leg without `due`, its arrival time, is lost on
+// the way. The kind `silence` means that the client timed out. The machine '' is outside the swarm.
 
 import { effect, type Signal, signal } from '@preact/signals';
 import type { JSX } from 'preact';
@@ -16,29 +17,29 @@ import { drawn, type Instant, useMotion } from './motion.ts';
 import { pathBetween, pointOnPath, type StopPlaces, stopsAt } from './request-paths.ts';
 
 /** How long one hop is shown at 1x, in wall-clock milliseconds. */
-const stretched = 320;
+const hopDuration = 320;
 /** How long the end of a lost request is shown: wall-clock ms, or virtual microseconds in slow motion. */
-const lasting = 1_400;
-/** The maximum number of requests drawn at once. Lost requests are always drawn. */
+const lostEndDuration = 1_400;
+/** The maximum number of requests drawn at once. A lost request is still added up to `mostLost`. */
 const mostDrawn = 30;
 const mostLost = 60;
 /** Above this speed, requests are counted instead of drawn. */
-const counted = 10;
+const maxDrawnSpeed = 10;
 /** Below this speed, a request is drawn at its real position. */
-const slow = 0.1;
+const slowSpeed = 0.1;
 /** The duration with which a lost message is drawn, in virtual microseconds. */
-const lostAfter = 500;
+const lostHopDuration = 500;
 /** A request is forgotten after this long without a hop, in virtual microseconds. */
 const longestRest = 30_000_000;
 
-interface Part {
+interface Hop {
   readonly leg: RequestLeg;
   /** When its animation starts, in wall-clock milliseconds; undefined if it is drawn at its real position. */
   readonly begins: number | undefined;
 }
 
 /** A request with its hops so far. */
-type Trip = readonly Part[];
+type Trip = readonly Hop[];
 
 const noTrips: ReadonlyMap<string, Trip> = new Map();
 
@@ -56,6 +57,7 @@ interface Traffic {
   readonly trips: Signal<ReadonlyMap<string, Trip>>;
   /** Counts of the last wall-clock second. */
   readonly counts: Signal<ReadonlyMap<string, Count>>;
+  /** The counts of the current wall-clock second, by path. They replace `counts` when it ends. */
   counting: { readonly since: number; readonly ways: ReadonlyMap<string, Count> };
 }
 
@@ -63,6 +65,7 @@ function noTraffic(): Traffic {
   return { trips: signal(noTrips), counts: signal(noCounts), counting: { since: 0, ways: noCounts } };
 }
 
+/** `beside` is the branch that is drawn next to the shown one in a comparison. */
 const traffic = { shown: noTraffic(), beside: noTraffic() };
 
 /**
@@ -97,25 +100,25 @@ function heartbeatOf({ id, from, to, sent, due, isNodeHeartbeat }: Flight): Requ
 }
 
 function takeLegs(
-  to: Traffic,
+  target: Traffic,
   legs: readonly RequestLeg[],
   speed: number,
   at: number,
   isRestart: boolean,
 ): void {
-  const { trips, counts, counting } = to;
-  if (speed > counted || prefersReducedMotion.peek()) {
+  const { trips, counts, counting } = target;
+  if (speed > maxDrawnSpeed || prefersReducedMotion.peek()) {
     trips.value = noTrips;
     if (isRestart || at - counting.since > 1_000) {
       counts.value = isRestart ? noCounts : counting.ways;
-      to.counting = { since: at, ways: noCounts };
+      target.counting = { since: at, ways: noCounts };
     }
-    if (legs.length > 0) to.counting = { ...to.counting, ways: countAll(legs, to.counting.ways) };
+    if (legs.length > 0) target.counting = { ...target.counting, ways: countAll(legs, target.counting.ways) };
     return;
   }
   if (counts.peek().size > 0) counts.value = noCounts;
   if (isRestart) trips.value = noTrips;
-  if (legs.length > 0) trips.value = legs.reduce((all, leg) => admit(all, leg, speed, at), trips.peek());
+  if (legs.length > 0) trips.value = legs.reduce((all, leg) => withLeg(all, leg, speed, at), trips.peek());
 }
 
 function isLost({ due, kind }: RequestLeg): boolean {
@@ -137,7 +140,7 @@ function countAll(
   return next;
 }
 
-function admit(
+function withLeg(
   all: ReadonlyMap<string, Trip>,
   leg: RequestLeg,
   speed: number,
@@ -153,35 +156,35 @@ function admit(
   const last = trip.at(-1);
   // It was already shown as lost.
   if (leg.kind === 'silence' && last !== undefined && isLost(last.leg)) return all;
-  const after = last?.begins === undefined ? at : Math.max(at, last.begins + timeOf(last.leg));
+  const after = last?.begins === undefined ? at : Math.max(at, last.begins + durationOf(last.leg));
   return new Map(all).set(leg.request, [
     ...trip,
-    { leg: { ...leg, to }, begins: speed < slow ? undefined : after },
+    { leg: { ...leg, to }, begins: speed < slowSpeed ? undefined : after },
   ]);
 }
 
 /** In wall-clock milliseconds. A hop to a task on the same machine is short. */
-function timeOf({ kind, from, to }: RequestLeg): number {
-  if (kind === 'heartbeat') return 4 * stretched;
-  return from.machine === to.machine ? stretched / 2 : stretched;
+function durationOf({ kind, from, to }: RequestLeg): number {
+  if (kind === 'heartbeat') return 4 * hopDuration;
+  return from.machine === to.machine ? hopDuration / 2 : hopDuration;
 }
 
 /** The progress of a hop: below 0 before it starts, above 1 after it ends. */
-function doneOf({ leg, begins }: Part, { now, at }: Instant): number {
-  if (begins !== undefined) return (at - begins) / timeOf(leg);
-  const { sent, due = sent + lostAfter } = leg;
+function progressOf({ leg, begins }: Hop, { now, at }: Instant): number {
+  if (begins !== undefined) return (at - begins) / durationOf(leg);
+  const { sent, due = sent + lostHopDuration } = leg;
   return due === sent ? (now < sent ? -1 : 1) : (now - sent) / (due - sent);
 }
 
 /** How long ago a hop ended, as a fraction of the time for which its end is shown. */
-function endedFor(part: Part, { now, at }: Instant): number {
-  const { leg, begins } = part;
-  if (begins !== undefined) return (at - begins - timeOf(leg)) / lasting;
-  return (now - (leg.due ?? leg.sent + lostAfter)) / lasting;
+function endedFor(hop: Hop, { now, at }: Instant): number {
+  const { leg, begins } = hop;
+  if (begins !== undefined) return (at - begins - durationOf(leg)) / lostEndDuration;
+  return (now - (leg.due ?? leg.sent + lostHopDuration)) / lostEndDuration;
 }
 
 /** Whether this hop brings the request back to its client. */
-function isHome(trip: Trip, { kind, to }: RequestLeg): boolean {
+function returnsToClient(trip: Trip, { kind, to }: RequestLeg): boolean {
   const { machine = '', task } = trip[0]?.leg.from ?? {};
   return kind !== 'request' && (to.task === undefined || to.task === task) && to.machine === machine;
 }
@@ -191,8 +194,8 @@ function isOver(trip: Trip, instant: Instant): boolean {
   if (last === undefined) return true;
   const ended = endedFor(last, instant);
   if (ended < 0 || last.leg.kind === 'heartbeat') return ended >= 0;
-  if (isLost(last.leg) && (isHome(trip, last.leg) || last.leg.kind !== 'failure')) return ended > 1;
-  return isHome(trip, last.leg) || instant.now - last.leg.sent > longestRest;
+  if (isLost(last.leg) && (returnsToClient(trip, last.leg) || last.leg.kind !== 'failure')) return ended > 1;
+  return returnsToClient(trip, last.leg) || instant.now - last.leg.sent > longestRest;
 }
 
 /** Removes the requests that have ended. */
@@ -219,67 +222,67 @@ export function Requests({
   useMotion(all.size > 0);
   if (all.size === 0 && counts.value.size === 0) return null;
   const places = stopsAt(drawn.value.at, picture);
-  const oldestHeartbeat = [...all.values()].find(([part]) => part?.leg.kind === 'heartbeat');
+  const oldestHeartbeat = [...all.values()].find(([hop]) => hop?.leg.kind === 'heartbeat');
   return (
     <svg class="ring requests" aria-hidden="true">
       {[...counts.value].map(([way, count]) => (
         <CountedWay key={way} count={count} places={places} />
       ))}
       {[...all].map(([request, trip]) => (
-        <OnItsWay
+        <MovingRequest
           key={request}
           trip={trip}
           places={places}
-          alone={all.size < 3 || trip === oldestHeartbeat}
+          hasRoomForLabels={all.size < 3 || trip === oldestHeartbeat}
         />
       ))}
     </svg>
   );
 }
 
-interface OnItsWayProps {
+interface MovingRequestProps {
   readonly trip: Trip;
   readonly places: StopPlaces;
-  /** Whether there is room for labels. */
-  readonly alone: boolean;
+  readonly hasRoomForLabels: boolean;
 }
 
-function OnItsWay({ trip, places, alone }: OnItsWayProps): JSX.Element | null {
+function MovingRequest({ trip, places, hasRoomForLabels }: MovingRequestProps): JSX.Element | null {
   const instant = drawn.value;
   const branch = useContext(BranchBeside);
-  const part = trip.findLast((each) => doneOf(each, instant) >= 0);
-  if (part === undefined) return null;
-  const { leg, begins } = part;
+  const hop = trip.findLast((each) => progressOf(each, instant) >= 0);
+  if (hop === undefined) return null;
+  const { leg, begins } = hop;
   const lost = isLost(leg);
-  const done = Math.min(1, doneOf(part, instant));
+  const progress = Math.min(1, progressOf(hop, instant));
   // A client that times out does not know where its request is.
-  const at = leg.kind === 'silence' ? trip.at(-2)?.leg : leg;
-  const way = at && pathBetween(places, at);
-  if (at === undefined || way === undefined) return null;
+  const drawnLeg = leg.kind === 'silence' ? trip.at(-2)?.leg : leg;
+  const way = drawnLeg && pathBetween(places, drawnLeg);
+  if (drawnLeg === undefined || way === undefined) return null;
   // The label of a lost request is in the free corner of a machine's card, where it covers no name or port.
   const card = places({
-    machine: (at.kind === 'request' ? at.to.machine : at.from.machine) || at.to.machine,
+    machine:
+      (drawnLeg.kind === 'request' ? drawnLeg.to.machine : drawnLeg.from.machine) || drawnLeg.to.machine,
   });
   const inSlowMotion = begins === undefined;
-  const { x, y } = pointOnPath(way, leg.kind === 'silence' ? 1 : done);
+  const { x, y } = pointOnPath(way, leg.kind === 'silence' ? 1 : progress);
   const words = texts.value.requests[leg.due === undefined ? 'lost' : leg.kind];
   if (leg.kind === 'heartbeat')
     return (
       <text class="count" x={x} y={y}>
-        ♥ {alone && words}
+        ♥ {hasRoomForLabels && words}
       </text>
     );
   return (
     <g>
       <path class={`trail ${lost ? 'lost' : ''}`} d={way.path} />
-      {lost && (done === 1 || leg.kind === 'silence') ? (
+      {lost && (progress === 1 || leg.kind === 'silence') ? (
         <path class="end" d={`M${x - 4} ${y - 4}l8 8m0-8l-8 8`} />
       ) : (
         <circle class={lost ? 'doomed' : leg.kind === 'answer' ? 'reply' : 'ask'} cx={x} cy={y} r={5} />
       )}
       {(inSlowMotion || lost) && <HitArea x={x} y={y} act={() => explainLeg(leg, branch)} />}
       {lost && card !== undefined && <Pill x={card.x} y={card.y + 15} side={1} words={words} lost />}
-      {!lost && inSlowMotion && alone && <Pill x={x} y={y - 20} words={words} lost={false} />}
+      {!lost && inSlowMotion && hasRoomForLabels && <Pill x={x} y={y - 20} words={words} lost={false} />}
     </g>
   );
 }

@@ -32,11 +32,11 @@ export function Ring({
   const situation: Situation = {
     now: now.peek(),
     canElect: hasQuorum(swarm),
-    led: leader !== undefined,
+    hasLeader: leader !== undefined,
     cut: new Set(machines.value.filter(({ truth }) => truth === 'cut').map(({ name }) => name)),
-    asked: managers.find(({ state }) => state === 'asks' || state === 'leads')?.term,
-    all: managers.length,
-    off: managers.filter(({ state }) => isCrossedOut(state)).length,
+    electionTerm: managers.find(({ state }) => state === 'asks' || state === 'leads')?.term,
+    managerCount: managers.length,
+    unableToVote: managers.filter(({ state }) => isCrossedOut(state)).length,
   };
   const placed = managers.flatMap((manager, i) => {
     const place = shape.places[i];
@@ -83,26 +83,29 @@ export function Ring({
 interface Situation {
   readonly now: number;
   readonly canElect: boolean;
-  /** There is a leader. */
-  readonly led: boolean;
+  readonly hasLeader: boolean;
+  /** The machines that a partition cuts off. */
   readonly cut: ReadonlySet<string>;
   /** The term of the current candidate, or of the winner that does not lead yet. */
-  readonly asked: number | undefined;
-  readonly all: number;
-  /** The number of managers that cannot vote. */
-  readonly off: number;
+  readonly electionTerm: number | undefined;
+  readonly managerCount: number;
+  /** The number of managers that are off, stopped or have left. */
+  readonly unableToVote: number;
 }
 
 /** What a manager does now, in a few words. */
-function roleOf(manager: ManagerViewModel, { now, canElect, led, cut, asked }: Situation): string {
+function roleOf(
+  manager: ManagerViewModel,
+  { now, canElect, hasLeader, cut, electionTerm }: Situation,
+): string {
   const t = texts.value;
   switch (manager.state) {
     case 'leads':
       return `${t.leads}, ${t.term(manager.term)}`;
     case 'follows':
-      return led
+      return hasLeader
         ? t.follows(manager.term)
-        : manager.term === asked
+        : manager.term === electionTerm
           ? t.hasVoted(manager.term)
           : t.hearsNobody;
     case 'asks':
@@ -143,9 +146,9 @@ function Wires({ places, managers, leader, links: states }: WiresProps): JSX.Ele
     managers.slice(i + 1).flatMap((to, j) => {
       const [a, b] = [places[i], places[i + 1 + j]];
       // With more than five managers, only the links of the leader and of candidates are drawn.
-      const used =
+      const isDrawn =
         managers.length <= 5 || [from, to].some(({ name, state }) => name === leader || state === 'asks');
-      if (a === undefined || b === undefined || !used) return [];
+      if (a === undefined || b === undefined || !isDrawn) return [];
       const state = states.find(
         (link) =>
           (link.from === from.name && link.to === to.name) ||
@@ -183,19 +186,19 @@ const classes = {
 
 function Manager(props: ManagerProps): JSX.Element {
   const { manager, place, shape, situation } = props;
-  const { all, cut } = situation;
-  const alone = cut.has(manager.name);
+  const { managerCount, cut } = situation;
+  const isCutOff = cut.has(manager.name);
   const { x, y } = place;
   const r = shape.radius;
-  const top = props.number === 1 && all === 3;
+  const hasLabelBeside = props.number === 1 && managerCount === 3;
   const lines = linesOf(manager, situation);
   const isAbove = y < shape.height / 2 - 1;
-  const [whoX, whoY, anchor] = top
+  const [labelX, labelY, anchor] = hasLabelBeside
     ? [x + r + 12, y - 20, 'start' as const]
     : [x, isAbove ? y - r - 9 - lineHeight * lines.length : y + r + 17, 'middle' as const];
   return (
     <g class={classes[manager.state]}>
-      {manager.state === 'asks' && !alone && <circle class="glow" cx={x} cy={y} r={r + 5} />}
+      {manager.state === 'asks' && !isCutOff && <circle class="glow" cx={x} cy={y} r={r + 5} />}
       {classes[manager.state] === 'off' && <circle cx={x} cy={y} r={r} class="ground" />}
       <circle class="face" cx={x} cy={y} r={r} />
       {manager.clock !== undefined && (
@@ -211,15 +214,15 @@ function Manager(props: ManagerProps): JSX.Element {
       <Inside {...props} />
       {!shape.small && (
         <>
-          <text class="who" x={whoX} y={whoY} text-anchor={anchor}>
+          <text class="who" x={labelX} y={labelY} text-anchor={anchor}>
             {manager.name}
           </text>
           {lines.map((line, i) => (
             <text
               key={line}
               class={`what ${isCrossedOut(manager.state) ? 'bad' : ''}`}
-              x={whoX}
-              y={whoY + lineHeight * (i + 1)}
+              x={labelX}
+              y={labelY + lineHeight * (i + 1)}
               text-anchor={anchor}
             >
               {line}
@@ -231,9 +234,9 @@ function Manager(props: ManagerProps): JSX.Element {
   );
 }
 
-/** The content of a manager's circle. */
+/** The content of a manager's circle, such as its votes or the rest of its election timeout (`clock`). */
 function Inside({ manager, place: { x, y }, shape, number, situation }: ManagerProps): JSX.Element {
-  const { all, off, cut } = situation;
+  const { managerCount, unableToVote, cut } = situation;
   const t = texts.value;
   const r = shape.radius;
   const word = (text: string) => (
@@ -250,17 +253,18 @@ function Inside({ manager, place: { x, y }, shape, number, situation }: ManagerP
   if (manager.state === 'locked') return word(t.locked);
   const { votes, clock } = manager;
   if (manager.state === 'asks' && votes !== undefined) {
-    if (cut.has(manager.name) || all > 5) return word(t.votesOf(votes.got, all));
-    const step = Math.min(16, (r * 1.5) / all);
+    if (cut.has(manager.name) || managerCount > 5) return word(t.votesOf(votes.got, managerCount));
+    const step = Math.min(16, (r * 1.5) / managerCount);
     return (
       <>
-        {Array.from({ length: all }, (_, i) => {
-          const state = i < votes.got ? 'got' : i >= all - votes.refused - off ? 'never' : '';
+        {Array.from({ length: managerCount }, (_, i) => {
+          const state =
+            i < votes.got ? 'got' : i >= managerCount - votes.refused - unableToVote ? 'never' : '';
           return (
             <rect
               key={`${i}`}
               class={`vote ${state}`}
-              x={x - (step * all) / 2 + step * i + 2}
+              x={x - (step * managerCount) / 2 + step * i + 2}
               y={y - 7}
               width={step - 4}
               height={14}

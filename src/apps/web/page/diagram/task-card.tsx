@@ -1,4 +1,5 @@
-// A task's card. The frame shows its desired state, and the tile its real state.
+// A task's card. The frame shows its desired state, and the tile (the square with its service's letter) its
+// real state.
 
 import type { JSX } from 'preact';
 import { useContext } from 'preact/hooks';
@@ -15,10 +16,11 @@ import { Name, shortImage, withoutStack } from './name.tsx';
 import { Version } from './registry.tsx';
 import { colourOf, serviceMarks } from './service-colours.ts';
 
+/** The styles of a tile. `early`: not running yet. `silent`: paused, or no longer known to run. */
 type Reported = 'early' | 'running' | 'silent' | 'failed' | 'ended';
 
 /** How the tile shows each state, with the progress of a task that is starting. */
-const reports: Readonly<Record<TaskStateWord, readonly [reported: Reported, stage?: number]>> = {
+const tileStyles: Readonly<Record<TaskStateWord, readonly [reported: Reported, stage?: number]>> = {
   new: ['early', 0.06],
   pending: ['early', 0.12],
   assigned: ['early', 0.25],
@@ -40,7 +42,7 @@ const reports: Readonly<Record<TaskStateWord, readonly [reported: Reported, stag
 };
 
 export function reportedOf(state: TaskStateWord): Reported {
-  return reports[state][0];
+  return tileStyles[state][0];
 }
 
 export function hasEnded({ state }: TaskViewModel): boolean {
@@ -60,16 +62,19 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
   const t = texts.value;
   const branch = useContext(BranchBeside);
   const mark = serviceMarks.value.get(task.service);
-  const [reported, stage] = reports[task.state];
+  const [reported, stage] = tileStyles[task.state];
   const detail = detailOf(task, now);
   const showsImage = service?.formerImage !== undefined && task.wanted === 'run';
   // Hide the state's name for a running task, and for a lost task that was given up, which is struck through.
-  const isPlain = task.state === (task.wanted === 'run' ? 'running' : 'silent') && task.health === undefined;
+  const hidesState =
+    task.state === (task.wanted === 'run' ? 'running' : 'silent') && task.health === undefined;
+  const isExplained =
+    chosen.value?.task === task.id && chosen.value.branch === branch && (tab.value === 'why' || phone.value);
   const word = task.state === 'running' && task.health !== undefined ? t.healthy : t.taskStates[task.state];
   return (
     <button
       type="button"
-      class={`task ${colourOf(mark)} ${chosen.value?.task === task.id && chosen.value.branch === branch && (tab.value === 'why' || phone.value) ? 'is-chosen' : ''} ${fresh ? 'is-new' : ''} ${namedClass(task.name)}`}
+      class={`task ${colourOf(mark)} ${isExplained ? 'is-chosen' : ''} ${fresh ? 'is-new' : ''} ${namedClass(task.name)}`}
       title={`${task.name}: ${task.error ?? t.taskStates[task.state]}`}
       data-task={task.id}
       data-slot={task.name}
@@ -86,7 +91,7 @@ export function TaskCard({ task, service, now, fresh }: CardProps): JSX.Element 
       <span class="name">
         <Name text={withoutStack(task.name, service)} />
       </span>{' '}
-      <span class={isPlain ? 'unseen' : 'state'}>{word}</span> <Check task={task} />{' '}
+      <span class={hidesState ? 'unseen' : 'state'}>{word}</span> <Check task={task} />{' '}
       {detail !== undefined && <span class="more">{detail}</span>}{' '}
       {showsImage && <span class="more">{shortImage(task.image)}</span>}{' '}
       <Version image={task.image} digest={task.digest} />

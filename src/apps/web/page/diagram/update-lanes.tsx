@@ -1,4 +1,6 @@
-// The slots of an update on a time axis: old tasks above, new tasks below, with batches, delays and monitor periods.
+// Draws a rolling update on a time axis, with one "lane" for each slot of the service: old tasks above, new
+// tasks below, with batches, delays and monitor periods. A task's `verdict` says whether its end counted as a
+// failure of the update and, if not, why. `unwatched` means that no updater created the task.
 
 import type { JSX } from 'preact';
 import type {
@@ -43,7 +45,7 @@ export function Lanes({ update, hasNote }: LanesProps): JSX.Element {
   const imagesOf = (areNew: boolean): string[] => [
     ...new Set(tasks.filter(({ isNew }) => isNew === areNew).map(({ image }) => image)),
   ];
-  const uncounted = lanes
+  const firstUncounted = lanes
     .flatMap((lane) => lane.tasks.map((task) => ({ name: lane.name, task })))
     .filter(
       ({ task }) => task.verdict !== undefined && task.verdict !== 'counted' && task.verdict !== 'unwatched',
@@ -115,8 +117,8 @@ export function Lanes({ update, hasNote }: LanesProps): JSX.Element {
         ))}
         {otherSlots > 0 && <li>{t.otherSlots(otherSlots)}</li>}
       </ul>
-      {uncounted !== undefined && hasNote && (
-        <p class="verdict-note">{t.notCounted(uncounted.name, uncounted.task)}</p>
+      {firstUncounted !== undefined && hasNote && (
+        <p class="verdict-note">{t.notCounted(firstUncounted.name, firstUncounted.task)}</p>
       )}
     </>
   );
@@ -187,14 +189,14 @@ function Task({ task, now, place }: Omit<LaneProps, 'lane'> & { readonly task: T
   const { left } = place(ended, ended);
   const words = verdict === undefined || verdict === 'unwatched' ? '' : t.verdicts[verdict];
   // Where there is room, the words cover the task that has ended, and not its replacement.
-  const isBefore = Number.parseFloat(left) > (phone.value ? 35 : 14);
+  const isOnLeft = Number.parseFloat(left) > (phone.value ? 35 : 14);
   return (
     <>
       <i class={`bar starting ${row}`} title={title} style={place(created, running ?? ended)} />
       {running !== undefined && <i class={`bar ${row}`} title={title} style={place(running, ended)} />}
       {verdict !== undefined && (
-        <span class={`verdict ${verdict} ${row} ${isBefore ? 'before' : ''}`} title={title} style={{ left }}>
-          {isBefore ? `${words} ✕` : `✕ ${words}`}
+        <span class={`verdict ${verdict} ${row} ${isOnLeft ? 'before' : ''}`} title={title} style={{ left }}>
+          {isOnLeft ? `${words} ✕` : `✕ ${words}`}
         </span>
       )}
     </>

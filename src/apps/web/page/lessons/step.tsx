@@ -1,4 +1,7 @@
-// The current step of the open lesson, with its buttons.
+// The current step of the open lesson, with its buttons. A step's phase is `working` until its goal is
+// reached, `showing` while the commands that show its result run, and then `done`. A question ends as
+// `differs` if the learner's own commands (a "detour") gave another outcome than the suggested ones.
+// A "task" is a step that the learner solves alone, such as the "repair" in a troubleshooting exercise.
 
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
@@ -46,10 +49,10 @@ export function Step(step: StepProps): JSX.Element {
     // On a phone, the last choices of a question would be out of sight.
     const choices = phone.value && isAsking(step) ? find('.choices') : undefined;
     const next = state.commandsRun > 0 ? find('button.typed') : choices;
-    const isUnmet = view.unmet !== undefined && hintsShown === seenHints.current;
+    const scrollsToUnmet = view.unmet !== undefined && hintsShown === seenHints.current;
     seenHints.current = hintsShown;
     if (phase === 'working') {
-      (find(isUnmet ? '.unmet' : '.hint, .solution') ?? next)?.scrollIntoView({ block: 'nearest' });
+      (find(scrollsToUnmet ? '.unmet' : '.hint, .solution') ?? next)?.scrollIntoView({ block: 'nearest' });
       return undefined;
     }
     // The observer fires at once, and again if the diagram later takes some of the room on a phone.
@@ -198,7 +201,7 @@ function Buttons(step: StepProps): JSX.Element {
   useEffect(() => {
     if (document.activeElement === document.body) main.current?.focus({ preventScroll: true });
   }, [label, hintsShown]);
-  const home = branches.value.find(({ isLesson }) => isLesson);
+  const lessonBranch = branches.value.find(({ isLesson }) => isLesson);
   const link = fragment.value;
   const solve = (): void => replay({ kind: 'solve-step' });
   const choices: readonly Choice[] = [
@@ -218,13 +221,13 @@ function Buttons(step: StepProps): JSX.Element {
   ];
   return (
     <div class="buttons">
-      {home !== undefined && home.id !== shown.value && (
+      {lessonBranch !== undefined && lessonBranch.id !== shown.value && (
         <p>
           {w.otherBranch}{' '}
           <button
             type="button"
             class="button second"
-            onClick={() => tell({ kind: 'branch', branch: home.id })}
+            onClick={() => tell({ kind: 'branch', branch: lessonBranch.id })}
           >
             {w.backToLesson}
           </button>

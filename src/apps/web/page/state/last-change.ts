@@ -15,8 +15,9 @@ const changes: Kinds = [...serviceChanges, ...nodeChanges, ...faults, 'healed', 
  * change was of another kind, such as a fault, a node change or the removal of a service.
  */
 export function lastChangedServices(events: readonly TimelineEvent[], now: number): readonly string[] {
+  // A `line` event is a typed command line, so it separates the changes of one command from earlier ones.
   const past = events.filter(({ what, at }) => at <= now && (what === 'line' || changes.includes(what)));
   const untilLast = past.slice(0, past.findLastIndex(({ what }) => what !== 'line') + 1);
-  const since = untilLast.findLastIndex(({ what }) => !serviceChanges.includes(what)) + 1;
-  return [...new Set(untilLast.slice(since).flatMap((event) => ('service' in event ? event.service : [])))];
+  const first = untilLast.findLastIndex(({ what }) => !serviceChanges.includes(what)) + 1;
+  return [...new Set(untilLast.slice(first).flatMap((event) => ('service' in event ? event.service : [])))];
 }

@@ -1,4 +1,5 @@
-// The state of the network view: whether it is open, what it draws, and the step that the user has turned to.
+// The state of the network view: whether it is open, what it draws, and which step of a request's trace the
+// user has selected. `stepStart` and `stepRequests` refer to a lesson step instead.
 
 import { computed, effect, signal } from '@preact/signals';
 import {
@@ -16,7 +17,7 @@ export const networkStage = signal(false);
 /** True while a packet is animated. A lesson step shows the request's outcome only after that. */
 export const isPacketMoving = signal(false);
 
-/** Undefined until the worker has answered. */
+/** The networks and the recent requests to draw. Undefined until the worker has sent them. */
 export const network = signal<NetworkViewModel | undefined>(undefined);
 
 /**
@@ -34,7 +35,7 @@ export const stepRequests = computed(() =>
   stepStart.value === undefined ? [] : requestsSince(network.value?.requests ?? [], stepStart.value),
 );
 
-/** The request and step that the user has selected. Reset when a request from another source arrives. */
+/** The request and trace step that the user chose. Reset when another stream or session sends a request. */
 export const requestChoice = signal<{ readonly id: string; readonly step?: number } | undefined>(undefined);
 
 /** The chosen request, or else the latest. */
@@ -56,6 +57,7 @@ export const shownStep = computed((): number => {
 
 const newestSource = computed(() => network.value?.requests.at(-1)?.source);
 
+/** Tells the worker to send `network` only while the view is open. Also resets `requestChoice`. */
 export function followNetwork(): void {
   effect(() => {
     tell({ kind: 'watch-network', on: networkStage.value });

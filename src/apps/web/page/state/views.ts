@@ -12,29 +12,29 @@ import { lessonView } from './lesson.ts';
 import { networkStage } from './network.ts';
 import { branches, marks, now, shown, speed, updates } from './world.ts';
 
-/** The index of the swarm whose Raft view takes the whole stage. */
+/** The index of the swarm whose Raft view fills the stage, the page's main area. */
 export const raftStage = signal<number | undefined>(undefined);
 
 /** The update that the user has opened; no `serviceId` if they closed it. Reset when an update starts. */
 export const updateChoice = signal<{ readonly serviceId: string | undefined } | undefined>(undefined);
 
-/** How long the view stays after an update has ended, unless it was paused. */
-const afterglow = 30 * second;
+/** How long a completed update or rollback stays in view. A paused one has no such limit. */
+const shownAfterEnd = 30 * second;
 
 const query = new URLSearchParams(globalThis.location?.search);
-const addressView = viewNamed(query.get('view'));
+const urlView = viewNamed(query.get('view'));
 /** The URL's view applies to the moment at which the page opens. A later update is shown as usual. */
 const hasLaterUpdate = signal(false);
 
-/** Undefined outside a lesson. */
+/** The view that the lesson step names. Undefined outside a lesson. */
 export const stepView = computed(() => {
   const view = lessonView.value;
   return view && sectionAt(view.lesson, view.state.position)?.view;
 });
 /** A string, so that it changes only with the step. */
-const step = computed(() => JSON.stringify([lessonView.value?.name, lessonView.value?.state.position]));
-const namedView = computed(() => stepView.value ?? addressView);
-const newestStart = computed(() => updates.value[0]?.from);
+const stepKey = computed(() => JSON.stringify([lessonView.value?.name, lessonView.value?.state.position]));
+const namedView = computed(() => stepView.value ?? urlView);
+const newestUpdateStart = computed(() => updates.value[0]?.from);
 
 /** Opens the view that the lesson step or the URL names, and discards the user's own selection. */
 export function openNamedView(): void {
@@ -47,8 +47,8 @@ export function openNamedView(): void {
   });
 }
 
-step.subscribe(openNamedView);
-newestStart.subscribe(() => {
+stepKey.subscribe(openNamedView);
+newestUpdateStart.subscribe(() => {
   updateChoice.value = undefined;
   if (speed.peek() > 0) hasLaterUpdate.value = true;
 });
@@ -56,18 +56,22 @@ newestStart.subscribe(() => {
 /** The failure test that the shown branch replays, for a finding or a cell of the failure grid, if any. */
 export const shownTrial = computed(() => branches.value[shown.value]?.trial);
 
+/**
+ * The update to draw: the user's choice, else the newest if the lesson step or URL names the update view,
+ * else the update of a service that was changed last.
+ */
 export const shownUpdate = computed((): UpdateViewModel | undefined => {
   const choice = updateChoice.value;
   if (choice !== undefined) return updates.value.find(({ serviceId }) => serviceId === choice.serviceId);
   const trial = shownTrial.value;
   const candidates = updates.value.filter(({ service, from }) => isUpdateInFocus(trial, service, from));
   if (namedView.value === 'update') return candidates[0];
-  const isOtherNamed = stepView.value !== undefined || (addressView !== undefined && !hasLaterUpdate.value);
+  const isOtherNamed = stepView.value !== undefined || (urlView !== undefined && !hasLaterUpdate.value);
   if (isOtherNamed && trial === undefined) return undefined;
   const changed = lastChangedServices(marks.value.timelineEvents, now.value);
   return candidates.find(({ service, transitions, to }) => {
     const state = changed.includes(service) ? transitions.at(-1)?.to : undefined;
-    return state !== undefined && (!state.endsWith('completed') || now.value - to < afterglow);
+    return state !== undefined && (!state.endsWith('completed') || now.value - to < shownAfterEnd);
   });
 });
 

@@ -1,4 +1,5 @@
 // Filters the network map down to the machines, networks and containers that a lesson step is about.
+// A "stop" is a place that a request can pass: a machine, or a container or load balancer on one network.
 
 import type {
   ContainerStop,
@@ -14,9 +15,9 @@ import { placeKey, stopsOf } from './route.ts';
 export interface Focus {
   readonly showsRequests: boolean;
   readonly showsPacket: boolean;
-  /** This list and the next two name what is drawn even if no request passes through it. */
+  /** The named networks. Like `owners` and `machines`, they are drawn even if no request passes them. */
   readonly networks: readonly string[];
-  /** Services and slots. */
+  /** The services (`web`) and slots (`web.1`) whose containers are drawn. */
   readonly owners: readonly string[];
   readonly machines: readonly string[];
 }
@@ -34,22 +35,23 @@ export function focusOf(subjects: readonly Subject[]): Focus {
   };
 }
 
-/** @param steps the steps of all requests that are drawn */
+/** @param steps the trace steps of all requests that are drawn */
 export function focusedMap(map: NetworkMap, steps: readonly TraceStep[], focus: Focus): NetworkMap {
   const passed = steps.flatMap(stopsOf);
-  const keys = new Set(passed.map(placeKey));
-  const used = new Set([
+  const passedKeys = new Set(passed.map(placeKey));
+  const usedNetworks = new Set([
     ...focus.networks,
     ...passed.flatMap((stop) => (stop.kind === 'host' ? [] : (stop.network?.name ?? []))),
   ]);
-  const isOnUsed = ({ network }: ContainerStop) => network !== undefined && used.has(network.name);
-  // Draw a named container only on the networks in `used`, or on all its networks if it is on none of them.
+  const isOnUsedNetwork = ({ network }: ContainerStop) =>
+    network !== undefined && usedNetworks.has(network.name);
+  // Draw a named container only on `usedNetworks`, or on all its networks if it is on none of them.
   const isAtBestPlace = (stop: ContainerStop) =>
-    isOnUsed(stop) || !map.containers.some((other) => other.id === stop.id && isOnUsed(other));
+    isOnUsedNetwork(stop) || !map.containers.some((other) => other.id === stop.id && isOnUsedNetwork(other));
   const isNamed = (stop: ContainerStop) => focus.owners.some((owner) => isTaskOf(owner, stop));
   const chosen = map.containers.filter(
     (stop) =>
-      keys.has(placeKey(stop)) ||
+      passedKeys.has(placeKey(stop)) ||
       focus.networks.includes(stop.network?.name ?? '') ||
       (isNamed(stop) && isAtBestPlace(stop)),
   );
@@ -63,13 +65,15 @@ export function focusedMap(map: NetworkMap, steps: readonly TraceStep[], focus: 
   return {
     machines: map.machines.filter(({ host }) => showsAllMachines || hosts.has(host)),
     overlays: map.overlays
-      .filter(({ id, name }) => used.has(name) || containers.some(({ network }) => network?.id === id))
+      .filter(
+        ({ id, name }) => usedNetworks.has(name) || containers.some(({ network }) => network?.id === id),
+      )
       .map((overlay) => ({
         ...overlay,
         services: overlay.services.filter((service) => steps.some((step) => isAbout(step, overlay, service))),
       })),
     containers,
-    balancers: map.balancers.filter((stop) => keys.has(placeKey(stop))),
+    balancers: map.balancers.filter((stop) => passedKeys.has(placeKey(stop))),
   };
 }
 

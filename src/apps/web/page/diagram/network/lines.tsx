@@ -1,5 +1,6 @@
-// The path of a request, drawn over the map between the positions of its elements. Inside a machine it runs along the
-// left edge, and between machines along the wire above them.
+// Draws the path of a request over the network map, as one line for each step of its trace. Inside a machine
+// a line runs along the left edge. Between machines it runs along the "wire" above them, which stands for the
+// machines' network.
 
 import type { JSX } from 'preact';
 import type { TraceStep } from '../../../../../lab/observe/view-model/network/network-view.ts';
@@ -12,7 +13,7 @@ export type Places = ReadonlyMap<string, Place>;
 export interface Line {
   readonly step: TraceStep;
   readonly corners: readonly Place[];
-  /** The segment that runs along the wire, which is the network between the machines. */
+  /** The segment that runs along the wire, if any. */
   readonly onWire: readonly [Place, Place] | undefined;
 }
 
@@ -22,6 +23,7 @@ const inset = 7;
 const strayLength = 90;
 /** Pixels from the top of an element to where a line meets it, but at most half the element's height. */
 const anchor = 12;
+/** Pixels between the parallel lines of different requests. */
 const trackGap = 5;
 
 export function measure(map: HTMLElement): Places {
@@ -43,13 +45,13 @@ export function measure(map: HTMLElement): Places {
 function cornersOf({ places: keys, crossing, isCutShort, isStray }: Route, host: string, places: Places) {
   const corners: Place[] = [];
   let onWire: readonly [Place, Place] | undefined;
-  let here = host;
+  let currentHost = host;
   for (const key of keys) {
     const [place, last, wire] = [places.get(key), corners.at(-1), places.get(wireKey)];
-    const edge = places.get(hostKey(here));
+    const edge = places.get(hostKey(currentHost));
     if (place === undefined || wire === undefined || edge === undefined) return undefined;
     if (crossing !== undefined && key === hostKey(crossing[1])) {
-      here = crossing[1];
+      currentHost = crossing[1];
       const x = isCutShort ? (edge.x + place.x) / 2 : place.x;
       onWire = [
         { x: edge.x, y: wire.y },
@@ -120,7 +122,7 @@ export function Lines({ all, present, ahead }: LinesProps): JSX.Element {
       <path class="present edge" d={highlight} />
       <path class="present" d={highlight} />
       {arrivals.map(({ corners }, i) => (
-        <Head key={i} corners={corners} />
+        <Arrowhead key={i} corners={corners} />
       ))}
       {all.map(({ step, corners }, i) => {
         const at = corners.at(-1);
@@ -138,7 +140,7 @@ export function Lines({ all, present, ahead }: LinesProps): JSX.Element {
   );
 }
 
-function Head({ corners }: { readonly corners: readonly Place[] }): JSX.Element | null {
+function Arrowhead({ corners }: { readonly corners: readonly Place[] }): JSX.Element | null {
   const [before, end] = [corners.at(-2), corners.at(-1)];
   if (before === undefined || end === undefined) return null;
   const angle = (Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI;

@@ -26,6 +26,7 @@ import { hostKey, placeKey, stopsOf, wireKey } from './route.ts';
 const minColumn = 108;
 /** Pixels of the column with the names of the networks. A narrow map has them below the machines. */
 const gutter = 128;
+/** A `Room` limits how many machines, overlay networks and containers per cell the map draws. */
 const unlimited: Room = { machines: Infinity, overlays: Infinity, containers: Infinity };
 /** Limits for a lesson step's map. They ignore the width, because the stage zooms the map to fit. */
 const focusedRoom: Room = { machines: 5, overlays: 4, containers: 4 };
@@ -51,7 +52,8 @@ export function OverlayMap({ map, paths, counts = [], current, focus, motionKey 
   const [[width, height], setSize] = useState([0, 0]);
   const [places, setPlaces] = useState<Places>(new Map());
   const [showsAll, setShowsAll] = useState(false);
-  const [main = [], steps] = [paths[0], paths.flat()];
+  const mainPath = paths[0] ?? [];
+  const steps = paths.flat();
   const room = {
     machines: Math.max(2, Math.floor((phone.value ? width : width - gutter) / minColumn)),
     overlays: phone.value && steps.length > 0 ? 1 : 3,
@@ -59,18 +61,19 @@ export function OverlayMap({ map, paths, counts = [], current, focus, motionKey 
   };
   const fitted = layOut(map, steps, current ?? 0, focus === undefined ? room : focusedRoom);
   const { outside, machines: shown, rows, gone } = showsAll ? layOut(map, steps, 0, unlimited) : fitted;
-  const present = current === undefined ? main : main.slice(current, current + 1);
-  const stops =
+  const highlighted = current === undefined ? mainPath : mainPath.slice(current, current + 1);
+  const activeStops =
     current === undefined
-      ? main.map(({ to }) => to).filter(({ kind }) => kind === 'container')
-      : present.flatMap(stopsOf);
+      ? mainPath.map(({ to }) => to).filter(({ kind }) => kind === 'container')
+      : highlighted.flatMap(stopsOf);
   const notes = notesOf(paths, counts, focus, labels.value);
-  const scene: Scene = { steps, present, active: new Set(stops.map(placeKey)), gone, notes, focus };
-  const packetStep = focus?.showsPacket === false ? undefined : present.find(hasPacket);
+  const active = new Set(activeStops.map(placeKey));
+  const scene: Scene = { steps, present: highlighted, active, gone, notes, focus };
+  const packetStep = focus?.showsPacket === false ? undefined : highlighted.find(hasPacket);
   const lines = paths.map((path, track) => linesOf(path, places, track));
-  const presentLines = lines[0]?.filter(({ step }) => present.includes(step)) ?? [];
-  const tunnel = present.find((step) => step.kind === 'tunnel');
-  const tunnelled = map.overlays.find(({ name }) => name === tunnel?.packet.network);
+  const highlightedLines = lines[0]?.filter(({ step }) => highlighted.includes(step)) ?? [];
+  const tunnel = highlighted.find((step) => step.kind === 'tunnel');
+  const tunnelNetwork = map.overlays.find(({ name }) => name === tunnel?.packet.network);
 
   useLayoutEffect(() => {
     const element = box.current;
@@ -86,15 +89,15 @@ export function OverlayMap({ map, paths, counts = [], current, focus, motionKey 
     const measured = measure(grid.current);
     if (JSON.stringify([...measured]) !== JSON.stringify([...places])) setPlaces(measured);
   });
-  const target = current === undefined ? undefined : stops.map(placeKey).at(-1);
-  const at = places.get(target ?? '');
+  const scrollTarget = current === undefined ? undefined : activeStops.map(placeKey).at(-1);
+  const at = places.get(scrollTarget ?? '');
   useLayoutEffect(() => {
     const element = box.current;
     if (element === null || at === undefined) return;
     // Scroll to the top if the step has a packet, because the packet is drawn above the machines.
     const top = packetStep === undefined ? at.y + 24 - element.clientHeight : 0;
     element.scrollTo(at.x + minColumn - element.clientWidth, top);
-  }, [target, at?.x, at?.y, width, height]);
+  }, [scrollTarget, at?.x, at?.y, width, height]);
 
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, so the keyboard must reach it
@@ -102,7 +105,7 @@ export function OverlayMap({ map, paths, counts = [], current, focus, motionKey 
       <div
         ref={grid}
         class="net-grid"
-        style={{ '--columns': shown.length, '--rows': rows.length, '--hue': hueOf(tunnelled) }}
+        style={{ '--columns': shown.length, '--rows': rows.length, '--hue': hueOf(tunnelNetwork) }}
       >
         <div class="net-outside">
           {outside.map((stop) => (
@@ -138,11 +141,11 @@ export function OverlayMap({ map, paths, counts = [], current, focus, motionKey 
         ))}
         <Lines
           all={lines.flat()}
-          present={presentLines}
-          ahead={current === undefined ? [] : main.slice(current + 1)}
+          present={highlightedLines}
+          ahead={current === undefined ? [] : mainPath.slice(current + 1)}
         />
         {!prefersReducedMotion.value && (
-          <MovingPacket key={motionKey} lines={presentLines} labelled={packetStep} />
+          <MovingPacket key={motionKey} lines={highlightedLines} labelled={packetStep} />
         )}
       </div>
     </section>

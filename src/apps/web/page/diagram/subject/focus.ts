@@ -22,7 +22,7 @@ function namesOf(subjects: readonly Subject[], ...kinds: SubjectKind[]): string[
 }
 
 /** The names of the services that the subjects refer to, directly or by a slot such as `web.1`. */
-function ownersIn(subjects: readonly Subject[]): string[] {
+function serviceNamesIn(subjects: readonly Subject[]): string[] {
   const names = namesOf(subjects, 'service', 'image', 'update', 'task', 'logs');
   return names.map((name) => name.replace(/\.\d+$/, ''));
 }
@@ -31,7 +31,7 @@ export function servicesAbout(
   subjects: readonly Subject[],
   all: readonly ServiceViewModel[],
 ): readonly ServiceViewModel[] {
-  const [owners, stacks] = [ownersIn(subjects), namesOf(subjects, 'stack')];
+  const [owners, stacks] = [serviceNamesIn(subjects), namesOf(subjects, 'stack')];
   return all.filter(({ name, stack = '' }) => owners.includes(name) || stacks.includes(stack));
 }
 
@@ -45,21 +45,24 @@ export function withTasksOf(
   return all.map((machine) => ({ ...machine, tasks: machine.tasks.filter(isOwn) }));
 }
 
-/** @param services the services that the subjects are about */
+/**
+ * The machines to draw, each with only the tasks and resources that the subjects refer to.
+ * @param services the services that the subjects are about
+ */
 export function machinesAbout(
   subjects: readonly Subject[],
   services: readonly ServiceViewModel[],
   all: readonly MachineViewModel[],
 ): readonly MachineViewModel[] {
   const reduced = all.map((machine) => reducedMachine(machine, subjects, services));
-  const main = subjects[0]?.kind;
-  if (all.length <= fewMachines && main !== 'volume' && main !== 'quorum') return reduced;
-  const hasQuorum = subjects.some(({ kind }) => kind === 'quorum');
+  const mainKind = subjects[0]?.kind;
+  if (all.length <= fewMachines && mainKind !== 'volume' && mainKind !== 'quorum') return reduced;
+  const isAboutQuorum = subjects.some(({ kind }) => kind === 'quorum');
   const concerned = reduced.filter(
     ({ name, role, truth, tasks, volumes }) =>
       namesOf(subjects, 'node').includes(name) ||
       // A manager that has left still counts for the quorum.
-      (hasQuorum && role !== 'worker') ||
+      (isAboutQuorum && role !== 'worker') ||
       truth !== 'on' ||
       tasks.length > 0 ||
       volumes !== undefined,
@@ -73,9 +76,11 @@ export function machinesAbout(
  */
 export function mostConcerned(machines: readonly MachineViewModel[]): readonly MachineViewModel[] {
   const newest = ({ tasks }: MachineViewModel): number => Math.max(0, ...tasks.map(({ since }) => since));
-  const isHit = ({ truth, availability, volumes }: MachineViewModel): number =>
+  const priority = ({ truth, availability, volumes }: MachineViewModel): number =>
     Number(truth !== 'on' || availability !== 'active' || volumes !== undefined);
-  const kept = machines.toSorted((a, b) => isHit(b) - isHit(a) || newest(b) - newest(a)).slice(0, maxCards);
+  const kept = machines
+    .toSorted((a, b) => priority(b) - priority(a) || newest(b) - newest(a))
+    .slice(0, maxCards);
   return machines.filter((machine) => kept.includes(machine));
 }
 
@@ -86,7 +91,7 @@ function reducedMachine(
 ): MachineViewModel {
   const { ports: _ports, networks: _networks, images, volumes = [], containers, ...rest } = machine;
   // The tasks of a service that is removed may still run.
-  const owners = [...ownersIn(subjects), ...services.map(({ name }) => name)];
+  const owners = [...serviceNamesIn(subjects), ...services.map(({ name }) => name)];
   const isNamed = namesOf(subjects, 'node').includes(machine.name);
   const hasAllTasks = owners.length === 0 && subjects[0]?.kind === 'node';
   const ownVolumes = volumes.filter(({ name }) => namesOf(subjects, 'volume').includes(name));
