@@ -1,4 +1,6 @@
-// The machines that the options let faults hit, alone and together.
+// Decides which machines the user's fault options let faults hit, alone and together. The limits apply to a
+// round: a group of faults that are in effect at the same time. With the option `by`, a label such as `zone`,
+// each fault hits all machines that share one value of that label.
 
 import { groupsBy, type Layout, type Machine, requireLabel, selectMachines } from '../../lab/setup/layout.ts';
 import { registryHost } from '../../simulation/cluster/shape.ts';
@@ -61,9 +63,9 @@ export function firstTargets(
   const free = allowedMachines(layout, options).filter(({ isAlive }) => isAlive);
   if (options.by !== undefined)
     return { singles: [], groups: [...groupsBy(free, options.by).values()].map(names) };
-  const spare = spareManagers(layout, options, new Set());
+  const mayLose = managerBudget(layout, options, new Set());
   return {
-    singles: names(free.filter((machine) => spare > 0 || !isManager(machine))),
+    singles: names(free.filter((machine) => mayLose > 0 || !isManager(machine))),
     groups: losableDomains(layout, free, options)
       .filter(({ length }) => length > 1)
       .map(names),
@@ -85,7 +87,7 @@ export function mayFailTogether(layout: Layout, options: FaultOptions, names: re
   if (options.by !== undefined) return groupsBy(machines, options.by).size <= most;
   if (takesAllWorkers(layout, options, names)) return false;
   return (
-    machines.length <= most && machines.filter(isManager).length <= spareManagers(layout, options, new Set())
+    machines.length <= most && machines.filter(isManager).length <= managerBudget(layout, options, new Set())
   );
 }
 
@@ -96,14 +98,14 @@ function losableDomains(
   options: FaultOptions,
 ): readonly (readonly Machine[])[] {
   const most = concurrentOf(options) ?? minorityOf(layout.machines.length);
-  const spare = spareManagers(layout, options, new Set());
+  const mayLose = managerBudget(layout, options, new Set());
   return layout.domains
     .flatMap((key) => [...groupsBy(free, key).values()])
-    .filter((group) => group.length <= most && group.filter(isManager).length <= spare);
+    .filter((group) => group.length <= most && group.filter(isManager).length <= mayLose);
 }
 
 /** How many more managers a round may hit. By default the swarm keeps its quorum. */
-function spareManagers({ machines }: Layout, options: FaultOptions, hit: ReadonlySet<string>): number {
+function managerBudget({ machines }: Layout, options: FaultOptions, hit: ReadonlySet<string>): number {
   if (concurrentOf(options) !== undefined) return Number.POSITIVE_INFINITY;
   const managers = machines.filter(isManager);
   const lost = managers.filter(({ name, isAlive }) => !isAlive || hit.has(name)).length;
@@ -120,7 +122,7 @@ function takesAllWorkers({ machines }: Layout, options: FaultOptions, hit: reado
   return workers.length > 1 && workers.every(({ name }) => hit.includes(name));
 }
 
-/** A round hits a machine at most once. */
+/** Chooses the machines for each random fault of one round. A round hits a machine at most once. */
 export class RoundTargets {
   readonly #options: FaultOptions;
   readonly #hit = new Set<string>();
@@ -176,15 +178,17 @@ export class RoundTargets {
       (aim === 'leader' && name === layout.leader) ||
       (aim === 'service' && serviceHosts.has(name));
     const chosen: Machine[] = [];
-    let spare = spareManagers(layout, this.#options, this.#hit);
+    let mayLose = managerBudget(layout, this.#options, this.#hit);
     while (chosen.length < size) {
-      const left = free.filter((machine) => !chosen.includes(machine) && (spare > 0 || !isManager(machine)));
+      const left = free.filter(
+        (machine) => !chosen.includes(machine) && (mayLose > 0 || !isManager(machine)),
+      );
       const machine = nth(left.filter(fits), index) ?? nth(left, index);
       if (machine === undefined) break;
       const hit = [...this.#hit, ...chosen.map(({ name }) => name), machine.name];
       if (takesAllWorkers(layout, this.#options, hit)) break;
       chosen.push(machine);
-      if (isManager(machine)) spare -= 1;
+      if (isManager(machine)) mayLose -= 1;
     }
     return chosen;
   }

@@ -18,12 +18,12 @@ export interface Candidate<C extends Case = Case> {
 }
 
 /**
- * The looks run in this order. A case gets up to `seeds` seeds if its recovery took more than `share` of the
- * limit, with any seed so far. `budget` is the share of all near-miss runs that may be spent by then.
+ * The looks run in this order. A case gets up to `seeds` seeds if its recovery took more than `limitShare` of
+ * the limit, with any seed so far. `budgetShare` is the share of all near-miss runs that may be used by then.
  */
 const looks = [
-  { share: 0.6, seeds: 30, budget: 0.6 },
-  { share: 0.9, seeds: Number.POSITIVE_INFINITY, budget: 1 },
+  { limitShare: 0.6, seeds: 30, budgetShare: 0.6 },
+  { limitShare: 0.9, seeds: Number.POSITIVE_INFINITY, budgetShare: 1 },
 ] as const;
 
 /** The most runs that one search spends on near misses. */
@@ -53,16 +53,16 @@ export function closerLooks<C extends Case>(
           ),
         };
       })
-      .filter(({ share }) => share > look.share)
+      .filter(({ share }) => share > look.limitShare)
       .sort(byDescending(({ share }) => share));
     const chosen = new Map<string, C>();
     for (const { candidate } of near) {
-      const room = Math.ceil(look.budget * budget) - spent - chosen.size;
-      if (room <= 0) break;
+      const runsLeft = Math.ceil(look.budgetShare * budget) - spent - chosen.size;
+      if (runsLeft <= 0) break;
       const cases = seeds.slice(0, look.seeds).map(candidate.withSeed);
       further.set(candidate.name, cases);
       const fresh = cases.filter(({ name }) => !byName.has(name) && !chosen.has(name));
-      for (const each of fresh.slice(0, room)) chosen.set(each.name, each);
+      for (const each of fresh.slice(0, runsLeft)) chosen.set(each.name, each);
     }
     spent += chosen.size;
     return [...chosen.values()];

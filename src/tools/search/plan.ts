@@ -32,7 +32,7 @@ import { playStep, settle } from './steps.ts';
 export interface PlannedCase extends Case {
   /** The steps to use with another seed, which places the tasks elsewhere. Default: `steps`. */
   readonly elsewhere?: readonly Step[];
-  /** Equal for equivalent cases, even in another swarm with the same workload. Absent if never skipped. */
+  /** Equal for equivalent cases, even in another swarm with this workload. Without it, a case always runs. */
   readonly key?: string;
 }
 
@@ -58,11 +58,11 @@ export async function planCases(
   [seed = '1', ...others]: readonly string[],
   options: FaultOptions,
 ): Promise<CasePlan> {
-  const survey = await surveyOf(subject, seed, options);
+  const observed = await observeRun(subject, seed, options);
   // Make the failing run the only case. The seed's random run may pass, and the campaign would otherwise pass
   // without any search.
-  if (survey === undefined) return { ...emptyPlan, stages: [[caseOfSteps(seed, ['none'])]] };
-  const { arrangement, timeline, properties } = survey;
+  if (observed === undefined) return { ...emptyPlan, stages: [[caseOfSteps(seed, ['none'])]] };
+  const { arrangement, timeline, properties } = observed;
   // A recorded workload fits only its own seed, so it gets no further seeds.
   const furtherSeeds = subject.workload.seed === undefined ? others.slice(0, maxNearMissRuns) : [];
   const losses = lossCases(arrangement, seed, furtherSeeds.slice(0, placementSeeds));
@@ -91,14 +91,18 @@ export async function planCases(
   };
 }
 
-interface Survey extends Pick<CasePlan, 'properties'> {
+interface FaultFreeRun extends Pick<CasePlan, 'properties'> {
   readonly arrangement: Arrangement;
   readonly timeline: Timeline;
 }
 
 /** Runs the workload without faults to observe the swarm. Undefined if it fails before the swarm is quiet. */
-async function surveyOf(subject: Subject, seed: string, options: FaultOptions): Promise<Survey | undefined> {
-  let survey: Survey | undefined;
+async function observeRun(
+  subject: Subject,
+  seed: string,
+  options: FaultOptions,
+): Promise<FaultFreeRun | undefined> {
+  let observed: FaultFreeRun | undefined;
   const faults: FaultSource = function* (injector, session) {
     const timelineOf = recordTimeline(session);
     yield* sleepUntil(Number.POSITIVE_INFINITY, () => injector.isWorkloadOver);
@@ -109,15 +113,15 @@ async function surveyOf(subject: Subject, seed: string, options: FaultOptions): 
     const properties = session.properties.results.flatMap(({ operator, text }) =>
       operator === 'sometimes' ? [] : text,
     );
-    survey = { arrangement, timeline: timelineOf(length), properties };
+    observed = { arrangement, timeline: timelineOf(length), properties };
     const [, other] = arrangement.leaders;
     if (other !== undefined) yield* playStep(session, `lead ${other}`);
   };
   const { broken } = await checkSubject(subject, { seed, faults });
-  if (survey === undefined || broken === undefined) return survey;
+  if (observed === undefined || broken === undefined) return observed;
   // The change of leader alone has broken a property. That is no fault, so all cases keep the first leader.
-  const { leaders } = survey.arrangement;
-  return { ...survey, arrangement: { ...survey.arrangement, leaders: leaders.slice(0, 1) } };
+  const { leaders } = observed.arrangement;
+  return { ...observed, arrangement: { ...observed.arrangement, leaders: leaders.slice(0, 1) } };
 }
 
 /** The crashes of levels 1 and 2, with one stage for each number of lost machines. */
@@ -137,10 +141,11 @@ function lossCases(
   // Also crash the most harmful set in other placements of the tasks: the placements of other seeds, and
   // those left behind by the crash of one machine.
   const worst: Step = { worst: 'crash', size: maxPicksOf(layout.machines.length, options) };
-  const movesTasks = (loss: Loss): boolean =>
-    needs.some((need) => tasksOn(need, loss.machines) > 0) &&
-    (!hitsLeader(loss) || !singles.some((other) => other.machines === loss.machines && other !== loss));
-  const afterLoss = (options.rounds === 1 ? [] : singles.filter(movesTasks)).map((loss) => crash(loss));
+  const movesTasks = (loss: Loss): boolean => needs.some((need) => tasksOn(need, loss.machines) > 0);
+  const isRepeatAsLeader = (loss: Loss): boolean =>
+    hitsLeader(loss) && singles.some((other) => other.machines === loss.machines && other !== loss);
+  const firstLosses = singles.filter((loss) => movesTasks(loss) && !isRepeatAsLeader(loss));
+  const afterLoss = (options.rounds === 1 ? [] : firstLosses).map((loss) => crash(loss));
   const placements = [
     ...[...(isCut ? [seed] : []), ...otherSeeds].map((each) => ({
       ...caseOfSteps(each, [worst]),
@@ -156,7 +161,7 @@ function lossCases(
   const named = namedLosses(arrangement).map((loss) => required(crash(loss)));
   const isNamed = ({ name }: Case): boolean => named.some((other) => other.name === name);
   const unit = options.by ?? 'machine';
-  const gap = {
+  const cutShortCaveat = {
     id: 'search-cut-short',
     subject: 'the search',
     message: `most sets of more than ${count(bySize.length, unit)}: there are too many, so only the most harmful were lost`,
@@ -174,7 +179,7 @@ function lossCases(
       ...(options.duration !== undefined && { duration: arrangement.duration }),
       ...(isNarrowed && { isNarrowed }),
       ...(leaders.length > 1 && singles.some(hitsLeader) && { variesLeader: true }),
-      gaps: isCut ? [gap] : [],
+      gaps: isCut ? [cutShortCaveat] : [],
     },
   };
 }

@@ -22,13 +22,13 @@ import { playStep, settle } from './steps.ts';
 
 export class CaseRunner {
   readonly #subject: Subject;
-  readonly #options: FaultOptions | undefined;
+  readonly #faultOptions: FaultOptions | undefined;
   readonly #forks = new Forks();
 
   /** @param options absent if the user names every set of machines, as in a tolerance search */
   constructor(subject: Subject, options?: FaultOptions) {
     this.#subject = subject;
-    this.#options = options;
+    this.#faultOptions = options;
   }
 
   /** Caches the fork of a quiet run without faults as the starting point for the cases of a seed. */
@@ -36,13 +36,13 @@ export class CaseRunner {
     this.#forks.set(forkKey(seed, []), fork);
   }
 
-  async run(chosen: Case, given: CheckOptions = {}): Promise<CheckedRun> {
+  async run(chosen: Case, callerOptions: CheckOptions = {}): Promise<CheckedRun> {
     const { seed, schedule, usualLength, steps = [], ignored = [] } = chosen;
     const onSession = (session: Session): void => {
       if (ignored.length > 0) session.properties.isMonitored = (text) => !ignored.includes(text);
-      given.onSession?.(session);
+      callerOptions.onSession?.(session);
     };
-    const options = { ...given, onSession };
+    const options = { ...callerOptions, onSession };
     if (schedule === undefined) return await this.#runSteps(seed, steps, ignored, options);
     // A fault may miss: at some moments the workload itself has the machine off, which is as good as a loss.
     const faults = fromSchedule(parseSchedule('the faults of a run', schedule), { mayMiss: true });
@@ -59,15 +59,15 @@ export class CaseRunner {
     const forks = this.#forks;
     // A fork made while properties were ignored lacks their monitors, so it serves only the cases that ignore
     // the same properties. A fork with all monitors serves every case.
-    const keyOf = (done: number, lacking = ignored): string => forkKey(seed, steps.slice(0, done), lacking);
-    const cached = steps.map((_, done) => forks.get(keyOf(done)) ?? forks.get(keyOf(done, [])));
-    const done = cached.findLastIndex((fork) => fork !== undefined);
-    const workload = cached[done];
+    const keyOf = (step: number, lacking = ignored): string => forkKey(seed, steps.slice(0, step), lacking);
+    const cached = steps.map((_, i) => forks.get(keyOf(i)) ?? forks.get(keyOf(i, [])));
+    const resumeAt = cached.findLastIndex((fork) => fork !== undefined);
+    const workload = cached[resumeAt];
     const play = (session: Session, step: Step): Fiber<void> => this.#play(session, step);
     const faults: FaultSource = function* (_, session) {
       for (const [i, step] of steps.entries()) {
-        if (i < done) continue;
-        if (i > done) {
+        if (i < resumeAt) continue;
+        if (i > resumeAt) {
           yield* settle(session);
           const fork = forkOf(session);
           if (fork !== undefined) forks.set(keyOf(i), fork);
@@ -81,7 +81,7 @@ export class CaseRunner {
   }
 
   *#play(session: Session, step: Step): Fiber<void> {
-    const options = this.#options;
+    const options = this.#faultOptions;
     if (options !== undefined) {
       // Called for its side effect: it records the obligations to lose several machines together, which exist
       // only if the options let those machines fail together.

@@ -1,4 +1,5 @@
-// Formats for reports what the runs of a sweep have shown about each property, and which faults they had.
+// Formats for reports what the runs of a sweep (a series of runs with one verdict) have shown about each
+// property, and which faults they had. A run "exposes" a property if a fault hits a machine that it needs.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
@@ -56,12 +57,12 @@ function outageTexts(
   noun: string,
   namedBy: string,
 ): readonly string[] {
-  const isFinal = operator === 'eventually';
+  const isEventual = operator === 'eventually';
   if (recovery === undefined)
-    return verdict === 'held' ? [isFinal ? 'true as soon as the faults were over' : 'no outage'] : [];
+    return verdict === 'held' ? [isEventual ? 'true as soon as the faults were over' : 'no outage'] : [];
   const { median, p90, longest, seed } = recovery;
   const spread = outages > 1 ? `median ${rounded(median)}, 90% within ${rounded(p90)}, ` : '';
-  const what = isFinal
+  const what = isEventual
     ? `${count(outages, noun)} took time after the last repair`
     : `${count(outages, 'outage')} ended`;
   return [`${what} (${spread}longest ${rounded(longest)} in ${namedBy} ${seed})`];

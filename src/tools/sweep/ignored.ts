@@ -90,7 +90,7 @@ function hostsInConfigs({ task }: ServiceSpec, swarm: Swarm): readonly string[] 
   );
 }
 
-/** The markers of `keeps its data` are only written to volumes of the `local` driver. */
+/** Finds data that `keeps its data` misses: it writes its test markers only to `local` driver volumes. */
 function unmarkedData(spec: ServiceSpec, { swarm }: Session): readonly PropertyCaveat[] {
   const { name, task } = spec;
   const described = describedData(servicePrograms(swarm.world).get(name));
@@ -124,7 +124,7 @@ function dataOfOtherReplicas(
   return [{ id: 'ignored-data', subject: name, text, remedy: 'allow one replica per node' }];
 }
 
-/** A task that starts without its data counts as running. */
+/** Finds data that a new task could lack unnoticed, because it counts as running even without its data. */
 function unwatchedData(spec: ServiceSpec, { swarm, properties }: Session): readonly PropertyCaveat[] {
   const { name, mode } = spec;
   if (

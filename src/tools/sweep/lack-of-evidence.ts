@@ -1,4 +1,5 @@
-// Finds reasons why a property that held in every run may still not have been tested.
+// Finds reasons why a property that held in every run may still not have been tested. The main one is lack of
+// exposure: no fault hit a machine that the property depends on.
 
 import { count } from '../../lab/base/wording.ts';
 import type { PropertyEvidence } from './evidence.ts';
@@ -6,6 +7,7 @@ import type { Gap } from './gaps.ts';
 import { isMachineLoss, obligationText } from './obligations.ts';
 import type { PropertyOutcome, RunOutcome } from './outcome.ts';
 
+/** One such reason. `id` is the ID of the caveat that reports it. */
 export interface Lack extends Pick<Gap, 'id'> {
   readonly reason: string;
   /** The sweep may pass despite this lack of evidence. */

@@ -1,5 +1,6 @@
-// Merges the obligations of all runs of a sweep, and makes a caveat for each that no run has met. An
-// obligation is something that must be tried before a property counts as held, such as the loss of a machine.
+// An obligation is something that must be tried before a property counts as held, such as the loss of a
+// machine. This file merges the obligations of all runs of a sweep (a series of runs with one verdict). For
+// those that no run has met, it makes a `Gap`: a caveat in the report that says what was never tried.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { compareStrings, listOf } from '../../lab/base/wording.ts';
@@ -30,12 +31,13 @@ export function mergedObligations(all: readonly Obligation[]): readonly Obligati
   });
 }
 
-type Open = Obligation & { readonly property: string };
+/** An obligation that still needs a fault, with the text of its property. */
+type Unmet = Obligation & { readonly property: string };
 
 interface GapRule {
   /** The obligations with the same value share a caveat. */
   readonly groupBy: (obligation: Obligation) => unknown;
-  readonly gapOf: (alike: readonly Open[]) => Gap;
+  readonly gapOf: (alike: readonly Unmet[]) => Gap;
 }
 
 const gapRules: Readonly<Record<ObligationKind, GapRule>> = {
@@ -49,7 +51,10 @@ const gapRules: Readonly<Record<ObligationKind, GapRule>> = {
   zone: { groupBy: () => 'all', gapOf: zoneGap },
 };
 
-/** The unmet obligations of the properties that held. A property that no fault exposed has its own caveat. */
+/**
+ * The caveats for the unmet obligations of the properties that held. If no fault hit a machine that a
+ * property depends on (`exposed` is 0), the property is left out, because it has its own caveat.
+ */
 export function openObligations(properties: readonly PropertyEvidence[]): readonly Gap[] {
   const open = properties
     .filter(({ verdict, exposed }) => verdict === 'held' && exposed !== 0)
@@ -64,21 +69,21 @@ export function openObligations(properties: readonly PropertyEvidence[]): readon
   );
 }
 
+/** The obligations of one property that the report lists as never tried. */
 export function leftOpen({
   obligations = [],
   condition,
 }: Pick<PropertyEvidence, 'obligations' | 'condition'>): readonly Obligation[] {
-  const lost = obligations.filter((each) => isMachineLoss(each) && each.isMet);
+  const metLosses = obligations.filter((each) => isMachineLoss(each) && !needsFault(each));
   return obligations.filter(needsFault).filter(({ kind, service, zone, wasVacant }) => {
     // Report no missing isolation for a condition in TypeScript. It is tried as if it had an upper bound on
     // containers, but few such conditions have one.
     if (kind === 'isolation') return condition !== undefined;
     // No fault can choose where the scheduler puts a task. So if the machines had no task when they were
-    // lost, it is enough that the service was lost where it did run.
-    return (
-      !wasVacant ||
-      !lost.some((each) => !needsFault(each) && (zone !== undefined || each.service === service))
-    );
+    // lost (`wasVacant`), it is enough that the service was lost where it did run. For a zone, any loss does.
+    const isMetElsewhere =
+      wasVacant && metLosses.some((each) => zone !== undefined || each.service === service);
+    return !isMetElsewhere;
   });
 }
 
@@ -86,11 +91,11 @@ export function isMachineLoss(obligation: Obligation): boolean {
   return kindOfObligation(obligation) === 'loss';
 }
 
-function propertiesOf(alike: readonly Open[]): readonly string[] {
+function propertiesOf(alike: readonly Unmet[]): readonly string[] {
   return [...new Set(alike.map(({ property }) => property))];
 }
 
-function lossGap(alike: readonly Open[]): Gap {
+function lossGap(alike: readonly Unmet[]): Gap {
   const texts = propertiesOf(alike).map((property) => JSON.stringify(property));
   const exception = alike.some(({ isMetInUpdate }) => isMetInUpdate) ? ', except during an update' : '';
   return {
@@ -100,7 +105,7 @@ function lossGap(alike: readonly Open[]): Gap {
   };
 }
 
-function togetherGap(alike: readonly Open[]): Gap {
+function togetherGap(alike: readonly Unmet[]): Gap {
   const machines = alike[0]?.machines ?? [];
   const services = servicesOf(alike).toSorted(compareStrings);
   const needed = services.length > 0 ? listOf(services, 3) : 'the quorum';
@@ -112,7 +117,7 @@ function togetherGap(alike: readonly Open[]): Gap {
   };
 }
 
-function isolationGap(alike: readonly Open[]): Gap {
+function isolationGap(alike: readonly Unmet[]): Gap {
   const subject = servicesOf(alike).join(',');
   return {
     id: 'never-isolated',
@@ -121,7 +126,7 @@ function isolationGap(alike: readonly Open[]): Gap {
   };
 }
 
-function updateGap(alike: readonly Open[]): Gap {
+function updateGap(alike: readonly Unmet[]): Gap {
   const subject = servicesOf(alike).join(',');
   return {
     id: 'never-updated',
@@ -131,7 +136,7 @@ function updateGap(alike: readonly Open[]): Gap {
   };
 }
 
-function moveGap(alike: readonly Open[]): Gap {
+function moveGap(alike: readonly Unmet[]): Gap {
   const subject = machinesText(alike);
   return {
     id: 'never-moved',
@@ -141,7 +146,7 @@ function moveGap(alike: readonly Open[]): Gap {
   };
 }
 
-function attemptsGap(alike: readonly Open[]): Gap {
+function attemptsGap(alike: readonly Unmet[]): Gap {
   const services = servicesOf(alike).toSorted(compareStrings);
   return {
     id: 'restart-attempts',
@@ -150,7 +155,7 @@ function attemptsGap(alike: readonly Open[]): Gap {
   };
 }
 
-function restartGap(alike: readonly Open[]): Gap {
+function restartGap(alike: readonly Unmet[]): Gap {
   const restarts = Math.max(...alike.map(({ needed = restartsNeeded }) => needed));
   return {
     id: 'engine-never-restarted',
@@ -159,7 +164,7 @@ function restartGap(alike: readonly Open[]): Gap {
   };
 }
 
-function zoneGap(alike: readonly Open[]): Gap {
+function zoneGap(alike: readonly Unmet[]): Gap {
   const zones = [...new Set(alike.flatMap(({ zone }) => zone ?? []))].sort(compareStrings);
   return {
     id: 'zone-never-lost',

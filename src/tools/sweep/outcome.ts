@@ -1,4 +1,5 @@
-// What one run has shown, as plain data. Times are in microseconds of virtual time.
+// The outcome of one run, as plain data that other processes can send: a verdict for each property, and one
+// for the workload (the user's script or scenario). Times are in microseconds of virtual time.
 
 import type { Condition, Operator } from '../../lab/properties/conditions/condition.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
@@ -32,20 +33,23 @@ export type RunVerdict =
   /** The run ended before the verdict. */
   | { readonly verdict: 'not judged'; readonly cause: string };
 
+/** What a run has recorded about a property, besides the verdict. */
 export interface Observation {
   readonly property: string;
   readonly operator: Operator;
-  /** Absent for a condition in TypeScript, and in the results of releases up to 0.6.0. */
+  /** The parsed condition. Absent for one in TypeScript, and in the results of releases up to 0.6.0. */
   readonly condition?: Condition;
+  /** The property's time limit. */
   readonly within: number;
-  /** As in `PropertyResult`. */
+  /** Only for a `success` condition: for how long all requests may fail before it is false. */
   readonly errorBudget?: number;
+  /** Whether the condition was ever true. */
   readonly wasTrue: boolean;
   /** Whether a fault came while the property applied. */
   readonly sawFault: boolean;
-  /** Absent if none came, and in the results of release 0.4.0. */
+  /** Whether a fault hit a machine that it depends on. Absent without faults, and in results of 0.4.0. */
   readonly exposure?: Exposure;
-  /** Absent if no fault came, and in the results of releases up to 0.5.0. */
+  /** What must be tried before it counts as held. Absent without faults, and in results up to 0.5.0. */
   readonly obligations?: readonly Obligation[];
   /** The length of each ended outage. For `eventually`, the time to become true after the last repair. */
   readonly outages: readonly number[];
@@ -53,41 +57,47 @@ export interface Observation {
   readonly assumes?: string;
   /** An outage has lasted through a reboot whose length is assumed. */
   readonly assumesBoot?: true;
-  /** Absent if it has none of its own. */
+  /** What the verdict of this property leaves out. Absent if nothing. */
   readonly caveats?: readonly PropertyCaveat[];
 }
 
 export type PropertyOutcome = Observation & RunVerdict;
 
 export interface RunOutcome extends WithNotSimulated {
-  /** The name that the strategy has given the run. */
+  /** The name of the run, such as its seed. */
   readonly run: string;
   readonly properties: readonly PropertyOutcome[];
   /** The workload's own end: its exit code and its assertions. */
   readonly workload: RunVerdict;
-  /** The faults that hit it, as `swarmlab run --faults` takes them. Absent if its name says so, or it has its own. */
+  /**
+   * The faults that hit the run, as `swarmlab run --faults` takes them. Absent if the run's name already
+   * lists them, or if the workload brings its own faults.
+   */
   readonly schedule?: string;
   /** Set if the user has given no option for its random faults. */
   readonly hasDefaultFaults?: true;
   /** For each kind of fault that the user listed, whether the run had one. Absent for the default kinds. */
   readonly listedKinds?: Readonly<Record<string, boolean>>;
-  /** Absent if they were not recorded. */
+  /** How many faults of each kind took effect. Absent if they were not recorded. */
   readonly faults?: FaultCounts;
   /** The commands that failed without stopping the workload, by their lines. Absent if none did. */
   readonly failedCommands?: readonly string[];
-  /** The workload's own machine, if its loss has ended the workload without failing the run. */
+  /** The machine that ran the workload's commands, if its loss ended them without failing the run. */
   readonly lostOwnMachine?: string;
   /** What the checks of its workload leave out. Absent if nothing. */
   readonly workloadCaveats?: readonly PropertyCaveat[];
   /** For each service asserted on after `lab faults begin`, whether a fault had hit it. Absent if none. */
   readonly asserted?: Readonly<Record<string, boolean>>;
-  /** Set for a saved counterexample that did not fail, but no longer touches its property. */
+  /** Set for a replay of a saved failing run that passed, but whose faults now miss its property. */
   readonly isStale?: true;
-  /** As in `CheckedRun`. */
+  /** Set if the workload stalled until a lost machine returned: how long it took, and its usual time. */
   readonly waitedForRepair?: CheckedRun['waitedForRepair'];
-  /** Only in a search: set if a node raced to join an overlay since the last fault; `lost` if any lost. */
+  /**
+   * Only in a tolerance search. A node that joins an overlay network can lose a race, and then waits 30 s.
+   * Set if a node had such a race since the last fault: `lost` if any node lost.
+   */
   readonly joinRace?: 'won' | 'lost';
-  /** The run is void: it asked for a file that its job did not have. */
+  /** The run does not count, because it needed a file that was not sent to the process that ran it. */
   readonly lackedFiles?: true;
 }
 
@@ -134,13 +144,14 @@ function workloadVerdict({ workloadFailure, run }: CheckedRun): RunVerdict {
   return { verdict, at, cause, ...(ownMachine !== undefined && { ownMachine }) };
 }
 
-const exposuresByWeight: readonly Exposure[] = ['exposed', 'missed', 'out of reach'];
+/** If a property was stated several times, the first of these that any statement had counts. */
+const exposuresByPriority: readonly Exposure[] = ['exposed', 'missed', 'out of reach'];
 
 interface EndedRun extends Pick<CheckedRun, 'broken' | 'causeOf'> {
   readonly run: Pick<CheckedRun['run'], 'session'>;
 }
 
-/** One for each property, which may have been stated several times. */
+/** Returns one outcome for each property, even if the workload stated the property several times. */
 export function propertyOutcomes(checked: EndedRun): readonly PropertyOutcome[] {
   const { results } = checked.run.session.properties;
   const firsts = results.filter(({ text }, i) => results.findIndex((other) => other.text === text) === i);
@@ -152,7 +163,7 @@ function propertyOutcome(
   checked: EndedRun,
 ): PropertyOutcome {
   const results = checked.run.session.properties.results.filter((each) => each.text === text);
-  const exposure = exposuresByWeight.find((one) => results.some((each) => each.exposure === one));
+  const exposure = exposuresByPriority.find((one) => results.some((each) => each.exposure === one));
   const assumes = results.find((each) => each.assumes !== undefined)?.assumes;
   const caveats = results.flatMap((each) => [
     ...(each.caveats ?? []),
@@ -193,7 +204,7 @@ function propertyVerdict(text: string, results: readonly PropertyResult[], check
 function outagesAfter(time: number, results: readonly PropertyResult[]): readonly number[] {
   return results
     .flatMap(({ outages, disruptions = [] }) =>
-      joined(
+      mergeOverlapping(
         [...outages, ...disruptions],
         outages.find(({ to }) => to === undefined),
       ),
@@ -202,7 +213,7 @@ function outagesAfter(time: number, results: readonly PropertyResult[]): readonl
 }
 
 /** Merges overlapping outages. `open` has not ended, so it is dropped, with any outage that overlaps it. */
-function joined(outages: readonly Outage[], open: Outage | undefined): readonly Outage[] {
+function mergeOverlapping(outages: readonly Outage[], open: Outage | undefined): readonly Outage[] {
   const all: Outage[] = [];
   for (const { from, to = from } of outages.toSorted((one, other) => one.from - other.from)) {
     const last = all.at(-1);

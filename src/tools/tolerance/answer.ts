@@ -1,4 +1,6 @@
-// Builds the answer of a tolerance search for a file: the worst answer of its properties, and what was tried.
+// Builds the answer of a tolerance search for a file: how many failures its weakest property tolerates, and
+// what was tried. A "set" is a set of machines or zones that fail. A near miss is a run whose recovery came
+// close to the time limit. It gets a "closer" look: the same faults are run again with `closerSeeds`.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { compareNames } from '../../lab/base/name-order.ts';
@@ -40,36 +42,38 @@ export function answerOf(
   const withOutcome = (run: PlannedRun) => ({ ...run, outcome: byName.get(run.name) });
   // Recognize the runs for near misses by their seeds, because which of them were made depends on the shards.
   const closerSeeds = new Set(plan.closerSeeds);
-  const further = outcomes
+  const closerRuns = outcomes
     .map((outcome) => ({ ...readRunName(outcome.run), outcome }))
     .filter(({ seed }) => closerSeeds.has(seed));
-  const furtherByFaults = new Map(
-    groupsOf(further, ({ faults }) => faults).map((alike) => [alike[0].faults, alike]),
+  const closerByFaults = new Map(
+    groupsOf(closerRuns, ({ faults }) => faults).map((alike) => [alike[0].faults, alike]),
   );
-  const all = Array.from(setsIn(plan), (set) => {
+  const allSets = Array.from(setsIn(plan), (set) => {
     const runs = withSlowSide(runsOf(plan, set), byName).map(withOutcome);
     const closer = groupsOf(runs, ({ faults }) => faults)
       .flatMap(([run]) =>
-        (furtherByFaults.get(run.faults) ?? []).map((each) => ({ ...run, ...each, name: each.outcome.run })),
+        (closerByFaults.get(run.faults) ?? []).map((each) => ({ ...run, ...each, name: each.outcome.run })),
       )
       .filter(({ name }) => runs.every((run) => run.name !== name));
     return { set, runs, closer };
   });
-  const answers = propertiesOf(plan, outcomes).map((property) => propertyAnswer(plan, property, all));
-  const given = answers.map(({ answer }) => ({
+  const answers = propertiesOf(plan, outcomes).map((property) => propertyAnswer(plan, property, allSets));
+  const uncapped = answers.map(({ answer }) => ({
     ...answer,
     complete: answer.complete && problems.length === 0,
   }));
-  // A property that no fault exposed tolerates at most 0. Default properties are excused if the user's
-  // options put them out of reach, and another property was exposed.
+  // A property tolerates at most 0 if it was never exposed: no fault hit a machine that it depends on.
+  // Default properties are excused if the user's options put them out of reach, and another one was exposed.
   const isExcused =
-    hasDefaultProperties && !plan.hasUnlabelled && given.some(({ exposed = 0 }) => exposed > 0);
-  const properties = given.map((each) =>
+    hasDefaultProperties && !plan.hasUnlabelled && uncapped.some(({ exposed = 0 }) => exposed > 0);
+  const properties = uncapped.map((each) =>
     each.exposed === 0 && !isExcused ? { ...each, tolerates: Math.min(each.tolerates, 0) } : each,
   );
-  const needed = all.filter(({ set }) => properties.some((each) => !isSkipped(set, each.minimalFailures)));
-  const closer = answers.flatMap((each) => each.closer);
-  const runs = [...needed.flatMap((each) => each.runs), ...closer.flatMap((each) => each.closer)];
+  const neededSets = allSets.filter(({ set }) =>
+    properties.some((each) => !isSkipped(set, each.minimalFailures)),
+  );
+  const closerSets = answers.flatMap((each) => each.closer);
+  const runs = [...neededSets.flatMap((each) => each.runs), ...closerSets.flatMap((each) => each.closer)];
   const made = judgeRuns(runs, [], true).outcomes;
   const evidence = answers.flatMap((each) => each.evidence);
   const gaps = [
@@ -97,16 +101,16 @@ export function answerOf(
       seeds: seeds.map(({ seed }) => seed),
       sets: {
         total: countAllSets(plan),
-        tried: needed.filter((each) => each.runs.every(({ outcome }) => outcome !== undefined)).length,
-        skipped: all.length - needed.length,
+        tried: neededSets.filter((each) => each.runs.every(({ outcome }) => outcome !== undefined)).length,
+        skipped: allSets.length - neededSets.length,
       },
       ...(momentSeeds.length > 0 && { moments: { count: countMoments(plan), seeds: momentSeeds } }),
       runs: made.length,
       ...(placementSeeds.length > 0 && { placementSeeds }),
-      ...(closer.length > 0 && {
+      ...(closerSets.length > 0 && {
         closerLook: {
-          sets: new Set(closer.map(({ set }) => set)).size,
-          seeds: closer.reduce((most, each) => Math.max(most, each.closer.length), 0),
+          sets: new Set(closerSets.map(({ set }) => set)).size,
+          seeds: closerSets.reduce((most, each) => Math.max(most, each.closer.length), 0),
         },
       }),
       hasDefaultProperties,

@@ -1,5 +1,6 @@
-// The baseline is a seed's run without faults. It shows when faults can begin, which machines can fail, and
-// which properties apply.
+// A tolerance search makes sets of machines fail, to find how many failures a property survives. It first
+// runs the workload (the user's script or scenario) without faults, once for each seed. That run is the
+// baseline. It shows when faults can begin, which machines can fail, and which properties apply.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { PropertyResult } from '../../lab/properties/result.ts';
@@ -18,22 +19,24 @@ import { outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
 export interface Baseline {
   readonly checked: CheckedRun;
   readonly outcome: RunOutcome;
-  /** The swarm when sets fail first: at `lab faults begin`, or else once it is quiet. */
+  /** The swarm at the earliest time for a fault: at `lab faults begin`, or else the same as `settled`. */
   readonly first: Sight;
   /** The swarm once the workload has ended and it is quiet. */
   readonly settled: Sight;
   /** A copy of the run in that quiet state; undefined if other runs have to start from scratch. */
   readonly fork: Workload | undefined;
-  /** Only with `lab faults begin`: the moments after that line. */
+  /** Only with `lab faults begin`: the time of each later Raft commit, container start and stop. */
   readonly moments: readonly Moment[] | undefined;
 }
 
+/** A snapshot of the swarm, taken at a time when other runs will inject their faults. */
 export interface Sight {
-  /** Microseconds since faults began. */
+  /** That time, in microseconds since faults could begin. */
   readonly start: number;
   readonly layout: Layout;
+  /** Where the tasks of each property's services run. */
   readonly placements: readonly Placement[];
-  /** The properties that have ended by then. */
+  /** The properties that are no longer monitored by then. */
   readonly ended: readonly PropertyResult[];
 }
 
@@ -43,10 +46,11 @@ export async function runBaseline(subject: Subject, seed: string): Promise<Basel
   let settled: Sight | undefined;
   let fork: Workload | undefined;
   let moments: readonly Moment[] | undefined;
+  // This fault source injects nothing. It only takes the snapshots.
   const faults: FaultSource = function* (injector, session) {
-    if (injector.isDuringWorkload) [first, moments] = [observe(session), watchMoments(session.swarm)];
+    if (injector.isDuringWorkload) [first, moments] = [snapshotOf(session), watchMoments(session.swarm)];
     yield* settle(session);
-    [settled, fork] = [observe(session), forkOf(session)];
+    [settled, fork] = [snapshotOf(session), forkOf(session)];
   };
   const checked = await checkSubject(subject, { seed, faults });
   const { session, error, failure } = checked.run;
@@ -58,13 +62,13 @@ export async function runBaseline(subject: Subject, seed: string): Promise<Basel
         ...(failure?.advice ?? []),
       ].join('\n'),
     );
-  const command = await firstUnexplained({ ...subject, seed, faults }, checked.failed);
-  if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
-  settled ??= observe(session);
+  const failedCommand = await firstUnexplained({ ...subject, seed, faults }, checked.failed);
+  if (failedCommand !== undefined) throw new ScenarioFailure(failedCommandText(failedCommand));
+  settled ??= snapshotOf(session);
   return { first: first ?? settled, settled, fork, moments, checked, outcome: outcomeOf(seed, checked) };
 }
 
-function observe(session: Session): Sight {
+function snapshotOf(session: Session): Sight {
   const { swarm, faults, properties } = session;
   const inForce = new Set(properties.inForce.map(({ monitor }) => monitor.result));
   return {

@@ -21,12 +21,13 @@ export async function withWorstPlacements(
 ): Promise<SearchPlan> {
   const worst = new WorstLosses(plan);
   const holdsWithoutFaults = ({ property }: Placement): boolean =>
-    plan.properties.some(({ text, baseline }) => text === property && baseline === undefined);
+    plan.properties.some(({ text, baseline: failure }) => text === property && failure === undefined);
   const add = (seedPlan: SeedPlan, { settled }: Baseline): readonly FailureSet[] =>
     worst.add(seedPlan, settled.layout, settled.placements.filter(holdsWithoutFaults));
   for (const each of plan.seeds) add(each, await runner.baseline(each.seed));
   const furtherPlacements: FurtherPlacement[] = [];
   const failing: string[] = [];
+  // `closerSeeds` are the spare seeds that the plan also uses to repeat near misses.
   for (const seed of plan.closerSeeds?.slice(0, maxFurtherSeeds) ?? []) {
     if (worst.isReached) break;
     const baseline = await passingBaseline(plan, runner, seed);
@@ -50,7 +51,7 @@ async function passingBaseline(
 ): Promise<Baseline | undefined> {
   try {
     const run = await runner.baseline(seed);
-    return properties.some(({ text, baseline }) => !baseline && failureIn(run.outcome, text))
+    return properties.some(({ text, baseline: failure }) => !failure && failureIn(run.outcome, text))
       ? undefined
       : run;
   } catch (error) {

@@ -1,4 +1,5 @@
-// What a tolerance search is to try, as plain data.
+// The plan of a tolerance search, as plain data: the sets of machines that will fail, the seeds, and the
+// properties to judge. Also reads the verdict of a planned property from the outcome of a run.
 
 import { compareNames } from '../../lab/base/name-order.ts';
 import type { ReplayFlags } from '../run/command-line.ts';
@@ -11,15 +12,15 @@ import type { FailureSet, SearchScope } from './result.ts';
 export interface SearchPlan
   extends Omit<NamedSets, 'fault'>,
     Pick<SearchScope, 'fault' | 'by' | 'staysUp' | 'hasDefaultProperties' | 'guesses' | 'addresses'> {
-  /** For reports. */
+  /** The file or real swarm that is searched, as reports name it. */
   readonly name: string;
   /** Set if a part of the search exists only in the user's test, so that no command can repeat its runs. */
   readonly needsTypeScript?: true;
-  /** For replay commands. Absent for a real swarm without a stack file. */
+  /** The file that replay commands name. Absent for a real swarm without a stack file. */
   readonly file?: string;
   /** Set if machines that the user has not spared never fail, for lack of the label `by`. */
   readonly hasUnlabelled?: true;
-  /** The seeds for near misses. */
+  /** Spare seeds for a closer look at near misses: runs whose recovery came close to the time limit. */
   readonly closerSeeds?: readonly string[];
   readonly properties: readonly PropertyPlan[];
   readonly notes: readonly string[];
@@ -30,11 +31,11 @@ export interface PropertyPlan {
   readonly within: number;
   /** The flags of its replay commands, besides the seed and the faults. */
   readonly flags: Omit<ReplayFlags, 'seed' | 'faults'>;
-  /** Set if it does not hold without faults. */
+  /** Set if the property does not hold even without faults: how it failed, and in which run. */
   readonly baseline?: Failure & RunIdentity;
 }
 
-/** The property of a workload that goes on after faults have begun. */
+/** If the workload goes on after faults have begun, its success is judged as a property with this text. */
 export const workloadProperty = 'the workload and its assertions succeed';
 
 /** @param text a property of the plan */
@@ -56,7 +57,7 @@ export function failureIn(outcome: RunOutcome, text: string): Failure | undefine
     : undefined;
 }
 
-/** The order of `setsIn`. */
+/** Orders sets as the search tries them (`setsIn`): by size, and then by name. */
 export function compareSets(one: FailureSet, other: FailureSet): number {
   const orders = one.map((name, i) => compareNames(name, other[i] ?? ''));
   return one.length - other.length || (orders.find((order) => order !== 0) ?? 0);

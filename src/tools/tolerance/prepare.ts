@@ -1,4 +1,5 @@
-// Prepares a tolerance search: reads the user's file, runs it without faults, and plans what to try.
+// Prepares a tolerance search, which finds out how many machines can fail before a property breaks. Reads the
+// user's file, runs it without faults for each seed (the "baseline"), and plans what to try.
 
 import { asUsageError, inFile } from '../../lab/base/failure.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
@@ -33,13 +34,13 @@ export interface PreparedSearch {
   readonly spec: SearchSpec;
   readonly files: WorkloadFiles;
   readonly runner: Runner;
-  /** Whether the workload goes on after faults have begun. */
+  /** Whether machines also fail at chosen moments while the workload runs, after `lab faults begin`. */
   readonly hasMoments: boolean;
 }
 
 /**
  * @param file absent for the services of `options.swarm`
- * @param watchdog as in `workloadOf`
+ * @param watchdog ends the process if a scenario computes without end
  * @throws ScenarioFailure for a file or an option with which the search would test nothing, or take too long
  */
 export async function prepareSearch(
@@ -84,15 +85,17 @@ export async function planSearch(
   for (const seed of seeds) baselines.push({ ...(await runner.baseline(seed)), seed });
   const scope = scopeOf(baselines, options, inTurn);
 
+  // The window is the part of the workload after `lab faults begin`.
   const hasWindow = baselines.some(({ moments }) => moments !== undefined);
   const hasMoments = hasWindow && inTurn === undefined;
-  const own = test.isChosen ? custom.map(({ text }) => text) : baselines.flatMap(ownProperties);
-  const judged = [...new Set([...added, ...own, ...(hasMoments ? [workloadProperty] : [])])];
+  const ownTexts = test.isChosen ? custom.map(({ text }) => text) : baselines.flatMap(ownProperties);
+  const judged = [...new Set([...added, ...ownTexts, ...(hasMoments ? [workloadProperty] : [])])];
   const needsLeader = await needsItsLeader(runner, seeds[0] ?? '1', judged);
   const seedPlanOf = seedPlanner(scope, options, needsLeader === undefined);
 
   const { by, momentSeeds = 1 } = options;
   const { deployments } = source;
+  // The properties that `swarmlab run` states by itself, so that a replay command need not list them.
   const implied = deployments ? await defaultsOfProject(deployments, 'crash') : [];
   const staysUp = sparedInGroups(first.settled.layout, options);
   const decisions = { fault, hasDefaultProperties, isRecording, hasWindow, judged, needsLeader };
@@ -141,11 +144,11 @@ async function openTest(
   options: SearchOptions & { readonly fault: ToleranceFault },
   custom: readonly CustomProperty[],
 ): Promise<OpenTest> {
-  const given = [...new Set(options.properties)];
-  checkProperties(given, custom);
-  const isChosen = given.length + custom.length > 0;
+  const requested = [...new Set(options.properties)];
+  checkProperties(requested, custom);
+  const isChosen = requested.length + custom.length > 0;
   const { deployments } = source;
-  let added = !isChosen && deployments ? await defaultsOfProject(deployments, options.fault) : given;
+  let added = !isChosen && deployments ? await defaultsOfProject(deployments, options.fault) : requested;
   let runner = new Runner(source.subject([...added, ...custom]));
 
   const ownSeed = runner.subject.workload.seed;
@@ -158,7 +161,7 @@ async function openTest(
     added = defaultsOfWorkload(first.checked.run.session, options.fault);
     runner = new Runner(source.subject(added));
   }
-  const hasDefaultProperties = added.length > given.length;
+  const hasDefaultProperties = added.length > requested.length;
   return { runner, seeds, isRecording, first, isChosen, added, hasDefaultProperties };
 }
 
@@ -183,7 +186,7 @@ function seedPlanner(scope: Scope, options: SearchOptions, variesLeader: boolean
   });
 }
 
-/** The seeds for near misses: the lowest numbers that the search does not use already. */
+/** Seeds for repeating runs that came near a time limit: the lowest numbers that are not in `seeds`. */
 function closerSeedsBeside(seeds: readonly string[]): readonly string[] {
   const numbers = Array.from({ length: seeds.length + maxNearMissRuns }, (_, i) => String(i + 1));
   return numbers.filter((seed) => !seeds.includes(seed)).slice(0, maxNearMissRuns);

@@ -1,5 +1,8 @@
 // The answer of a tolerance search, as plain data. It is the JSON of `swarmlab tolerance`, so the keys are
 // fixed. All times are microseconds of virtual time.
+//
+// The search makes every "set" of up to `upTo` machines, or zones, fail. A set is "survived" if the property
+// holds. A "moment" is a time during the workload, just after a Raft commit or a container's start or stop.
 
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
 import {
@@ -78,11 +81,11 @@ export interface SearchScope {
   readonly runs: number;
   /** The extra seeds with which some sets were tried, because more tasks ran on them. Absent if none. */
   readonly placementSeeds?: readonly string[];
-  /** The sets that came near a limit, and the most further seeds that one got. Absent if none did. */
+  /** How many sets recovered close to a time limit, and the most extra seeds one got. Absent if none. */
   readonly closerLook?: { readonly sets: number; readonly seeds: number };
   /** Whether the properties are the default ones, because neither the user nor the file has any. */
   readonly hasDefaultProperties: boolean;
-  /** Only for a project: what its files do not say. */
+  /** Only for a project: what was assumed because its files do not say it. */
   readonly guesses?: readonly Assumption[];
   readonly addresses?: readonly ProjectAddress[];
 }

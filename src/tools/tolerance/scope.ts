@@ -19,8 +19,8 @@ export function scopeOf(
   inTurn: Scope['inTurn'],
 ): Scope {
   // Machines fail in turn only once the workload has ended.
-  const sights = baselines.flatMap(({ first, settled }) => (inTurn ? [settled] : [first, settled]));
-  const names = new Set(sights.flatMap(({ layout }) => [...candidatesIn(layout, options).keys()]));
+  const snapshots = baselines.flatMap(({ first, settled }) => (inTurn ? [settled] : [first, settled]));
+  const names = new Set(snapshots.flatMap(({ layout }) => [...candidatesIn(layout, options).keys()]));
   if (names.size === 0) throw new ScenarioFailure('no machine that could fail is running at its end');
   return {
     candidates: [...names].sort(compareNames),

@@ -1,8 +1,13 @@
 // Decides the order of the runs of a tolerance search, which finds out how many machines can fail before a
-// property breaks. It tries every set of machines, smallest first. A set ignores the properties that one of
-// its subsets breaks, and is skipped if none is left. For example, if the loss of worker1 breaks the only
-// property, no pair with worker1 is run. Then it repeats runs with slow overlay joins
-// (search/cases/slow-side.ts), and repeats near misses with more seeds (search/near-misses.ts).
+// property breaks. There are three phases:
+//
+// 1. Every set of machines fails, smallest first. A set ignores the properties that one of its subsets
+//    breaks, and is skipped if none is left. For example, if the loss of worker1 breaks the only property, no
+//    pair with worker1 is run.
+// 2. A run in which a node could have waited 30 s to join an overlay network is repeated with that delay
+//    forced. The repeat is called the run's slow side (search/cases/slow-side.ts).
+// 3. A near miss, a run whose recovery came close to the time limit, is repeated with the plan's
+//    `closerSeeds`, in the passes that `closerLooks` returns (search/near-misses.ts).
 
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
 import { assert } from '../../simulation/sim/assert.ts';
@@ -24,8 +29,9 @@ type SetCase = Case & { readonly set: FailureSet };
 
 export class EverySet implements Strategy<RunOutcome> {
   readonly #prepared: Pick<PreparedSearch, 'plan' | 'runner'>;
+  /** If the search is split into N shards, this one takes every Nth run of phase 1. */
   readonly #shard: Shard;
-  /** By run name. Two sets share a run if a machine of one set does not exist yet when the set fails. */
+  /** The cases so far, by run name. Two sets share a run if a machine of one is yet to join the swarm. */
   readonly #handedOut = new Map<string, SetCase>();
   /** How many runs are planned for the sets in this shard. */
   readonly planned: number;
@@ -33,6 +39,7 @@ export class EverySet implements Strategy<RunOutcome> {
   readonly budget: number;
   /** The most runs in total, with a slow repeat of each planned run. The number only falls. */
   size: number;
+  /** Phases 2 and 3. Each function is called once all earlier runs have their outcomes. */
   readonly laterRuns: readonly ((outcomes: Outcomes) => Iterable<string>)[];
 
   constructor(prepared: Pick<PreparedSearch, 'plan' | 'runner'>, shard = wholeSweep) {
@@ -45,9 +52,10 @@ export class EverySet implements Strategy<RunOutcome> {
     this.budget = hasLimits ? Math.ceil(maxNearMissRuns / shard.of) : 0;
     this.size = 2 * this.planned + this.budget;
     this.laterRuns = [
-      (outcomes) => this.#slowSides(outcomes),
+      (outcomes) => this.#slowJoinRepeats(outcomes),
       ...closerLooks<SetCase>(closerSeeds, this.budget).map(
-        (look) => (outcomes: Outcomes) => this.#handOut(look(this.#candidates(outcomes), outcomes)),
+        (choose) => (outcomes: Outcomes) =>
+          this.#handOut(choose(this.#nearMissCandidates(outcomes), outcomes)),
       ),
     ];
   }
@@ -66,17 +74,17 @@ export class EverySet implements Strategy<RunOutcome> {
     const { plan } = this.#prepared;
     const { number, of } = this.#shard;
     let position = 0;
-    for (const state of this.#sets(outcomes)) {
+    for (const state of this.#setStates(outcomes)) {
       const shardRuns = runsOf(plan, state.set).filter(() => position++ % of === number - 1);
-      if (state.isOpen) yield* this.#handOut(shardRuns.map((run) => setCase(run, state)));
+      if (state.needsRuns) yield* this.#handOut(shardRuns.map((run) => setCase(run, state)));
       else this.size -= 2 * shardRuns.length;
     }
   }
 
-  #slowSides(outcomes: Outcomes): Iterable<string> {
+  #slowJoinRepeats(outcomes: Outcomes): Iterable<string> {
     const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
-    const cases = [...this.#sets(outcomes)].flatMap((each) => {
-      const planned = each.isOpen ? runsOf(this.#prepared.plan, each.set) : [];
+    const cases = [...this.#setStates(outcomes)].flatMap((each) => {
+      const planned = each.needsRuns ? runsOf(this.#prepared.plan, each.set) : [];
       return withSlowSide(planned, byName)
         .slice(planned.length)
         .map((run) => setCase(run, each));
@@ -85,10 +93,10 @@ export class EverySet implements Strategy<RunOutcome> {
     return this.#handOut(cases);
   }
 
-  #candidates(outcomes: Outcomes): readonly Candidate<SetCase>[] {
+  #nearMissCandidates(outcomes: Outcomes): readonly Candidate<SetCase>[] {
     const { plan } = this.#prepared;
     const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
-    return [...this.#sets(outcomes)].flatMap((each) =>
+    return [...this.#setStates(outcomes)].flatMap((each) =>
       withSlowSide(runsOf(plan, each.set), byName).map(({ name, faults }) => ({
         name,
         withSeed: (seed: string) => setCase({ seed, faults }, each),
@@ -109,24 +117,25 @@ export class EverySet implements Strategy<RunOutcome> {
    * Yields each set with the properties that are known to be broken. That depends on which outcomes have
    * arrived so far. The final answer does not, because it ignores any superset of a failing set that was run.
    */
-  *#sets(outcomes: Outcomes): Generator<SetState> {
+  *#setStates(outcomes: Outcomes): Generator<SetState> {
     const { plan } = this.#prepared;
+    // For each property, the sets that break it. The empty set does if it fails without faults (`baseline`).
     const failing = new Map(
       plan.properties.map(({ text, baseline }) => [text, new Set<FailureSet>(baseline ? [[]] : [])]),
     );
-    let read = 0;
+    let outcomesRead = 0;
     for (const set of setsIn(plan)) {
-      for (const outcome of outcomes.slice(read)) {
+      for (const outcome of outcomes.slice(outcomesRead)) {
         const tried = this.#handedOut.get(outcome.run)?.set;
         for (const [text, sets] of failing)
           if (tried !== undefined && verdictFor(outcome, text).verdict === 'violated') sets.add(tried);
       }
-      read = outcomes.length;
+      outcomesRead = outcomes.length;
       const brokenBy = (test: (other: FailureSet) => boolean): readonly string[] =>
         [...failing].flatMap(([text, sets]) => ([...sets].some(test) ? text : []));
       const ignored = brokenBy((other) => isProperSubsequence(other, set));
       const violated = brokenBy((other) => other.join() === set.join());
-      yield { set, ignored, violated, isOpen: ignored.length < failing.size };
+      yield { set, ignored, violated, needsRuns: ignored.length < failing.size };
     }
   }
 }
@@ -138,7 +147,7 @@ interface SetState {
   /** The properties that this set breaks. */
   readonly violated: readonly string[];
   /** Whether a property is left that no subset breaks. */
-  readonly isOpen: boolean;
+  readonly needsRuns: boolean;
 }
 
 function setCase({ seed, faults }: RunIdentity, { set, ignored }: SetState): SetCase {

@@ -1,4 +1,4 @@
-// What the runs of one set of failures say about one property.
+// Judges one property for one set of failing machines or zones, from all runs of that set.
 
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
 import type { PlannedRun } from '../search/cases/named-sets.ts';
@@ -14,7 +14,7 @@ export type RunWithOutcome = PlannedRun & { readonly outcome: RunOutcome | undef
 export interface SetRuns {
   readonly set: FailureSet;
   readonly runs: readonly RunWithOutcome[];
-  /** The further runs of a set that came near a limit. */
+  /** The runs with extra seeds, made if a recovery came close to the time limit (a near miss). */
   readonly closer: readonly RunWithOutcome[];
 }
 
@@ -48,7 +48,7 @@ export function judgeSet(setRuns: SetRuns, text: string): SetJudgement {
   return { setRuns, verdict, runs, held, violated };
 }
 
-/** @param isPart the runs are those of one set, which need not expose a property */
+/** @param isPart the runs are only part of the search, so they need not hit what a property depends on */
 export function judgeRuns(
   runs: readonly RunWithOutcome[],
   texts: readonly string[],

@@ -1,4 +1,5 @@
-// The key `shard` of a search's JSON: what a shard writes, and what `swarmlab tolerance merge` reads.
+// A tolerance search can be split into shards, which each make a part of its runs. A shard writes its plan
+// and outcomes under the key `shard` of its JSON, and `swarmlab tolerance merge` reads them back.
 
 import { release } from '../../lab/base/release.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
@@ -21,7 +22,7 @@ export interface ShardJson extends Shard {
 }
 
 interface RunJson extends Pick<RunOutcome, 'run' | 'schedule' | 'failedCommands' | 'notSimulated'> {
-  /** One for each property of the plan. Release 0.4.0 wrote no observations. */
+  /** One for each property of the plan. Release 0.4.0 wrote only the verdict, without the `Observation`. */
   readonly verdicts: readonly (RunVerdict & Partial<Observation>)[];
   readonly workloadFailure?: string;
 }
@@ -124,7 +125,7 @@ function outcomesOf({ id, searches }: ShardJson): readonly SearchOutcome[] {
     outcomes.map(({ verdicts, workloadFailure: cause, ...run }): SearchOutcome => {
       const all = plan.properties.flatMap(({ text: property, within }, i) => {
         const verdict = verdicts[i];
-        const observed = {
+        const defaultObservation = {
           property,
           operator: 'always',
           within,
@@ -132,7 +133,7 @@ function outcomesOf({ id, searches }: ShardJson): readonly SearchOutcome[] {
           sawFault: true,
           outages: [],
         } as const;
-        return verdict === undefined ? [] : { ...observed, ...verdict };
+        return verdict === undefined ? [] : { ...defaultObservation, ...verdict };
       });
       return {
         ...run,

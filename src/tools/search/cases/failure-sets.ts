@@ -1,4 +1,4 @@
-// What a search over sets of failures tries: the machines or zones that can fail, and who leads when they do.
+// Lists the machines or zones that a search can make fail, and chooses which manager leads when they do.
 
 import { compareNames } from '../../../lab/base/name-order.ts';
 import { groupsBy, type Machine } from '../../../lab/setup/layout.ts';

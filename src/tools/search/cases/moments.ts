@@ -19,11 +19,11 @@ export function watchMoments(swarm: Swarm): readonly Moment[] {
   const { world } = swarm;
   const began = world.now;
   const moments: Moment[] = [];
-  const first = new Set(swarm.machines.map(({ name }) => name));
+  const initialMachines = new Set(swarm.machines.map(({ name }) => name));
   const add = (after: string): void => {
     const start = world.now - began;
     const added = swarm.machines.flatMap(({ name }) =>
-      first.has(name) || !isReady(swarm, name) ? [] : name,
+      initialMachines.has(name) || !isReady(swarm, name) ? [] : name,
     );
     if (start > (moments.at(-1)?.start ?? 0))
       moments.push({ start, after, ...(added.length > 0 && { added }) });
@@ -52,12 +52,12 @@ export function watchMoments(swarm: Swarm): readonly Moment[] {
       add(`Raft commits ${changeText(note.events[0])}`);
     },
     handled: () => {
-      const now = running();
-      for (const [id, { task, machine }] of now)
+      const current = running();
+      for (const [id, { task, machine }] of current)
         if (!before.has(id)) add(`${taskName(task, machine)} starts on ${machine}`);
       for (const [id, { task, machine }] of before)
-        if (!now.has(id)) add(`${taskName(task, machine)} stops on ${machine}`);
-      before = now;
+        if (!current.has(id)) add(`${taskName(task, machine)} stops on ${machine}`);
+      before = current;
     },
   });
   return moments;

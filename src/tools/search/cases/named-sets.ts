@@ -2,6 +2,10 @@
 // They correspond to levels 1, 2 and 5 of a campaign (../plan.ts). But the answer names each failing set of
 // machines, so every set is run, even if it is equivalent to another. Shard files store these types and the
 // names of these runs, so both must stay compatible.
+//
+// Sets fail once the workload (the user's script) has ended and the swarm is quiet, or "settled". If the
+// workload calls `lab faults begin`, sets also fail at that line, and sets of one at each later "moment":
+// just after a Raft commit, or after a container starts or stops.
 
 import { countSequences, countSets, sequencesOf, setsOf } from '../../../lab/base/subsets.ts';
 import { scheduleText } from '../../../lab/session/faults/schedule.ts';
@@ -23,7 +27,7 @@ export interface NamedSets {
   /** The size of the largest sets. */
   readonly upTo: number;
   readonly seeds: readonly SeedPlan[];
-  /** Absent in the shard files of earlier releases. */
+  /** Extra seeds that place the tasks worse. Absent in the shard files of earlier releases. */
   readonly furtherPlacements?: readonly FurtherPlacement[];
 }
 
@@ -31,7 +35,7 @@ export interface SeedPlan extends Machines {
   readonly seed: string;
   /** When a set fails while the workload runs, in microseconds since faults began. */
   readonly start: number;
-  /** Absent unless moments are tried with this seed. */
+  /** The moments at which each candidate also fails alone. Absent unless they are tried with this seed. */
   readonly moments?: readonly Moment[];
   /** The swarm once it is quiet. Absent in shards of earlier releases, whose sets all fail at `start`. */
   readonly settled?: SettledSwarm;
@@ -56,7 +60,7 @@ interface SettledSwarm extends Machines {
 
 export interface PlannedRun extends RunIdentity {
   readonly name: string;
-  /** Absent for the run in which the set fails as soon as faults begin. */
+  /** The moment at which the set fails. Absent if it fails when faults begin, or in the quiet swarm. */
   readonly moment?: Moment;
   /** Whether the leader is among the machines that fail last. Absent unless the set is tried both ways. */
   readonly hitsLeader?: boolean;
@@ -115,7 +119,7 @@ function settledRuns(
   plan: NamedSets,
   set: FailureSet,
   { seed, settled }: SeedPlan,
-  turn: number,
+  seedIndex: number,
 ): readonly PlannedRun[] {
   if (settled === undefined) return [];
   const groups = set.map((member) => machinesOf(plan, member, settled));
@@ -126,7 +130,7 @@ function settledRuns(
   const [last = [], earlier] = [failing.at(-1), steps.slice(0, -1)];
   const isVaried = earlier.length === 0 || last.some((name) => settled.leaders.includes(name));
   const leaders =
-    isVaried && settled.leaders.length > 1 ? leadersFor(last, settled.leaders, turn) : [undefined];
+    isVaried && settled.leaders.length > 1 ? leadersFor(last, settled.leaders, seedIndex) : [undefined];
   return leaders.map((leader) => {
     const leadsAlready = leader === undefined || (earlier.length === 0 && leader === settled.leaders[0]);
     const faults = stepsText([
@@ -134,8 +138,8 @@ function settledRuns(
       ...(leadsAlready ? [] : [`lead ${leader}`]),
       steps.at(-1) ?? 'none',
     ]);
-    const both = leaders.length > 1 && { hitsLeader: last.includes(leader ?? '') };
-    return { seed, faults, name: runName({ seed, faults }), ...both };
+    const leaderChoice = leaders.length > 1 && { hitsLeader: last.includes(leader ?? '') };
+    return { seed, faults, name: runName({ seed, faults }), ...leaderChoice };
   });
 }
 

@@ -48,6 +48,7 @@ const maxCoveringFaults = 5;
 const maxCommands = 10;
 const maxRuns = 40;
 
+/** The caveat that the report shows if `maxRuns` is too few for the assertions and updates. */
 const tooManyMoments: Gap = {
   id: 'unaimed-checks',
   subject: 'the workload',
@@ -61,8 +62,10 @@ export async function workloadSchedules(
   test: { readonly subject: Subject; readonly seed: string },
 ): Promise<{ readonly schedules: readonly string[]; readonly gaps: readonly Gap[] }> {
   const { layout, length, assertions } = timeline;
-  const around = (machine: string): readonly string[] => targetsAround(machine, layout, options);
-  const inReach = new Set(layout.machines.map(({ name }) => name).filter((name) => around(name).length > 0));
+  const targetsFor = (machine: string): readonly string[] => targetsAround(machine, layout, options);
+  const inReach = new Set(
+    layout.machines.map(({ name }) => name).filter((name) => targetsFor(name).length > 0),
+  );
   const placements = timeline.placements.map((each) => ({
     ...each,
     containers: each.containers.filter(({ machine }) => inReach.has(machine)),
@@ -70,7 +73,7 @@ export async function workloadSchedules(
   const aimsAt = (times: readonly number[]): readonly Aim[] =>
     checkAims(times, { ...timeline, placements }, options);
   const moments = checkMoments([...assertions.values()], length);
-  const isNew = (time: number): boolean => !moments.includes(time);
+  const isUnusedMoment = (time: number): boolean => !moments.includes(time);
   const firstChecks = [...timeline.firstChecks.values()];
   const ofUpdates = updateAims(placements, options);
   // A workload that does nothing after faults begin has no moments to aim at. The other levels cover it.
@@ -79,9 +82,9 @@ export async function workloadSchedules(
   const essential = [...ofUpdates, ...aimsAt(moments)];
   const aims = [
     ...essential,
-    ...aimsAt(coveringMoments(length, duration).filter(isNew)),
+    ...aimsAt(coveringMoments(length, duration).filter(isUnusedMoment)),
     ...firstChecks.flatMap((check) => neededMachineAims(check, layout, options)),
-    ...aimsAt(checkMoments([firstChecks.map(({ time }) => time)], length).filter(isNew)),
+    ...aimsAt(checkMoments([firstChecks.map(({ time }) => time)], length).filter(isUnusedMoment)),
     // Crash the leader just before each command, because a command needs the leader.
     ...timeline.commands
       .slice(0, maxCommands)
@@ -90,12 +93,12 @@ export async function workloadSchedules(
   const schedules = new Set<string>();
   for (const aim of aims.slice(0, maxRuns)) {
     const { kind, start, service, furtherKills } = aim;
-    const targets = [...new Set(aim.machines.flatMap(around))];
+    const targets = [...new Set(aim.machines.flatMap(targetsFor))];
     const fault = { kind, start, targets, ...(service && { service }), ...(lasts(kind) && { duration }) };
     // Where and when the next container starts depends on the kills before it, which only a run shows.
     const run =
       furtherKills &&
-      (await checkSubject(test.subject, { seed: test.seed, faults: killsInTurn(aim, around) }));
+      (await checkSubject(test.subject, { seed: test.seed, faults: killsInTurn(aim, targetsFor) }));
     schedules.add(scheduleText(run ? run.run.session.faults.schedule : { faults: [fault] }));
   }
   return { schedules: [...schedules], gaps: essential.length > maxRuns ? [tooManyMoments] : [] };
@@ -208,20 +211,20 @@ function updateAims(placements: readonly Placement[], options: FaultOptions): re
 /** Kills the first new container of an update, and then each further one as it starts. */
 function killsInTurn(
   { service = '', machines, start, furtherKills = 0 }: Aim,
-  around: (machine: string) => readonly string[],
+  targetsFor: (machine: string) => readonly string[],
 ): FaultSource {
   return function* (injector, { swarm }) {
     const kill = (hosts: readonly string[], at: number) =>
-      injector.play([{ kind: 'kill', service, start: at, targets: () => hosts.flatMap(around) }]);
+      injector.play([{ kind: 'kill', service, start: at, targets: () => hosts.flatMap(targetsFor) }]);
     yield* kill(machines, start);
-    const record = () => swarm.state()?.findByName('service', service);
+    const storedService = () => swarm.state()?.findByName('service', service);
     const isOver = (): boolean => {
-      const current = record();
+      const current = storedService();
       return current === undefined || !isUpdating(current);
     };
-    const isNew = ({ specVersion }: Task): boolean => specVersion === record()?.specVersion;
+    const isNew = ({ specVersion }: Task): boolean => specVersion === storedService()?.specVersion;
     // Kill in each slot only once, because an update counts one failure per slot.
-    const started = swarm.state()?.tasksOfService(record()?.id ?? '') ?? [];
+    const started = swarm.state()?.tasksOfService(storedService()?.id ?? '') ?? [];
     const usedSlots = new Set(
       started.filter((task) => isNew(task) && task.status.state >= TaskState.Running).map(({ slot }) => slot),
     );

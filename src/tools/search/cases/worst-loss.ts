@@ -11,6 +11,7 @@ import { byDescending } from '../../../lab/base/order.ts';
 import { type Arrangement, type Need, tasksOn } from '../arrangement.ts';
 import { hitsLeader, type Loss, lossesOf, unitsOf } from './losses.ts';
 
+/** Machines that always fail together: a single machine, or all machines with one value of the label `by`. */
 type Unit = readonly string[];
 
 /** @param size the most machines to lose, or the most values of the label `by` */
@@ -32,6 +33,7 @@ export function worstLoss(arrangement: Arrangement, size: number): Loss | undefi
       .sort((one, other) => byHarm(one.loss, other.loss));
     return next === undefined ? worstOf(set) : extended([...set, next.unit]);
   };
+  // A room is the fewest machines whose loss leaves a service no room for its required tasks.
   const starts = [
     ...rooms.map((room) => all.filter((unit) => unit.some((name) => room.includes(name)))),
     ...needs.map((need) => fewestThatBreak(need, units)),

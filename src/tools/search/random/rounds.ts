@@ -19,7 +19,7 @@ export const aims = [
 export interface FaultPick {
   readonly kind: FaultKind;
   readonly aim: (typeof aims)[number];
-  /** Among the machines that fit, modulo their number. */
+  /** Chooses among the machines that fit the aim, modulo their number. */
   readonly index: number;
   /** Seconds until the next fault of the round, from 0 to `maxGap`. */
   readonly gap: number;
@@ -27,9 +27,9 @@ export interface FaultPick {
 
 export interface Round {
   readonly picks: readonly FaultPick[];
-  /** How long all its faults are in effect together, from 0 to `maxLength`. */
+  /** From 0 to `maxLength`. `timingOf` turns it into the time for which all faults are in effect together. */
   readonly length: number;
-  /** When it starts, from 0 to `maxMoment`. */
+  /** From 0 to `maxMoment`. `startOf` turns it into the time at which the round starts. */
   readonly moment: number;
 }
 

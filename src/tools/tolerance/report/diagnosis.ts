@@ -11,7 +11,7 @@ import type { Counterexample, FileTolerance } from '../result.ts';
 import { Runner } from '../runs.ts';
 
 export interface DiagnosedRun extends RunFailure {
-  /** Whether the violated property fails in the same way when it is the only property. */
+  /** Whether the replay command can drop its other properties, and the violated one still fails alike. */
   readonly failsAlone: boolean;
 }
 
@@ -53,7 +53,8 @@ async function failsAlone(
   { seed, faults, replay }: Counterexample,
   failure: PropertyFailure,
 ): Promise<boolean> {
-  if (shortReplay(replay, failure.property) === shortReplay(replay)) return false;
+  const canDropOthers = shortReplay(replay, failure.property) !== shortReplay(replay);
+  if (!canDropOthers) return false;
   const { broken } = await new Runner({ ...subject, properties: [failure.property] }).check(
     caseOf(seed, faults),
   );

@@ -25,10 +25,7 @@ export function toleranceSections(file: FileTolerance): readonly Section[] {
   ];
 }
 
-/**
- * Returns the notes that are not caveats. The released JSON key `notes` also repeats the caveats that are
- * gaps.
- */
+/** Returns the notes that are not caveats. The released JSON key `notes` also repeats some caveats. */
 export function notesOf({ notes, caveats }: FileTolerance): readonly string[] {
   return notes.filter((note) => !caveats?.some(({ text }) => note === `${text}.`));
 }
