@@ -230,15 +230,18 @@ function noNodeParts(
 ): Parts {
   if (slip !== undefined) return slipParts(slip);
   const { constraints } = spec.task.placement;
-  const isFull = outages.flatMap(({ machines }) => machines).length < allowed.length;
+  // If a machine that meets the constraints is available, it must lack room for the task.
+  const hasAvailableMachine = outages.flatMap(({ machines }) => machines).length < allowed.length;
   const details = [
     ...(constraints.length > 0
       ? [msg('placementAllows', constraints.join(', '), allowed.length > 0 ? list(allowed) : '')]
       : []),
-    ...(isFull ? demandsOf(spec) : []),
-    ...(isFull && (isBesideOldTask || outages.length > 0) ? [msg('schedulerSays', quote(error))] : []),
+    ...(hasAvailableMachine ? demandsOf(spec) : []),
+    ...(hasAvailableMachine && (isBesideOldTask || outages.length > 0)
+      ? [msg('schedulerSays', quote(error))]
+      : []),
   ];
-  if (isBesideOldTask && isFull) return [msg('noRoomBesideOld'), ...details];
+  if (isBesideOldTask && hasAvailableMachine) return [msg('noRoomBesideOld'), ...details];
   if (outages.length > 0) return [msg('asClause', waits, outagesClause(outages)), ...details];
   return [msg('schedulerFinds', quote(error)), ...details];
 }
@@ -259,6 +262,7 @@ function demandsOf({ task: { placement, reservations }, endpoint }: ServiceSpec)
   ];
 }
 
+/** Describes a constraint that no node meets (a `Slip`), with its correction if it looks like a typo. */
 function slipParts({ written, meant, host = '' }: Slip): Parts {
   const clause = msg('noNodeMeets', written);
   return meant === undefined ? [clause] : [clause, msg('constraintNearlyMet', written, host, meant)];

@@ -30,7 +30,7 @@ import { electionCount, explainElection, explainLeader } from './raft/election.t
 import { explainMessage, isMessageKind } from './raft/message.ts';
 import { explainOpenEntry } from './raft/open-entry.ts';
 import { explainOpenSplit, explainRefusal } from './raft/votes.ts';
-import { type Note, RunRecord } from './record.ts';
+import { isExternal, type Note, RunRecord } from './record.ts';
 import type { ReplayableRun } from './replay.ts';
 import { pageOf } from './rule-page.ts';
 import { explainResource } from './services/resources.ts';
@@ -72,11 +72,14 @@ export function explainIn(record: RunRecord, subject: string, catalogue: Catalog
  * @param catalogue the language of the error for an unknown subject
  */
 export function diagnose(record: RunRecord, subject: string, catalogue: Catalogue = english): Diagnosis {
-  const own = (record.since === undefined ? find : findInPartialRecord)(record, subject.trim());
-  const isQuiet = own === undefined || own.isWell === true;
-  const found = (isQuiet ? explainRemark(record, subject.trim(), own) : undefined) ?? own;
+  const direct = (record.since === undefined ? find : findInPartialRecord)(record, subject.trim());
+  const showsNoProblem = direct === undefined || direct.isWell === true;
+  // The user may then be asking about a command that failed or printed a warning (a "remark").
+  const found = (showsNoProblem ? explainRemark(record, subject.trim(), direct) : undefined) ?? direct;
   if (found !== undefined)
-    return withRulePage(withUnsimulatedCommands(record, completed(record, subject.trim(), found)));
+    return withRulePage(
+      withUnsimulatedCommands(record, withFaultsAndForecast(record, subject.trim(), found)),
+    );
   const definition = explainTerm(subject.trim());
   if (definition !== undefined) return definition;
   throw new ScenarioFailure(whyUnknown(record, subject, catalogue));
@@ -93,9 +96,9 @@ function whyUnknown(record: RunRecord, subject: string, catalogue: Catalogue): s
 }
 
 /** Adds the parts that do not depend on the cause: the active faults, and what happens next. */
-function completed(record: RunRecord, subject: string, found: Diagnosis): Diagnosis {
+function withFaultsAndForecast(record: RunRecord, subject: string, found: Diagnosis): Diagnosis {
   const [, placed] = /^(?:placement|why-not \S+ for) (.+)$/.exec(subject) ?? [];
-  // The name of a container stands for its task.
+  // The focus is the object to make a forecast for. The name of a container stands for its task.
   const focus = focusOf(record, placed ?? subject) ?? focusOf(record, found.subject);
   // Make no forecast for a placement that has already been decided.
   const isPast = placed !== undefined && found.nodes?.some(({ chosen }) => chosen) === true;
@@ -249,7 +252,7 @@ function explainLast(record: RunRecord): Diagnosis {
   const last = record.changes.findLast((change) => changeLink(record, change) !== undefined);
   const link = last && changeLink(record, last);
   if (last === undefined || link === undefined) {
-    const event = record.events.find(({ cause }) => cause === 0) ?? record.last;
+    const event = record.events.find(isExternal) ?? record.last;
     return { subject: 'last', line: msg('nothingCommitted'), chain: [rootLink(record, event)] };
   }
   return {

@@ -1,6 +1,6 @@
 // The data model of an explanation, the same at every level of detail: a summary line, a chain of causes from
 // the root to the outcome, the rule that applies, and what happens next. `Text` is a string in the public API,
-// and a message in diagnosis.ts.
+// and a message in diagnosis.ts. A "trial" tries out a change on a copy of the simulated state.
 
 import { equalData } from '../../simulation/model/equal.ts';
 
@@ -49,17 +49,21 @@ export interface NodeRow<Text = string> {
   readonly checks: readonly FilterCheck<Text>[];
   /** The reason of every filter that rejects the node; empty if it qualifies. */
   readonly rejected: readonly Text[];
+  /** Recent failures of the service's tasks on the node. Fewer than five count as 0. */
   readonly failures: number;
+  /** The service's active tasks on the node. `allTasks` counts the active tasks of every service. */
   readonly serviceTasks: number;
   readonly allTasks: number;
   readonly chosen: boolean;
-  /** Absent for the node that got the task. */
+  /** What would let the node qualify, or rank first. Absent for the node that got the task. */
   readonly ifOnly?: Remedy<Text>;
 }
 
 /**
  * What decided between the qualifying nodes (R-S14, R-S16): the first key on which they differ, or why there
- * was nothing to compare.
+ * was nothing to compare. `chance`: the best nodes were tied. `spread`: a placement preference decided.
+ * `turn`: the node was next in the round robin of a batch. `alone`: no other node qualified. `preset`: the
+ * task already had its node, as in a global service.
  */
 export type Decider =
   | 'failures'

@@ -1,6 +1,6 @@
 // The record of a run: every event, note, random draw and committed change, and which component decided each
 // change and when. Explanations use only this record, so they are the same whenever they are requested. It
-// holds the replayed world, never the original.
+// holds the replayed world, never the original. Events are identified by their sequence number, `seq`.
 
 import type { Container } from '../../simulation/agent/container.ts';
 import { type SwarmState, SwarmView } from '../../simulation/cluster/swarm-view.ts';
@@ -28,11 +28,18 @@ import { ContainerHistory } from './tasks/container-history.ts';
 
 export type Event = SimEvent<SwarmTypes>;
 
-/** The origin of a transaction: the leader and job, and the events in which it was queued and proposed. */
+/** Whether an event came from outside, as a command or a fault does, and not from another event. */
+export function isExternal({ cause }: Event): boolean {
+  return cause === 0;
+}
+
+/** The origin of a transaction: the leader, and the job of the leader's component that asked for it. */
 export interface ChangeOrigin {
   readonly host: string;
   readonly job: ReactorJob;
+  /** The event in which the job was queued. */
   readonly requested: number;
+  /** The event in which the transaction was proposed. */
   readonly begun: number;
 }
 
@@ -48,6 +55,7 @@ export interface Change<K extends Kind = Kind> {
   readonly origin: ChangeOrigin | undefined;
 }
 
+/** A random number: `drawn` lies in [0, `bound`), and comes from the named random stream. */
 export interface Draw {
   readonly stream: string;
   readonly bound: number;
@@ -57,6 +65,7 @@ export interface Draw {
   readonly at: number;
 }
 
+/** Something that a machine reported to observers during event `seq`, such as a won election. */
 export interface Note {
   readonly at: number;
   readonly host: string;
@@ -92,12 +101,14 @@ export class RunRecord implements Watcher<SwarmTypes> {
   readonly proposals = new Map<string, ChangeOrigin>();
   /** The state of a container when one of its timers fired, by the sequence number of the timer event. */
   readonly containers = new Map<number, ContainerState>();
+  /** The containers that belong to no service. */
   readonly standalone: ContainerHistory;
   readonly outages: OutageHistory;
   /** The machines that each fault has hit, by its sequence number. */
   readonly hits = new Map<number, readonly string[]>();
   /** The sequence numbers of the events in which the registry went down. */
   readonly registryOutages = new Set<number>();
+  /** The index of each event in `events`, by its sequence number. */
   readonly #positions = new Map<number, number>();
   readonly #noOpFaults = new Set<number>();
   readonly #changesBySeq = new Map<number, Change[]>();
@@ -143,12 +154,12 @@ export class RunRecord implements Watcher<SwarmTypes> {
     const position = this.#positions.get(seq);
     assert(position !== undefined, `event ${seq} was handled in the run`);
     const { at } = this.eventOf(seq);
-    if (at === this.world.now && this.events.slice(position + 1).every(({ cause }) => cause !== 0))
+    if (at === this.world.now && this.events.slice(position + 1).every((event) => !isExternal(event)))
       return this;
     const handled = this.#skippedEvents + position + 1;
     const { seed, origin, digest, journal } = this.#run;
-    const given = journal.filter(({ after }) => after < handled);
-    return RunRecord.#record({ seed, origin, digest, journal: given, handled, now: at }, handled);
+    const earlierInputs = journal.filter(({ after }) => after < handled);
+    return RunRecord.#record({ seed, origin, digest, journal: earlierInputs, handled, now: at }, handled);
   }
 
   /** @param events stop after this many, and do not compare digests */

@@ -1,5 +1,6 @@
 // Lists the web addresses ("sites") that the reverse proxies in a swarm are configured to serve, and the
-// services behind them. Only a request shows whether a proxy really serves an address.
+// services behind them. Only a request shows whether a proxy really serves an address. A route is "wanted"
+// if the configuration or a service's labels ask for it, whether or not the proxy provides it.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { behaviourOf } from '../../simulation/model/images/image-behaviour.ts';
@@ -18,7 +19,7 @@ import { ContainerTracker, runningContainersOn } from './running.ts';
 
 type Spec = Pick<ServiceSpec, 'name' | 'labels' | 'task' | 'endpoint'>;
 
-/** An address, the service that publishes its port, and the one that should answer. */
+/** An address, the proxy that publishes its port (`entry`), and the service that should answer. */
 export interface Site {
   readonly address: WebAddress;
   readonly entry: string;
@@ -33,7 +34,11 @@ export interface Site {
 
 export type RouteFacts = Pick<Site, 'helpers' | 'authServices' | 'unknown'>;
 
-/** @param service the service that has the router */
+/**
+ * Lists the helpers of a router, and says if a part of it (`unread`) or a proxy setting (`doubt`) is not
+ * simulated. The `definers` are the services whose labels define something that the router needs.
+ * @param service the service that has the router
+ */
 export function routeFacts(
   { definers, authServices, unread }: Resolution,
   { doubt }: ProxySettings,
@@ -95,34 +100,34 @@ interface WantedRoute extends RouteRule {
 
 const unknownSettings = 'some settings on the way are not known';
 
-const known = new WeakMap<object, { readonly programs: object; readonly routes: readonly WantedRoute[] }>();
+const cache = new WeakMap<object, { readonly programs: object; readonly routes: readonly WantedRoute[] }>();
 
 function wantedRoutes(swarm: Swarm): readonly WantedRoute[] {
   const programs = servicePrograms(swarm.world);
   if (programs.size === 0) return [];
   const services = swarm.state()?.list('service');
-  const cached = services && known.get(services);
+  const cached = services && cache.get(services);
   if (cached?.programs === programs) return cached.routes;
   const specs = services?.map(({ spec }) => spec) ?? specsOfContainers(swarm);
   const proxies = specs.filter(({ name }) => programs.get(name)?.proxy !== undefined);
   const all = proxies.flatMap((proxy): readonly WantedRoute[] => {
     const { product: name, routes: fixed = [], settings } = programs.get(proxy.name)?.proxy ?? {};
     const entry = proxy.name;
-    const given = fixed.map((each) => {
+    const fixedRoutes = fixed.map((each) => {
       const { address, service, isHidden, isUnknown } = each;
       const facts = isUnknown ? { unknown: unknownSettings } : {};
       const sites = isHidden ? [] : [{ address, service, entry, ...facts }];
       return { ...fixedRoute(each, entry), proxy, facts, sites };
     });
-    if (name === undefined) return given;
+    if (name === undefined) return fixedRoutes;
     // A service's labels apply to the proxies that share a network with it, or to all proxies if none does.
-    const meant = specs.filter(
+    const candidates = specs.filter(
       (spec) => shareNetwork(spec, proxy) || !proxies.some((each) => shareNetwork(spec, each)),
     );
     const product = products[name];
     return [
-      ...given,
-      ...labelledRoutes(product, product.settings(proxyInputOf(proxy, settings)), proxy, meant, specs),
+      ...fixedRoutes,
+      ...labelledRoutes(product, product.settings(proxyInputOf(proxy, settings)), proxy, candidates, specs),
     ];
   });
   // Drop a rejected route if the service has an accepted one: its labels may be meant for another proxy.
@@ -130,10 +135,11 @@ function wantedRoutes(swarm: Swarm): readonly WantedRoute[] {
   const routes = all
     .filter(({ service, isRejected }) => !(isRejected && accepted.has(service)))
     .map((route) => withPresumed(route, programs.get(route.proxy.name)?.proxy?.presumed));
-  if (services !== undefined) known.set(services, { programs, routes });
+  if (services !== undefined) cache.set(services, { programs, routes });
   return routes;
 }
 
+/** Marks a route as `unknown` if it has a `presumed` address: one whose route is only a guess. */
 function withPresumed(route: WantedRoute, presumed: readonly WebAddress[] = []): WantedRoute {
   const texts = presumed.map(formatWebAddress);
   if (!route.sites.some(({ address }) => texts.includes(formatWebAddress(address)))) return route;
@@ -145,11 +151,11 @@ function labelledRoutes(
   product: Product,
   settings: ProxySettings,
   proxy: Spec,
-  meant: readonly Spec[],
+  candidates: readonly Spec[],
   all: readonly Spec[],
 ): readonly WantedRoute[] {
   const definitions = wantedDefinitions(product, settings, all, proxy);
-  return meant.flatMap((spec) => {
+  return candidates.flatMap((spec) => {
     const exposure = wantedExposure(product, settings, spec);
     if (exposure === undefined) return [];
     return exposure.routers.map((router) => {
@@ -235,8 +241,8 @@ export function withNeeds(swarm: Swarm, services: readonly string[]): readonly s
 
 /** The dependencies of a service: from its program in a project, or else from its image. */
 function needsOf(swarm: Swarm, service: string): readonly Need[] {
-  const own = servicePrograms(swarm.world).get(service)?.needs;
-  if (own !== undefined) return own.services;
+  const programNeeds = servicePrograms(swarm.world).get(service)?.needs;
+  if (programNeeds !== undefined) return programNeeds.services;
   const image = swarm.state()?.findByName('service', service)?.spec.task.container.image;
   return swarm.machines.flatMap(({ name }) => {
     const config = swarm.world.configOf(name);

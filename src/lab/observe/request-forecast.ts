@@ -36,6 +36,7 @@ export type Forecast =
   | { readonly kind: 'served' | 'refused' | 'unknown name' }
   /** The probe is sent to a machine that is off or cut off, and times out. */
   | { readonly kind: 'lost' }
+  /** A proxy has no backend for the request. `hasPolled`: its last poll of the swarm did not fail. */
   | { readonly kind: 'no backend'; readonly hasPolled: boolean }
   /** A service gets no good answer from another. */
   | { readonly kind: 'call fails'; readonly from: string; readonly to: string; readonly cause: Forecast };
@@ -73,6 +74,7 @@ interface MachinePort {
   readonly port: number;
 }
 
+/** Follows a probe hop by hop. A step forecasts the rest of the way, or returns undefined if unsure. */
 class RouteWalk {
   readonly #world: SwarmWorld;
   /** The longest time that the steps so far can take, in microseconds. */
@@ -164,6 +166,7 @@ class RouteWalk {
     if (proxy !== undefined && request.http?.site !== undefined) {
       if (container.proxy === undefined) return undefined;
       const route = routeFor(node.agent, container, request.http);
+      // `own`: the proxy answers the request itself. A route with a `status` has a fixed response.
       if (route !== 'own') return route?.status ? undefined : this.#pass(node, container, route, next);
     }
     for (const need of needs?.services ?? []) {
@@ -174,6 +177,7 @@ class RouteWalk {
     return { kind: 'served' };
   }
 
+  /** Forecasts the way from a proxy to its auth services, and then to a backend. */
   #pass(node: Node, proxy: Container, route: ProxyRoute | undefined, request: Request): Forecast | undefined {
     const { authServices = [], backends = [], attempts = 1 } = route ?? {};
     for (const service of authServices) {

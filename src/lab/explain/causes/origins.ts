@@ -1,5 +1,6 @@
-// Finds what the user did or configured that led to a timer. A timer is never the root of a chain: it expires
-// because of a command, a fault or the behaviour of an image.
+// Finds what the user did or configured that made a timer expire. An explanation is a chain of "links", each
+// one sentence about an event. A chain never starts at a timer, but at a command, a fault or the behaviour of
+// an image. For example, if the heartbeat timeout of worker1 expires, the chain starts at worker1's crash.
 
 import { second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
@@ -8,7 +9,7 @@ import { senderLine } from '../../observe/cause/sender.ts';
 import { msg } from '../catalogue/message.ts';
 import type { ChainLink } from '../diagnosis.ts';
 import { raftNotes, rootBefore } from '../raft/raft-facts.ts';
-import type { ChangeOrigin, Event, RunRecord } from '../record.ts';
+import { type ChangeOrigin, type Event, isExternal, type RunRecord } from '../record.ts';
 import { type Disruption, disruptionSince, lastDisruption, managerBefore } from './disruptions.ts';
 import { changeLink, rootLink } from './links.ts';
 
@@ -17,36 +18,37 @@ const faultWindow = 60 * second;
 
 /** The link of an event, preceded by the user's action if the event is a timer. */
 export function originLinks(record: RunRecord, event: Event): readonly ChainLink[] {
-  return [...(event.cause === 0 ? [] : timerOrigin(record, event)), rootLink(record, event)];
+  return [...(isExternal(event) ? [] : timerOrigin(record, event)), rootLink(record, event)];
 }
 
 /** The links from the user's action up to a timer, without the timer itself. */
 export function timerOrigin(record: RunRecord, event: Event): readonly ChainLink[] {
   const { body } = event;
-  let found: readonly ChainLink[] = [];
+  let links: readonly ChainLink[] = [];
   if (body.kind === 'agent.container') {
     const task = record.taskOf(body.taskId);
     const hang = record.lastEvent(
       event.seq,
       ({ body: other }) => other.kind === 'node.hang' && other.taskId === body.taskId,
     );
-    found = hang ? [rootLink(record, hang)] : task ? specLinks(record, task) : [];
+    links = hang ? [rootLink(record, hang)] : task ? specLinks(record, task) : [];
   } else if (body.kind === 'manager.reactor' && body.timer.kind === 'expire') {
-    found = heartbeatSilence(record, record.nodeName(body.timer.nodeId), event).links;
+    links = heartbeatSilence(record, record.nodeName(body.timer.nodeId), event).links;
   } else if (body.kind === 'manager.tick') {
     const elections = raftNotes(record, 'raft.elected');
-    const won = elections.findIndex((note) => rootBefore(record, note.seq).seq === event.seq);
-    const previous = elections[won - 1];
-    const fault = previous && faultAround(record, [previous.host, event.to], event);
-    found = fault ? [fault.link] : [];
+    // If this Raft tick started an election that was won, look for what silenced the previous leader.
+    const wonIndex = elections.findIndex((note) => rootBefore(record, note.seq).seq === event.seq);
+    const previousWin = elections[wonIndex - 1];
+    const fault = previousWin && faultAround(record, [previousWin.host, event.to], event);
+    links = fault ? [fault.link] : [];
   }
-  return found.length > 0 ? found : [rootLink(record, inputBefore(record, event.seq))];
+  return links.length > 0 ? links : [rootLink(record, inputBefore(record, event.seq))];
 }
 
 /** The command or fault from which an event descends. */
 export function inputBefore(record: RunRecord, seq: number): Event {
   let event = record.eventOf(seq);
-  while (event.cause > 0) event = record.eventOf(event.cause);
+  while (!isExternal(event)) event = record.eventOf(event.cause);
   return event;
 }
 
@@ -74,7 +76,8 @@ export function specLinks(record: RunRecord, task: Task): readonly ChainLink[] {
 
 /**
  * The fault that most likely caused a timeout between `hosts`: one that still disconnects a host, else one
- * that did so shortly before, else one that degrades a link, clock or disk. Earlier hosts take precedence.
+ * that did so shortly before, else one that degrades the network, a clock or a disk. Earlier hosts take
+ * precedence.
  */
 export function faultAround(
   record: RunRecord,
@@ -82,46 +85,52 @@ export function faultAround(
   { seq, at }: Event,
 ): Pick<Disruption, 'event' | 'link'> | undefined {
   for (const host of hosts) {
-    const found = lastDisruption(record, host, seq) ?? disruptionSince(record, host, seq, at - faultWindow);
-    if (found !== undefined) return found;
+    const disruption =
+      lastDisruption(record, host, seq) ?? disruptionSince(record, host, seq, at - faultWindow);
+    if (disruption !== undefined) return disruption;
   }
-  const isOnLink = ({ kind, body }: Event): boolean =>
+  const degradesNetwork = ({ kind, body }: Event): boolean =>
     kind === 'fault' &&
     body.kind === 'link' &&
     [...body.from, ...body.to].some((host) => hosts.includes(host));
-  const link = record.lastEvent(seq, isOnLink);
+  const networkFault = record.lastEvent(seq, degradesNetwork);
   // Heavy loss silences a machine, whatever has happened to a clock or a disk since.
-  const loss = link?.body.kind === 'link' ? link.body.settings.loss : undefined;
-  const event =
-    loss !== undefined && 2 * loss.num >= loss.den
-      ? link
-      : record.lastEvent(seq, (each) => {
-          const { body } = each;
-          return (
-            isOnLink(each) ||
-            ((body.kind === 'clock' || body.kind === 'slow-disk') && hosts.includes(body.host))
-          );
-        });
+  const loss = networkFault?.body.kind === 'link' ? networkFault.body.settings.loss : undefined;
+  const losesHalfOrMore = loss !== undefined && 2 * loss.num >= loss.den;
+  const event = losesHalfOrMore
+    ? networkFault
+    : record.lastEvent(seq, (each) => {
+        const { body } = each;
+        return (
+          degradesNetwork(each) ||
+          ((body.kind === 'clock' || body.kind === 'slow-disk') && hosts.includes(body.host))
+        );
+      });
   return event && { event, link: rootLink(record, event) };
 }
 
-/** Why the dispatcher received no heartbeat from `host` until the timer `expired`. */
+/**
+ * Why the dispatcher received no heartbeat from `host` until the timer `expired`. `isHealthy` means that
+ * nothing disconnected `host` itself while the timer ran, so the cause lies elsewhere, such as at a manager.
+ */
 export function heartbeatSilence(
   record: RunRecord,
   host: string,
   expired: Event,
 ): { readonly links: readonly ChainLink[]; readonly isHealthy: boolean } {
-  const begun = record.eventOf(expired.cause);
-  const own = lastDisruption(record, host, expired.seq) ?? lastDisruption(record, host, begun.seq);
-  const repaired = own ?? disruptionSince(record, host, expired.seq, begun.at);
-  if (repaired !== undefined) return { links: [repaired.link], isHealthy: false };
+  const timerStart = record.eventOf(expired.cause);
+  const disruption =
+    lastDisruption(record, host, expired.seq) ??
+    lastDisruption(record, host, timerStart.seq) ??
+    disruptionSince(record, host, expired.seq, timerStart.at);
+  if (disruption !== undefined) return { links: [disruption.link], isHealthy: false };
   const elections = raftNotes(record, 'raft.elected').filter(({ seq }) => record.isBefore(seq, expired.seq));
-  const isNewLeader = begun.at - (elections.at(-1)?.at ?? 0) < faultWindow;
+  const isNewLeader = timerStart.at - (elections.at(-1)?.at ?? 0) < faultWindow;
   const previousLeader = isNewLeader ? elections.at(-2)?.host : undefined;
-  const hosts = [previousLeader, managerBefore(record, host, begun.seq), expired.to, host];
+  const suspects = [previousLeader, managerBefore(record, host, timerStart.seq), expired.to, host];
   const fault = faultAround(
     record,
-    hosts.filter((each) => each !== undefined),
+    suspects.filter((each) => each !== undefined),
     expired,
   );
   if (fault === undefined) return { links: [], isHealthy: true };
@@ -129,14 +138,14 @@ export function heartbeatSilence(
     ({ to, body, at }) =>
       to === host && body.kind === 'agent.connect' && at >= fault.event.at && at <= expired.at,
   );
-  const last = retries.at(-1);
-  if (last === undefined) return { links: [fault.link], isHealthy: true };
+  const lastRetry = retries.at(-1);
+  if (lastRetry === undefined) return { links: [fault.link], isHealthy: true };
   const reconnects: ChainLink = {
-    at: last.at,
+    at: lastRetry.at,
     actor: 'agent',
     sentence: msg('agentReconnects', host, retries.length),
     facts: { attempts: retries.length },
-    event: last.seq,
+    event: lastRetry.seq,
   };
   return { links: [fault.link, reconnects], isHealthy: true };
 }

@@ -27,7 +27,7 @@ export interface Advice {
 }
 
 /** The time between the two commands of a fix. */
-const pause = 30 * second;
+const commandInterval = 30 * second;
 
 /**
  * Tries each fix and returns those that work. Returns undefined if none works, or if the
@@ -64,7 +64,7 @@ export function comesTrue(
 ): boolean {
   const world = record.world.fork();
   for (const input of advice?.inputs ?? []) world.inject(input);
-  world.schedule(advice?.later?.map((input) => ({ at: world.now + pause, input })) ?? []);
+  world.schedule(advice?.later?.map((input) => ({ at: world.now + commandInterval, input })) ?? []);
   let isTrue = false;
   // Test the condition only after the first step, because the inputs have had no effect before it.
   runAhead(world, () => {
@@ -90,17 +90,18 @@ export function restoreHosts(record: RunRecord, hosts: readonly string[]): Advic
   const frozen = outages.filter(({ state }) => state === 'frozen').map(({ host }) => host);
   const locked = outages.filter(({ state }) => state === 'locked').map(({ host }) => host);
   const cut = outages.filter(({ state }) => state === 'cut off');
-  const closings = cut.flatMap(({ cause }) => {
+  const firewalledHosts = cut.flatMap(({ cause }) => {
     const body = cause?.event.body;
     return body?.kind === 'close' || body?.kind === 'firewall' ? [body.host] : [];
   });
-  const closed = [...new Set(closings)].map((host) => ({ host, port: managersPort }));
+  const closedPorts = [...new Set(firewalledHosts)].map((host) => ({ host, port: managersPort }));
+  const hasCutLinks = cut.length > firewalledHosts.length;
   const texts = [
     ...(off.length > 0 ? [msg('restartHosts', list(off))] : []),
     ...(frozen.length > 0 ? [msg('resumeHosts', list(frozen))] : []),
     ...(locked.length > 0 ? [msg('unlockHosts', list(locked))] : []),
-    ...(cut.length > closings.length ? [msg('repairNetwork')] : []),
-    ...closed.map(({ host, port }) => msg('openPort', port, host)),
+    ...(hasCutLinks ? [msg('repairNetwork')] : []),
+    ...closedPorts.map(({ host, port }) => msg('openPort', port, host)),
   ];
   if (texts.length === 0) return undefined;
   return {
@@ -109,8 +110,8 @@ export function restoreHosts(record: RunRecord, hosts: readonly string[]): Advic
       ...off.map((host) => fault({ kind: 'restart', host })),
       ...frozen.map((host) => fault({ kind: 'resume', host })),
       ...locked.map((host) => unlock(record, host)),
-      ...(cut.length > closings.length ? [fault({ kind: 'heal' })] : []),
-      ...closed.map(({ host, port }) => fault({ kind: 'open', host, port })),
+      ...(hasCutLinks ? [fault({ kind: 'heal' })] : []),
+      ...closedPorts.map(({ host, port }) => fault({ kind: 'open', host, port })),
     ],
   };
 }
@@ -120,7 +121,7 @@ function fault(given: Extract<Input<SwarmTypes>, { readonly kind: 'fault' }>['fa
 }
 
 /** A command ID that no operator's command uses. */
-const command = Number.MAX_SAFE_INTEGER;
+const commandId = Number.MAX_SAFE_INTEGER;
 
 function commandInput(host: string, body: NodeCommand): Input<SwarmTypes> {
   return { kind: 'command', host, body };
@@ -129,14 +130,14 @@ function commandInput(host: string, body: NodeCommand): Input<SwarmTypes> {
 function unlock({ world }: RunRecord, host: string): Input<SwarmTypes> {
   const memory = world.stateOf(host);
   const key = (memory?.role === 'node' && memory.locked) || '';
-  return commandInput(host, { kind: 'node.unlock', command, key });
+  return commandInput(host, { kind: 'node.unlock', command: commandId, key });
 }
 
 /** The recovery from a permanent loss of quorum. */
 export function forceNewCluster(host: string): Advice {
   return {
     fix: { text: msg('forceNewCluster'), command: 'docker swarm init --force-new-cluster', host },
-    inputs: [commandInput(host, { kind: 'node.init', command, forceNewCluster: true })],
+    inputs: [commandInput(host, { kind: 'node.init', command: commandId, forceNewCluster: true })],
   };
 }
 
@@ -145,16 +146,15 @@ export function rejoin(record: RunRecord, host: string): Advice | undefined {
   const [manager] = record.leader() ?? [];
   const token = record.state()?.list('cluster')[0]?.joinTokens.worker;
   if (manager === undefined || token === undefined) return undefined;
+  const command = commandId - 1; // The join needs an ID of its own.
   return {
     fix: {
       text: msg('joinAgain'),
       command: `docker swarm leave && docker swarm join --token ${token} ${manager}:2377`,
       host,
     },
-    inputs: [commandInput(host, { kind: 'node.leave', command, force: false })],
-    later: [
-      commandInput(host, { kind: 'node.join', command: command - 1, manager, token, availability: 'active' }),
-    ],
+    inputs: [commandInput(host, { kind: 'node.leave', command: commandId, force: false })],
+    later: [commandInput(host, { kind: 'node.join', command, manager, token, availability: 'active' })],
   };
 }
 
@@ -183,7 +183,7 @@ export function changeService(
     spec: change(spec),
     ...(rollback && { rollback: 'previous' as const }),
   } as const;
-  return { fix, inputs: [commandInput(leader, { kind: 'node.call', command, call })] };
+  return { fix, inputs: [commandInput(leader, { kind: 'node.call', command: commandId, call })] };
 }
 
 /** Replaces all tasks of a service without changing anything else. */
@@ -239,7 +239,7 @@ export function changeNode(
   const [leader] = record.leader() ?? [];
   if (leader === undefined) return undefined;
   const call = { method: 'node.update', nodeId: id, version, spec: { ...spec, ...change } } as const;
-  return { fix, inputs: [commandInput(leader, { kind: 'node.call', command, call })] };
+  return { fix, inputs: [commandInput(leader, { kind: 'node.call', command: commandId, call })] };
 }
 
 export function isReady(world: SwarmWorld, nodeId: string): boolean {

@@ -20,7 +20,7 @@ import type { Request } from './recorded-requests.ts';
  */
 const margin = 5 * second;
 /** How many test requests a replay adds, so that a lucky choice of backend is not mistaken for a fix. */
-const companions = 12;
+const testRequestCount = 12;
 /** For a request whose client has set no timeout. */
 const defaultTimeout = 5 * second;
 
@@ -46,15 +46,16 @@ export function pastCausesOf(
   evidence: readonly ChainLink[] = [],
 ): PastCauses {
   const suspects = new Set(evidence.filter(isUserCause).map(({ event }) => event));
+  // Each set is a minimal group of faults and commands without which the request succeeds.
   const { sets, possible, untried } = inputsBehindRequest(record, request, suspects);
   const causes = sets.flat().sort((a, b) => (record.isBefore(a.seq, b.seq) ? -1 : 1));
-  const times = new Map(
+  const timesOfSets = new Map(
     sets
       .map((set) => [...new Set(set.map(({ at }) => formatTime(at)))])
       .map((each) => [each.join(), list(each)]),
   );
   const findings = [
-    ...[...times.values()].map((each, i) => msg(i === 0 ? 'succeedsWithout' : 'alsoWithout', each)),
+    ...[...timesOfSets.values()].map((each, i) => msg(i === 0 ? 'succeedsWithout' : 'alsoWithout', each)),
     ...(untried > 0 ? [msg('replayLimit', untried, possible)] : []),
   ];
   return {
@@ -92,6 +93,7 @@ function lineOf(
   return what === undefined ? short : fitLine(naming(what), short);
 }
 
+/** A replay counts as a success if all test requests are answered, and none of the client's own fails. */
 function inputsBehindRequest(record: RunRecord, request: Request, suspects: ReadonlySet<number>): Causes {
   const { host, target, ended, time = 0, timeout = defaultTimeout } = request;
   const sent = Math.max(0, ended.at - time);
@@ -101,7 +103,7 @@ function inputsBehindRequest(record: RunRecord, request: Request, suspects: Read
       body.kind === 'requests.start' && to === host && equalData(body.target, target) ? body.stream : [],
     ),
   ]);
-  const probe = { stream: firstTestStream, target, every: millisecond, timeout, count: companions };
+  const probe = { stream: firstTestStream, target, every: millisecond, timeout, count: testRequestCount };
   return inputsBehind(record, {
     suspects,
     start: sent,
@@ -117,8 +119,8 @@ function inputsBehindRequest(record: RunRecord, request: Request, suspects: Read
       world.schedule([
         { at: sent, input: { kind: 'command', host, body: { kind: 'requests.start', ...probe } } },
       ]);
-      while (!hasFailed && answered < companions && world.step(sent + timeout + second)) {}
-      return !hasFailed && answered === companions;
+      while (!hasFailed && answered < testRequestCount && world.step(sent + timeout + second)) {}
+      return !hasFailed && answered === testRequestCount;
     },
   });
 }

@@ -1,5 +1,6 @@
 // Explains the last request that failed, or the last request if none did. The cause is the network, the
-// service, or an expired idle connection.
+// service, or an expired idle connection. Below, `past` is the run up to the end of the request, `trouble` is
+// what was wrong with the service then, and `lasting` is that trouble if it still has the same causes now.
 
 import type { Container } from '../../../simulation/agent/container.ts';
 import type { Target } from '../../../simulation/cluster/traffic/requests.ts';
@@ -82,7 +83,7 @@ function explainIdle(record: RunRecord, request: Request): Diagnosis | undefined
   return {
     subject: 'request',
     line: msg('idleConnection', addressOf(target), idle),
-    chain: chainOf(ownLinks(request)),
+    chain: chainOf(requestLinks(request)),
     rule: {
       text: msg('ruleIdleConnection'),
       tag: 'src',
@@ -96,7 +97,7 @@ function explainIdle(record: RunRecord, request: Request): Diagnosis | undefined
 }
 
 /** The links from the user's command to the end of the request. */
-function ownLinks(request: Request): readonly ChainLink[] {
+function requestLinks(request: Request): readonly ChainLink[] {
   const { ended, host, target, time, origin } = request;
   if (time === undefined) return origin();
   const sentence = msg('requestEnded', addressOf(target), outcomeText(request), duration(time, 2));
@@ -107,7 +108,7 @@ function ownLinks(request: Request): readonly ChainLink[] {
 function explainOutcome(record: RunRecord, request: Request): Diagnosis {
   const { ending, target } = request;
   const outcome = msg('requestOutcome', addressOf(target), outcomeText(request));
-  const base = { subject: 'request', chain: chainOf(ownLinks(request)) };
+  const base = { subject: 'request', chain: chainOf(requestLinks(request)) };
   if (!hasFailed(record, request)) return { ...base, line: msg('sentence', outcome) };
   const incident = new Incident(record, request);
   const { past } = incident;
@@ -126,15 +127,16 @@ function explainOutcome(record: RunRecord, request: Request): Diagnosis {
     (serviceOf(record, target) ? undefined : explainClosedPort(past, request, service, outcome));
   if (found !== undefined) return { ...base, ...found, chain: chainOf([...found.chain, ...base.chain]) };
   const client = target.kind === 'container' ? past.taskOf(target.taskId) : undefined;
-  const gap = client && service && ending.kind === 'unknown' ? networkGap(past, client, service) : undefined;
-  if (client !== undefined && gap !== undefined) {
-    const hasGap = [client.serviceId, service?.id ?? ''].every((id) => incident.hasSameSpec(id));
+  const noSharedNetwork =
+    client && service && ending.kind === 'unknown' ? networkGap(past, client, service) : undefined;
+  if (client !== undefined && noSharedNetwork !== undefined) {
+    const areSpecsUnchanged = [client.serviceId, service?.id ?? ''].every((id) => incident.hasSameSpec(id));
     return {
       ...base,
       line: msg('because', outcome, msg('shareNoNetwork')),
-      chain: chainOf([...specLinks(past, client).slice(0, 1), ...base.chain, gap.link]),
+      chain: chainOf([...specLinks(past, client).slice(0, 1), ...base.chain, noSharedNetwork.link]),
       rule: nameRule,
-      ...(hasGap && gap.youCan !== undefined && { youCan: gap.youCan }),
+      ...(areSpecsUnchanged && noSharedNetwork.youCan !== undefined && { youCan: noSharedNetwork.youCan }),
     };
   }
   const fault = incident.networkFault();
@@ -208,7 +210,7 @@ function explainByService(incident: Incident, service: Service | undefined, outc
   return {
     subject: 'request',
     line: line(outcome, retry === 'succeeds') ?? msg(verdict, outcome),
-    chain: chainAround(chain, details, ownLinks(request)),
+    chain: chainAround(chain, details, requestLinks(request)),
     ...(related?.rule && { rule: related.rule }),
     ...notes,
   };
@@ -218,24 +220,24 @@ function explainByService(incident: Incident, service: Service | undefined, outc
 function chainAround(
   causes: readonly ChainLink[],
   details: readonly ChainLink[],
-  own: readonly ChainLink[],
+  ofRequest: readonly ChainLink[],
 ): readonly ChainLink[] {
   const [first] = causes;
-  if (first === undefined) return chainOf([...details, ...own]);
+  if (first === undefined) return chainOf([...details, ...ofRequest]);
   const isNew = (link: ChainLink, i: number) =>
     link.at >= first.at &&
     causes.every(({ event }) => event !== link.event) &&
     details.slice(i + 1).every(({ sentence }) => !equalData(sentence, link.sentence));
   const others = details.filter(isNew).toReversed();
   const ranked = [
-    ...own.slice(-1),
+    ...ofRequest.slice(-1),
     ...causes.toReversed(),
     ...others.filter(isUserCause),
     ...others,
-    ...own.toReversed(),
+    ...ofRequest.toReversed(),
   ];
   const kept = new Set([...new Set(ranked)].slice(0, maxLinks));
-  return chainOf([...causes, ...details, ...own].filter((link) => kept.has(link)));
+  return chainOf([...causes, ...details, ...ofRequest].filter((link) => kept.has(link)));
 }
 
 /** Names the hop at which the request failed, and adds what was wrong with the service or network there. */
@@ -251,8 +253,8 @@ function explainHop(
   const fault = lasting === undefined && hop.problem === 'no answer' ? incident.networkFault() : undefined;
   const replays = lasting || fault ? undefined : pastCausesOf(past, request, trouble?.chain);
   const changes = service && hop.problem === 'stale address' ? changesBefore(past, service, request) : [];
-  const own = ownLinks(request);
-  const route = [...own.slice(0, -1), ...links, ...own.slice(-1)];
+  const ofRequest = requestLinks(request);
+  const route = [...ofRequest.slice(0, -1), ...links, ...ofRequest.slice(-1)];
   const cited = rule ?? lasting?.rule ?? fault?.rule ?? replays?.rule;
   return {
     ...lasting,
@@ -293,9 +295,11 @@ function explainUnknownName(
   const targetsOf = (spec: TaskSpec | undefined) => (spec?.networks ?? []).map((network) => network.target);
   const idsOf = ({ networks }: Container) =>
     networks.filter(({ name }) => name !== 'bridge').map(({ networkId }) => networkId);
-  const own = client ? idsOf(client) : targetsOf(record.taskOf(target.taskId)?.spec);
-  const theirs = server ? idsOf(server.container) : targetsOf(service?.spec.task);
-  return own.some((id) => theirs.includes(id)) ? undefined : because(msg('shareNoNamedNetwork'));
+  const clientNetworks = client ? idsOf(client) : targetsOf(record.taskOf(target.taskId)?.spec);
+  const serverNetworks = server ? idsOf(server.container) : targetsOf(service?.spec.task);
+  return clientNetworks.some((id) => serverNetworks.includes(id))
+    ? undefined
+    : because(msg('shareNoNamedNetwork'));
 }
 
 /** Whether a name ever belonged to a service or a container, as its name, short ID, hostname or alias. */

@@ -118,9 +118,13 @@ function explainUnnoticed(
 interface GracePeriod {
   readonly host: string;
   readonly begun: Event;
+  /** The node's heartbeat period: `base` with random jitter. */
   readonly period: number;
+  /** The heartbeat period in the swarm's settings. */
   readonly base: number;
+  /** How many heartbeat periods the grace period lasts. */
   readonly periods: number;
+  /** The random number that set the jitter. */
   readonly drawn: number;
 }
 
@@ -230,6 +234,7 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
   };
 }
 
+/** Explains a node that has yet to register with the leader, as after an election. */
 function explainAwaited(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Diagnosis {
   const [leader] = record.leader() ?? [stateChange.host];
   return {

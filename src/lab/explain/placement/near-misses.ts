@@ -10,6 +10,7 @@ import type { RunRecord } from '../record.ts';
 import { branchOf } from './decision.ts';
 import { changeTask } from './remedies.ts';
 
+/** A constraint or preference that matches no node, probably because of a typo. */
 export interface NearMiss {
   /** The constraint or preference as the user wrote it. */
   readonly written: string;
@@ -24,24 +25,24 @@ export function missedConstraint(record: RunRecord, service: Service): NearMiss 
   const nodes = record.state()?.list('node') ?? [];
   const { constraints } = service.spec.task.placement;
   const unmet = constraintSlips(constraints, nodes);
-  const slips = unmet.flatMap(({ written, meant, host = '' }) =>
+  const typos = unmet.flatMap(({ written, meant, host = '' }) =>
     meant === undefined ? [] : { written, meant, host },
   );
-  const [first] = slips;
+  const [first] = typos;
   if (first === undefined) {
     const [unknown] = unmet.flatMap(({ written }) =>
       usableConstraints([written]).flatMap(({ field, key }) => (field === 'unknown' ? { written, key } : [])),
     );
     return unknown && { written: unknown.written, sentence: msg('unknownConstraintKey', unknown.key) };
   }
-  const flags = slips.map(
+  const flags = typos.map(
     ({ written, meant }) => `--constraint-rm ${quoted(written)} --constraint-add ${quoted(meant)}`,
   );
   const fix = {
     text: msg('correctConstraint'),
     command: `docker service update ${flags.join(' ')} ${service.spec.name}`,
   };
-  const corrected = constraints.map((each) => slips.find(({ written }) => written === each)?.meant ?? each);
+  const corrected = constraints.map((each) => typos.find(({ written }) => written === each)?.meant ?? each);
   return {
     written: first.written,
     sentence: msg('constraintNearlyMet', first.written, first.host, first.meant),

@@ -30,7 +30,7 @@ export function explainPlaced(record: RunRecord, change: Change<'task'>): Diagno
     event.before.nodeId === '' ? all : all.filter(({ nodeId }) => nodeId === event.before.nodeId);
   const rows = rowsOf(record, view, event.before, verdicts, task.nodeId);
   const service = task.serviceAnnotations.name;
-  const fit = verdicts.filter(({ failing }) => failing.length === 0);
+  const qualifying = verdicts.filter(({ failing }) => failing.length === 0);
   const decision = decisionOf(record, view, event.before, verdicts, task.nodeId);
   const begun = record.eventOf(origin.begun);
   const link = (sentence: Message, facts: ChainLink['facts']): ChainLink => ({
@@ -41,7 +41,7 @@ export function explainPlaced(record: RunRecord, change: Change<'task'>): Diagno
     event: origin.begun,
   });
   const rejected = rows.filter((row) => row.rejected.length > 0);
-  const rivals = fit.map(({ nodeId, rank }) =>
+  const rivals = qualifying.map(({ nodeId, rank }) =>
     msg('candidate', record.nodeName(nodeId), service, rank.serviceTasks, rank.totalTasks),
   );
   const links = [
@@ -51,20 +51,26 @@ export function explainPlaced(record: RunRecord, change: Change<'task'>): Diagno
       : [link(msg('nodesRejected', rejectedText(rejected)), { rejected: rejected.length })]),
     ...(decision.by === 'preset'
       ? []
-      : [link(msg('nodesCompared', list(rivals, 3)), { qualify: fit.length })]),
+      : [link(msg('nodesCompared', list(rivals, 3)), { qualify: qualifying.length })]),
     ...decision.comparisons.map(({ sentence, facts }) => link(sentence, facts)),
   ];
-  const current = record.state()?.get('service', task.serviceId);
-  const slip = current && missedPreference(record, current);
-  if (slip !== undefined) links.splice(-1, 0, link(slip.sentence, {}));
-  const ahead = rows.filter(({ ifOnly }) => ifOnly?.outcome === 'comes first');
-  const runnerUp = ahead.find(({ rejected: reasons }) => reasons.length === 0) ?? ahead[0];
+  const currentService = record.state()?.get('service', task.serviceId);
+  // A placement preference that matches no node's label.
+  const nearMiss = currentService && missedPreference(record, currentService);
+  if (nearMiss !== undefined) links.splice(-1, 0, link(nearMiss.sentence, {}));
+  const couldRankFirst = rows.filter(({ ifOnly }) => ifOnly?.outcome === 'comes first');
+  const runnerUp = couldRankFirst.find(({ rejected: reasons }) => reasons.length === 0) ?? couldRankFirst[0];
   return {
     subject: record.taskName(task),
     line:
-      slip === undefined
+      nearMiss === undefined
         ? decision.line
-        : msg('placedWithoutPreference', record.taskName(task), record.nodeName(task.nodeId), slip.written),
+        : msg(
+            'placedWithoutPreference',
+            record.taskName(task),
+            record.nodeName(task.nodeId),
+            nearMiss.written,
+          ),
     chain: chainOf(links),
     nodes: rows,
     decidedBy: decision.by,

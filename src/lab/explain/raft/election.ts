@@ -52,11 +52,14 @@ export function explainLeader(record: RunRecord): Diagnosis {
   const outage = currentOutage(record, host);
   if (outage !== undefined || 2 * followers <= members) {
     const disruption = outage?.cause ?? lastDisruption(record, host, record.last.seq);
-    const short = msg('reachesFewManagers', followers, members);
+    const lacksMajority = msg('reachesFewManagers', followers, members);
     return {
       subject: 'leader',
-      line: msg('staleLeader', host, outage?.text ?? short),
-      chain: chainOf([...elected.chain.slice(-1), ...(disruption ? [disruption.link] : rootsOf(elected))]),
+      line: msg('staleLeader', host, outage?.text ?? lacksMajority),
+      chain: chainOf([
+        ...elected.chain.slice(-1),
+        ...(disruption ? [disruption.link] : firstRootLink(elected)),
+      ]),
       rule: {
         text: msg('ruleCheckQuorum'),
         tag: 'src',
@@ -75,10 +78,12 @@ export function explainLeader(record: RunRecord): Diagnosis {
 /** Explains why there is no leader. Blames a split vote only if the managers could elect a leader. */
 function explainVacancy(record: RunRecord): Diagnosis {
   const general = explainNoLeader(record);
-  return (general.rule?.reference === 'R-R3' && explainOpenSplit(record, 'leader')) || general;
+  // R-R3 is the rule of the election timeout. It is cited only if a quorum of managers is connected.
+  const couldElect = general.rule?.reference === 'R-R3';
+  return (couldElect && explainOpenSplit(record, 'leader')) || general;
 }
 
-function rootsOf({ chain }: Diagnosis): readonly ChainLink[] {
+function firstRootLink({ chain }: Diagnosis): readonly ChainLink[] {
   return chain.filter(({ root }) => root !== undefined).slice(0, 1);
 }
 
@@ -160,16 +165,16 @@ function withLongOutage(
   managers: readonly string[],
   explanation: Diagnosis,
 ): Diagnosis {
-  const gap = quorumGapBefore(record, won, managers);
-  if (gap === undefined || gap.length <= maxTimeout) return explanation;
-  const start = gap.links[0]?.at ?? 0;
+  const outage = quorumGapBefore(record, won, managers);
+  if (outage === undefined || outage.length <= maxTimeout) return explanation;
+  const start = outage.links[0]?.at ?? 0;
   return {
     ...explanation,
     chain: chainOf([
-      ...gap.links,
+      ...outage.links,
       ...explanation.chain.filter(({ at, root }) => at >= start || root === 'fault'),
     ]),
-    next: msg('unavailableFor', duration(gap.length)),
+    next: msg('unavailableFor', duration(outage.length)),
   };
 }
 
@@ -196,7 +201,7 @@ function victoryLink({ won: { at, seq, host, term }, voters, members }: Election
 }
 
 /** The winner's randomized election timeout, compared with those of the other managers. */
-function drawLinks(record: RunRecord, { won: { host }, start }: Election): ChainLink[] {
+function timeoutLinks(record: RunRecord, { won: { host }, start }: Election): ChainLink[] {
   if (start.body.kind === 'node.election-timeout') return [rootLink(record, start)];
   const draw = drawBefore(record, host, start.seq);
   if (draw === undefined) return [];
@@ -330,7 +335,7 @@ function explainHigherTerm(
         facts: { had: previous.term, term: deposed.term },
         event: deposed.seq,
       },
-      ...drawLinks(record, election),
+      ...timeoutLinks(record, election),
       victoryLink(election),
     ]),
     ...(healed && { since: { at: healed.event.at, what: healed.what } }),
@@ -383,7 +388,7 @@ function explainSilence(record: RunRecord, election: Election): Diagnosis {
     chain: chainOf([
       ...(disruption ? [disruption.link] : timerOrigin(record, start)),
       ...lastContactLinks,
-      ...drawLinks(record, election),
+      ...timeoutLinks(record, election),
       campaignLink,
       victoryLink(election),
     ]),

@@ -1,5 +1,6 @@
 // Explains why there is no leader: how many managers can reach each other, and how commands were answered in
-// the meantime.
+// the meantime. `group` is the largest set of managers that one manager can talk to, itself included. The
+// `silent` managers are outside that group because of a "disruption": a fault or a command.
 
 import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';

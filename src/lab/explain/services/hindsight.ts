@@ -17,7 +17,7 @@ import { explainSharedName, sharedNameAround, sharingClause } from '../network/s
 import { returnLinks } from '../nodes/node.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { missedPreference } from '../placement/near-misses.ts';
-import { type RunRecord, stateOf } from '../record.ts';
+import { isExternal, type RunRecord, stateOf } from '../record.ts';
 import { findTask } from '../tasks/task.ts';
 import type { Outage } from './outage-history.ts';
 
@@ -52,31 +52,32 @@ export function withHindsight(
     };
   }
   if (dataLine !== undefined) return { ...well, line: dataLine, chain: chainOf(chain), isNoteworthy: true };
-  const slip = missedPreference(record, service);
-  if (slip !== undefined) {
-    const youCan = verifiedSteps(record, [slip.correction], runsNewTask(record, service.id));
+  const preference = missedPreference(record, service);
+  if (preference !== undefined) {
+    const youCan = verifiedSteps(record, [preference.correction], runsNewTask(record, service.id));
     return {
       ...well,
-      line: msg('but', summary, msg('preferenceIgnored', slip.written)),
-      chain: chainOf([...chain, linkAt(record.last, 'scheduler', slip.sentence)]),
+      line: msg('but', summary, msg('preferenceIgnored', preference.written)),
+      chain: chainOf([...chain, linkAt(record.last, 'scheduler', preference.sentence)]),
       ...(youCan && { youCan }),
       isNoteworthy: true,
     };
   }
   const shared = sharedNameAround(record, service);
   if (shared === undefined) {
-    const isNew = cause.kind === 'replaced' && cause.loss.kind !== 'update' && well.line.id === 'converged';
-    const line = isNew
+    const hasUnplannedReplacement =
+      cause.kind === 'replaced' && cause.loss.kind !== 'update' && well.line.id === 'converged';
+    const line = hasUnplannedReplacement
       ? lineWithRoot(record, summary, msg('isNewTask', cause.task), chain, cause)
       : well.line;
     return { ...well, line, chain: chainOf(chain) };
   }
-  const name = explainSharedName(record, shared);
+  const ambiguity = explainSharedName(record, shared);
   return {
-    ...name,
+    ...ambiguity,
     subject: well.subject,
-    line: fitLine(msg('but', summary, sharingClause(shared)), name.line),
-    chain: chainOf([...chain, ...name.chain.slice(-1)]),
+    line: fitLine(msg('but', summary, sharingClause(shared)), ambiguity.line),
+    chain: chainOf([...chain, ...ambiguity.chain.slice(-1)]),
     isWell: true,
     isNoteworthy: true,
   };
@@ -119,8 +120,7 @@ export function lastOutageOf(record: RunRecord, { id }: Service): Outage | undef
 }
 
 function outageCauses(record: RunRecord, { start: { event, task }, end }: Outage): readonly ChainLink[] {
-  const isInput = event.cause === 0;
-  if (isInput || task.id === end.task.id) return originLinks(record, event);
+  if (isExternal(event) || task.id === end.task.id) return originLinks(record, event);
   const ended = findTask(record, task.id).find(
     ({ event: change }) =>
       change.action === 'remove' ||

@@ -64,9 +64,10 @@ function explainTasks(record: RunRecord, service: Service): Diagnosis {
   const cause = serviceCause({ swarm: record.swarm, state, service });
   const summary = msg('serviceSummary', name, cause.running, cause.wanted);
   const running = reported.filter((task) => isContainerRunning(record, task));
-  const isLost = cause.kind === 'shortfall' && cause.obstacle.kind === 'not noticed';
+  const isLossUnnoticed = cause.kind === 'shortfall' && cause.obstacle.kind === 'not noticed';
   const problem =
-    (isLost ? undefined : explainEngineBug(record, service)) ?? explainCause(record, cause, summary, running);
+    (isLossUnnoticed ? undefined : explainEngineBug(record, service)) ??
+    explainCause(record, cause, summary, running);
   if (problem !== undefined) return problem;
   if (tasks.length !== cause.wanted && cause.kind !== 'surplus')
     return explainNotReconciled(record, service, summary, cause.wanted - tasks.length);
@@ -98,43 +99,44 @@ function explainCause(
   if (cause.kind === 'surplus' && cause.isCutOff) return explainLeftover(record, name, summary, cause);
   if (cause.kind === 'shortfall') {
     const { tasks, obstacle } = cause;
-    const isOfUpdate =
+    const involvesUpdate =
       obstacle.kind !== 'not noticed' &&
       (isUpdating(record, service) || isCausedByUpdate(record, service, tasks));
-    const ofUpdate = isOfUpdate ? update() : undefined;
-    // Keep the update's line, which says why these tasks did not stop it, unless failing tasks have stopped
-    // it.
-    if (ofUpdate !== undefined)
-      return isFailing(cause) && isStopped(service)
-        ? { ...ofUpdate, line: stoppedLine(record, cause) }
-        : ofUpdate;
+    const updateDiagnosis = involvesUpdate ? update() : undefined;
+    // If failing tasks have stopped the update, say why they fail. Otherwise keep the update's own line.
+    if (updateDiagnosis !== undefined)
+      return isFailing(cause) && isUpdatePausedOrRolledBack(service)
+        ? { ...updateDiagnosis, line: stoppedUpdateLine(record, cause) }
+        : updateDiagnosis;
     const why = { chain: [], ...explainTask(record, findTask(record, tasks[0].id)), subject: name };
     // Search the history for a node that has lost a label, which the current state cannot show.
-    const lost =
+    const lostNode =
       obstacle.kind === 'no node' && obstacle.outages.length === 0 ? lostNodeOf(record, tasks[0]) : undefined;
-    if (lost === undefined) return { ...why, line };
+    if (lostNode === undefined) return { ...why, line };
     const waits = msg('about', record.taskName(tasks[0]), msg('tasksAwaitNode', 1));
-    return { ...why, line: msg('because', summary, msg('asClause', waits, lost.reason)) };
+    return { ...why, line: msg('because', summary, msg('asClause', waits, lostNode.reason)) };
   }
   if (cause.kind === 'update stopped' && cause.loss !== undefined) {
-    const ofUpdate = update();
-    if (ofUpdate !== undefined && running.length <= cause.wanted) return { ...ofUpdate, line };
+    const updateDiagnosis = update();
+    if (updateDiagnosis !== undefined && running.length <= cause.wanted) return { ...updateDiagnosis, line };
   }
   if (isUpdating(record, service)) {
-    const ofUpdate = update();
-    return ofUpdate && cause.kind === 'updating' && cause.lost ? { ...ofUpdate, line } : ofUpdate;
+    const updateDiagnosis = update();
+    return updateDiagnosis && cause.kind === 'updating' && cause.lost
+      ? { ...updateDiagnosis, line }
+      : updateDiagnosis;
   }
   if (cause.kind === 'surplus' && cause.why === 'one slot')
     return explainDuplicateSlot(record, service, cause.task, running, cause.running);
   return cause.kind === 'too few wanted' ? { ...explainNoTasks(record, service), line } : undefined;
 }
 
-function stoppedLine(record: RunRecord, cause: ServiceCause): Message {
+function stoppedUpdateLine(record: RunRecord, cause: ServiceCause): Message {
   return causeText(causeOf(record.swarm, { service: cause.service.spec.name, about: 'update' }) ?? cause)
     .line;
 }
 
-function isStopped(service: Service): boolean {
+function isUpdatePausedOrRolledBack(service: Service): boolean {
   return !isUpToDate(service) && service.updateStatus?.state !== 'updating';
 }
 

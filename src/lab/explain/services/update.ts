@@ -1,5 +1,6 @@
 // Explains a rolling update: which failures the updater counts, what it compares them with, and what it is
-// waiting for.
+// waiting for. In the updater's state, `made` holds the tasks that it created, `lanes` the slots in progress,
+// `next` the number of slots that it has begun, and `window` the monitor period.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { second } from '../../../simulation/model/duration.ts';
@@ -21,14 +22,17 @@ import { explainStuck } from './stuck-update.ts';
 
 /** An updater's progress and the outcome of its tasks. */
 interface UpdateProgress {
-  readonly seen: RecordedUpdate;
+  readonly updater: RecordedUpdate;
+  /** How many slots were outdated when the updater started. */
   readonly slots: number;
+  /** How many task failures the updater has counted. */
   readonly counted: number;
   /**
    * The changes in which the update's tasks failed or were rejected, oldest first. A failure that a later
    * fault or command caused is included only if the updater counted it.
    */
   readonly crashes: readonly Change<'task'>[];
+  /** `counted / slots`. The failure action fires when it exceeds `limit`, the maximum failure ratio. */
   readonly ratio: number;
   readonly limit: number;
 }
@@ -45,9 +49,9 @@ function updaterOf(record: RunRecord, service: Service): RecordedUpdate | undefi
 
 /** Whether any missing task is missing because the last update's task in its slot crashed. */
 export function isCausedByUpdate(record: RunRecord, service: Service, missing: readonly Task[]): boolean {
-  const seen = updaterOf(record, service);
-  if (seen === undefined || service.updateStatus === undefined) return false;
-  const crashed = progressOf(record, seen).crashes.map(({ event }) => taskOf(event));
+  const updater = updaterOf(record, service);
+  if (updater === undefined || service.updateStatus === undefined) return false;
+  const crashed = progressOf(record, updater).crashes.map(({ event }) => taskOf(event));
   return missing.some((task) =>
     crashed.some((old) => isSameSlot(task, old) && old.specVersion === task.specVersion),
   );
@@ -64,9 +68,9 @@ function taskOf(event: Change<'task'>['event']): Task {
  */
 export function explainUpdate(record: RunRecord, service: Service, summary: Message): Diagnosis | undefined {
   const state = service.updateStatus?.state;
-  const seen = updaterOf(record, service);
-  if (seen === undefined || state === undefined) return undefined;
-  const progress = progressOf(record, seen);
+  const updater = updaterOf(record, service);
+  if (updater === undefined || state === undefined) return undefined;
+  const progress = progressOf(record, updater);
   switch (state) {
     case 'completed':
       return progress.crashes.length === 0 && hasLaterTask(record, service)
@@ -92,8 +96,8 @@ export function explainUpdate(record: RunRecord, service: Service, summary: Mess
   }
 }
 
-function progressOf(record: RunRecord, seen: RecordedUpdate): UpdateProgress {
-  const { update } = seen;
+function progressOf(record: RunRecord, updater: RecordedUpdate): UpdateProgress {
+  const { update } = updater;
   const crashes = record
     .changesOf('task')
     .filter(
@@ -108,14 +112,14 @@ function progressOf(record: RunRecord, seen: RecordedUpdate): UpdateProgress {
       (crash) =>
         update.failed.has(crash.event.id) ||
         !causesOf(record, crash).some(
-          ({ root, at }) => (root === 'fault' || root === 'command') && at > seen.at,
+          ({ root, at }) => (root === 'fault' || root === 'command') && at > updater.at,
         ),
     );
   const counted = update.failed.size;
   const slots = update.slots.length;
   const ratio = slots === 0 ? 0 : counted / slots;
   return {
-    seen,
+    updater,
     slots,
     counted,
     crashes,
@@ -129,19 +133,19 @@ function comparison({ counted, slots, ratio, limit }: UpdateProgress): Message {
   return msg('failureRatio', counted, quantity(slots, 'slot'), ratio.toFixed(2), greater, limit.toFixed(2));
 }
 
-function factsOf({ counted, slots, ratio, limit, crashes, seen }: UpdateProgress): ChainLink['facts'] {
-  return { counted, slots, ratio, limit, crashes: crashes.length, monitor: seen.update.window };
+function factsOf({ counted, slots, ratio, limit, crashes, updater }: UpdateProgress): ChainLink['facts'] {
+  return { counted, slots, ratio, limit, crashes: crashes.length, monitor: updater.update.window };
 }
 
 /** The causes of the spec change that started the update. */
-function startLinks(record: RunRecord, { seen }: UpdateProgress): readonly ChainLink[] {
+function startLinks(record: RunRecord, { updater }: UpdateProgress): readonly ChainLink[] {
   const began = record
     .changesOf('service')
     .findLast(
       ({ event, seq, origin }) =>
-        event.id === seen.update.service.id &&
+        event.id === updater.update.service.id &&
         origin?.job.reactor === 'control' &&
-        !record.isBefore(seen.seq, seq),
+        !record.isBefore(updater.seq, seq),
     );
   return began === undefined ? [] : causesOf(record, began);
 }
@@ -178,9 +182,9 @@ function hasLaterTask(record: RunRecord, service: Service): boolean {
 /** The event in which the updater last counted a failure. */
 function lastCountedFailure(
   record: RunRecord,
-  { seen }: UpdateProgress,
+  { updater }: UpdateProgress,
 ): { readonly at: number; readonly event: number } {
-  const event = [...seen.countedFailures.values()].at(-1) ?? seen.seq;
+  const event = [...updater.countedFailures.values()].at(-1) ?? updater.seq;
   return { at: record.eventOf(event).at, event };
 }
 
@@ -205,27 +209,27 @@ function explainCompleted(
   summary: Message,
 ): Diagnosis {
   const { name } = service.spec;
-  const { crashes, counted, slots, seen } = progress;
-  const { window, config } = seen.update;
+  const { crashes, counted, slots, updater } = progress;
+  const { window, config } = updater.update;
   const written = statusChange(record, service);
-  const at = written?.at ?? seen.at;
-  const event = written?.seq ?? seen.seq;
+  const at = written?.at ?? updater.at;
+  const event = written?.seq ?? updater.seq;
   const monitor = duration(window);
   const facts = factsOf(progress);
-  const late = crashes.length - counted;
-  const { previousSpec, spec } = seen.update.service;
+  const uncountedCrashes = crashes.length - counted;
+  const { previousSpec, spec } = updater.update.service;
   const settings =
     previousSpec === undefined
       ? []
       : changedSettings(previousSpec, spec).filter((each) => !/^(?:update|rollback|replicas$)/.test(each));
-  const counterfactual = late > 0 ? withLongerMonitor(record, service, progress) : undefined;
+  const counterfactual = uncountedCrashes > 0 ? withLongerMonitor(record, service, progress) : undefined;
   const outcome =
     config.failureAction === 'continue' && crashes.length > 0
       ? msg('failuresIgnored', crashes.length)
       : counted > 0
         ? msg('completedWithinRatio', progress.ratio.toFixed(2), progress.limit.toFixed(2))
-        : late > 0
-          ? msg('crashesAfterMonitor', late)
+        : uncountedCrashes > 0
+          ? msg('crashesAfterMonitor', uncountedCrashes)
           : msg('lastUpdateCompleted', quantity(slots, 'task'), settings.length > 0 ? list(settings, 3) : '');
   return {
     subject: name,
@@ -233,7 +237,7 @@ function explainCompleted(
     chain: chainOf([
       ...startLinks(record, progress).slice(0, 1),
       ...crashLinks(record, crashes),
-      ...gapLinks(record, seen),
+      ...gapLinks(record, updater),
       updaterLink(at, event, msg('failuresInMonitor', monitor, counted, slots), facts),
       updaterLink(at, event, msg('updaterCompletes', comparison(progress)), facts),
     ]),
@@ -243,7 +247,7 @@ function explainCompleted(
       reference: 'R-O85',
     },
     ...(crashes.length === 0 && { isWell: true }),
-    ...(late > 0 ? { next: msg('restartsAfterUpdate') } : { ifQuiet: msg('updateOver') }),
+    ...(uncountedCrashes > 0 ? { next: msg('restartsAfterUpdate') } : { ifQuiet: msg('updateOver') }),
     ...(counterfactual !== undefined && { ifOnly: counterfactual }),
     ...(counterfactual !== undefined && {
       youCan: [{ text: msg('lengthenMonitor') }],
@@ -258,9 +262,9 @@ function explainCompleted(
 function withLongerMonitor(
   record: RunRecord,
   service: Service,
-  { seen, crashes }: UpdateProgress,
+  { updater, crashes }: UpdateProgress,
 ): Message | undefined {
-  const { update } = seen;
+  const { update } = updater;
   const [first] = crashes;
   const upAt = first && update.made.get(first.event.id)?.upAt;
   if (first === undefined || upAt === undefined || update.config.failureAction === 'continue')
@@ -296,13 +300,13 @@ function isStopped(world: SwarmWorld, serviceId: string): boolean {
 }
 
 function explainUpdating(record: RunRecord, service: Service, progress: UpdateProgress): Diagnosis {
-  const stuck = explainStuck(record, service, progress.seen, startLinks(record, progress).slice(0, 1));
+  const stuck = explainStuck(record, service, progress.updater, startLinks(record, progress).slice(0, 1));
   if (stuck !== undefined) return stuck;
   const { name } = service.spec;
-  const { counted, slots, seen, ratio, limit, crashes } = progress;
-  const { update } = seen;
-  const dealt = update.next - update.lanes.size;
-  const facts = { ...factsOf(progress), dealt };
+  const { counted, slots, updater, ratio, limit, crashes } = progress;
+  const { update } = updater;
+  const finishedSlots = update.next - update.lanes.size;
+  const facts = { ...factsOf(progress), dealt: finishedSlots };
   if (counted > 0) {
     const { at, event } = lastCountedFailure(record, progress);
     const action = update.config.failureAction;
@@ -332,7 +336,7 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
   }
   return {
     subject: name,
-    line: msg('updateProgress', name, dealt, slots, update.lanes.size),
+    line: msg('updateProgress', name, finishedSlots, slots, update.lanes.size),
     chain: chainOf([
       ...startLinks(record, progress),
       updaterLink(
@@ -356,8 +360,8 @@ function explainStopped(
   progress: UpdateProgress,
   action: Message,
 ): Diagnosis {
-  const { seen, crashes, ratio, limit, counted, slots } = progress;
-  const { update } = seen;
+  const { updater, crashes, ratio, limit, counted, slots } = progress;
+  const { update } = updater;
   const written = statusChange(record, service);
   const facts = factsOf(progress);
   const deciding = crashes.filter(({ event }) => update.failed.has(event.id)).at(-1);
@@ -396,7 +400,7 @@ function explainStopped(
 /** Reports how many tasks the update had created before the first failure, if more than its first batch. */
 function headStartLinks(
   record: RunRecord,
-  { seen: { update }, crashes, slots }: UpdateProgress,
+  { updater: { update }, crashes, slots }: UpdateProgress,
 ): readonly ChainLink[] {
   const created = record
     .changesOf('task')

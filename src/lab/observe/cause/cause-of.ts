@@ -1,6 +1,8 @@
 // Determines why a service is unhealthy, or why the managers have no quorum, for explanations and reports. It
 // reads only the current state, not the history: to ask about an earlier time, pass the world of that time.
-// cause.ts defines the results, and slots.ts examines the individual slots.
+// cause.ts defines the results, and slots.ts examines the individual slots. A slot in which no task serves
+// has a "gap": a "loss" (why its last task ended) and an "obstacle" (what holds up the next task). A
+// "shortfall" is a group of slots with the same kind of gap, and a "surplus" is an extra running container.
 
 import { hangs } from '../../../simulation/agent/network/serve.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
@@ -119,11 +121,12 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1 }: Questi
   return { ...count, ...(stopped ?? lastReplacement(scope, slots) ?? { kind: 'unknown' }) };
 }
 
-/** Most serious first. The first three do not go away by waiting. */
+/** The obstacles that do not go away by waiting. */
+const permanentObstacles: readonly Obstacle['kind'][] = ['no node', 'no address', 'not restarted'];
+
+/** Most serious first. */
 const obstacles: readonly Obstacle['kind'][] = [
-  'no node',
-  'no address',
-  'not restarted',
+  ...permanentObstacles,
   'not noticed',
   'paused',
   'dependency',
@@ -136,7 +139,7 @@ const obstacles: readonly Obstacle['kind'][] = [
 
 /** Whether waiting will not help: the obstacle is permanent, or the slot's tasks keep ending the same way. */
 export function isBlocked({ obstacle, loss }: Pick<Shortfall, 'obstacle' | 'loss'>): boolean {
-  return obstacles.indexOf(obstacle.kind) < 3 || (loss?.times ?? 0) > 1;
+  return permanentObstacles.includes(obstacle.kind) || (loss?.times ?? 0) > 1;
 }
 
 function hasError(obstacle: Obstacle): boolean {

@@ -11,8 +11,8 @@ export type Cause = QuorumCause | ServiceCause;
 export interface QuorumCause {
   readonly kind: 'no quorum';
   /**
-   * `has` counts the running managers. If enough of them run, it counts the managers that `leader` reaches.
-   * Absent during an election, and if no manager runs.
+   * How many votes the swarm `has`, out `of` all managers. `has` counts the running managers or, if enough of
+   * them run, the managers that `leader` reaches. Absent during an election, and if no manager runs.
    */
   readonly votes?: { readonly has: number; readonly of: number; readonly leader?: string };
   /** The managers that autolock keeps locked. */
@@ -37,16 +37,19 @@ export type ServiceCause = ServiceCount &
       }
     /** The last update is paused or was rolled back. */
     | { readonly kind: 'update stopped'; readonly loss?: Loss }
+    /** Its containers run, but requests fail. `loopback`: the program listens only on 127.0.0.1. */
     | {
         readonly kind: 'not serving';
         readonly how: 'loopback' | 'hangs' | 'errors' | 'firewall' | 'host port';
       }
+    /** Requests fail, and machines that run its tasks are cut off. */
     | { readonly kind: 'unreachable'; readonly outages: readonly Outage[] }
     /** `unmounted` is a path that the service's image writes to, and that no mount covers. */
     | { readonly kind: 'data lost'; readonly unmounted?: string }
     | { readonly kind: 'unknown' }
   );
 
+/** The facts that every cause about a service includes. */
 export interface ServiceCount {
   readonly service: Service;
   /** How many of the service's containers run and are healthy, whatever the managers believe. */
@@ -61,12 +64,14 @@ export interface Shortfall {
   readonly kind: 'shortfall';
   /** The newest task of each slot that has this cause. */
   readonly tasks: readonly [Task, ...Task[]];
+  /** The sorted names of `tasks`, such as `web.1`. */
   readonly names: readonly string[];
-  /** Absent if the slot has had no task before. */
+  /** Why the slot's last task ended. Absent if the slot has had no task before. */
   readonly loss?: Loss;
   readonly obstacle: Obstacle;
 }
 
+/** A container that runs in addition to the wanted ones. */
 export interface Surplus {
   readonly kind: 'surplus';
   /** The task of the extra container. */

@@ -82,9 +82,10 @@ function reachesLeader(swarm: SwarmState, host: string): boolean {
  */
 export function quorumCause(swarm: SwarmState): QuorumCause | undefined {
   const leader = swarm.leader();
-  const isUnformed = (host: string): boolean =>
+  const isUpWithoutSwarm = (host: string): boolean =>
     swarm.world.isUp(host) && (swarm.memoryOf(host)?.identity ?? swarm.memoryOf(host)?.locked) === undefined;
-  if (swarm.world.hostNames().every(isUnformed)) return undefined;
+  if (swarm.world.hostNames().every(isUpWithoutSwarm)) return undefined;
+  // Take the member list from the leader, or from any running manager if there is no leader.
   const [[, manager] = []] = swarm.managers().filter(([host]) => host === (leader ?? host));
   const members = [...(manager?.members.values() ?? [])];
   const running = members.filter(({ host }) => isAbleToVote(swarm, host)).length;

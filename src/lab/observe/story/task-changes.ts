@@ -7,12 +7,14 @@ import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/
 import { taskName } from '../../../simulation/model/task-name.ts';
 
 export interface TaskChange {
+  /** The component or node that acts. */
   readonly who: string;
   /** `%` stands for the tasks. */
   readonly text: string;
   /** The task's name, with its node where that matters. */
   readonly subject: string;
   readonly slot: number;
+  /** Whether the line reports a problem. */
   readonly trouble: boolean;
 }
 
@@ -33,10 +35,10 @@ export function isNotable(before: Task | undefined, { desiredState, status }: Ta
  */
 export function taskChanges(before: Task | undefined, after: Task, node: string): TaskChange[] {
   const { slot, desiredState } = after;
-  const bound = slot === 0 && node !== '';
+  const isNamedAfterNode = slot === 0 && node !== '';
   // The first task of a replicated job has slot 0, and no node at first.
   const name = slot === 0 && node === '' ? `${after.serviceAnnotations.name}.0` : taskName(after, node);
-  const placed = bound || node === '' ? name : `${name} on ${node}`;
+  const nameWithNode = isNamedAfterNode || node === '' ? name : `${name} on ${node}`;
   const changes: TaskChange[] = [];
   const add = (who: string, text: string, subject = name) =>
     changes.push({ who, text, subject, slot, trouble: false });
@@ -45,9 +47,9 @@ export function taskChanges(before: Task | undefined, after: Task, node: string)
 
   if (before === undefined) add('orchestrator', `creates % (${shortImage(after.spec.container.image)})`);
   else if (before.desiredState !== desiredState && !isTerminal(after.status.state)) {
-    if (desiredState === TaskState.Remove) add('orchestrator', 'removes %', placed);
-    else if (desiredState === TaskState.Shutdown) add('orchestrator', 'shuts down %', placed);
-    else if (desiredState === TaskState.Running) add('orchestrator', 'lets % start', placed);
+    if (desiredState === TaskState.Remove) add('orchestrator', 'removes %', nameWithNode);
+    else if (desiredState === TaskState.Shutdown) add('orchestrator', 'shuts down %', nameWithNode);
+    else if (desiredState === TaskState.Running) add('orchestrator', 'lets % start', nameWithNode);
   }
 
   const { state, err, message } = after.status;
@@ -60,8 +62,9 @@ export function taskChanges(before: Task | undefined, after: Task, node: string)
   switch (state) {
     case TaskState.Assigned:
       // A task that should already be shut down is scheduled too, so that an agent can end it (R-O9).
-      if (desiredState >= TaskState.Shutdown) add('scheduler', 'places %, to be shut down there', placed);
-      else add('scheduler', bound ? 'confirms %' : 'places %', placed);
+      if (desiredState >= TaskState.Shutdown)
+        add('scheduler', 'places %, to be shut down there', nameWithNode);
+      else add('scheduler', isNamedAfterNode ? 'confirms %' : 'places %', nameWithNode);
       break;
     case TaskState.Running:
       add(node, 'runs %');
@@ -84,7 +87,7 @@ export function taskChanges(before: Task | undefined, after: Task, node: string)
       // failed it.
       const [, enforcer] = /^task rejected by (.*)$/.exec(message) ?? [];
       if (enforcer === undefined) warn(node, `% ${taskStateName(state)}: ${err || message}`);
-      else warn('enforcer', `rejects %: ${err}`, placed);
+      else warn('enforcer', `rejects %: ${err}`, nameWithNode);
       break;
     }
     default:

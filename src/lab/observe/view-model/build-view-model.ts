@@ -1,5 +1,6 @@
 // Builds the view model of a world. Building changes nothing and takes no virtual time. A machine that has not
 // changed since the last view model is the same object in the next one, so that a renderer can skip it.
+// A world can hold several swarms, each with its own Raft "group". A "side" is a part of a split network.
 
 import type { Container } from '../../../simulation/agent/container.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -52,6 +53,7 @@ interface Membership {
   readonly node: Node;
 }
 
+/** A machine, whether or not it is in a swarm. */
 interface Member {
   readonly name: string;
   /** For a machine whose daemon does not run: its state just after a restart. */
@@ -79,7 +81,7 @@ interface Placement {
   /** Largest first. */
   readonly groups: readonly RaftGroup[];
   readonly machines: readonly MachineViewModel[];
-  /** For each group. */
+  /** The services, tasks and objects of each swarm, in the order of `groups`. */
   readonly contents: readonly SwarmContent[];
   readonly registry: RegistryViewModel | undefined;
 }
@@ -214,8 +216,9 @@ export class ViewModelBuilder {
   ): Pick<SwarmView, 'services' | 'waiting' | 'oldNodes'> {
     const services = state.list('service').map((service) => this.#service(state, service));
     const nodes = members.map(({ membership }) => membership?.node);
-    const present = nodes.length === state.list('node').length ? undefined : new Set(nodes);
-    const departed = present === undefined ? [] : state.list('node').filter((node) => !present.has(node));
+    const nodesWithMachine = nodes.length === state.list('node').length ? undefined : new Set(nodes);
+    const departed =
+      nodesWithMachine === undefined ? [] : state.list('node').filter((node) => !nodesWithMachine.has(node));
     const stranded = departed
       .flatMap(({ id }) => state.tasksOfNode(id))
       .filter((task) => shouldRun(task) && !isTerminal(task.status.state))
@@ -271,17 +274,17 @@ function isDetailed({ machines }: Swarm): boolean {
 /**
  * The sides of a network partition that contain machines of one swarm.
  * @param own the machines of that swarm
- * @param able the swarm's managers that reach a quorum
+ * @param withQuorum the swarm's managers that reach a quorum
  */
 function sideViews(
   sides: readonly (readonly string[])[],
   own: readonly MachineViewModel[],
-  able: readonly string[],
+  withQuorum: readonly string[],
 ): readonly SideViewModel[] {
   return sides
     .map((side) => side.filter((name) => own.some((machine) => machine.name === name)))
     .filter(({ length }) => length > 0)
-    .map((machines) => ({ machines, hasQuorum: machines.some((name) => able.includes(name)) }));
+    .map((machines) => ({ machines, hasQuorum: machines.some((name) => withQuorum.includes(name)) }));
 }
 
 function membershipOf(
@@ -329,6 +332,7 @@ class HostnameIndex {
   }
 }
 
+/** The real state of a machine, whatever the managers believe. */
 function truthOf(
   world: SwarmWorld,
   { name, memory }: Member,

@@ -19,6 +19,7 @@ const maxUnscheduled = 50;
 export interface StoredService {
   readonly source: Service;
   readonly view: Omit<ServiceViewModel, 'running' | 'believed' | 'updated' | 'shortage'>;
+  /** The running and desired tasks, as `docker service ls` counts them. */
   readonly believed: Share;
   /** The first `maxUnscheduled` tasks that have no node. */
   readonly unscheduled: readonly TaskViewModel[];
@@ -120,15 +121,17 @@ function pendingOf(state: Reader, service: Service, active: readonly Task[]): Se
   };
 }
 
+/** Suggests a change that would give a pending task a node. `placed` counts the tasks that are not stuck. */
 function remedyFor(state: Reader, { spec }: Service, task: Task, placed: number): Remedy | undefined {
   const { constraints } = task.spec.placement;
   const nodes = state.list('node');
   const isAvailable = ({ status, spec }: Node) => status.state === 'ready' && spec.availability === 'active';
   const fitting = nodes.filter((node) => meetsConstraints(constraints, node));
   if (fitting.length === 0) return constraintRemedy(constraints, nodes.filter(isAvailable));
-  const node = fitting.find((each) => !isAvailable(each))?.description?.hostname;
-  const isOnlyWay = !fitting.some(isAvailable);
-  if (node !== undefined && task.nodeId === '' && (isOnlyWay || placed > 0)) return { kind: 'node', node };
+  const unavailable = fitting.find((each) => !isAvailable(each))?.description?.hostname;
+  const areAllUnavailable = !fitting.some(isAvailable);
+  if (unavailable !== undefined && task.nodeId === '' && (areAllUnavailable || placed > 0))
+    return { kind: 'node', node: unavailable };
   if (placed > 0 && spec.mode.kind === 'replicated') return { kind: 'scale', replicas: placed };
   return task.status.err.includes('insufficient resources') ? { kind: 'reservations' } : undefined;
 }

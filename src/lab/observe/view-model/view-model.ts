@@ -14,7 +14,7 @@ export interface ViewModel extends SwarmView {
   readonly machines: readonly MachineViewModel[];
   /** External load balancers; absent if there are none. */
   readonly balancers?: readonly BalancerViewModel[];
-  /** Absent while the registry is up and no image was built, pushed or given other content. */
+  /** The image registry. Absent while it is up and no image was built, pushed or given other content. */
   readonly registry?: RegistryViewModel;
 }
 
@@ -50,7 +50,7 @@ export interface SwarmView {
   readonly log: readonly LogEntryViewModel[];
   /** The Raft messages in flight, in the order of their arrival. */
   readonly messages: readonly RaftMessageViewModel[];
-  /** Absent unless the vote of the newest term is split. */
+  /** The candidates of the newest term and their votes; absent unless that vote is split. */
   readonly split?: SplitVote;
   readonly services: readonly ServiceViewModel[];
   /** Tasks that are on no machine: not scheduled yet, or assigned to a node that has left. See `ServiceViewModel.unlisted`. */
@@ -71,9 +71,11 @@ export interface OldNodeViewModel {
   readonly id: string;
   readonly name: string;
   readonly role: 'manager' | 'worker';
+  /** The node status that the managers have stored. */
   readonly belief: NodeStatus;
 }
 
+/** One side of a network partition. */
 export interface SideViewModel {
   readonly machines: readonly string[];
   readonly hasQuorum: boolean;
@@ -238,7 +240,7 @@ export function isDaemonDown(
   return truth === 'off' || truth === 'stopped' || truth === 'frozen';
 }
 
-/** Each list is absent if it is empty. */
+/** What is drawn only for up to `maxDetailedMachines` machines. Each list is absent if it is empty. */
 export interface MachineDetails {
   /** The published ports on which it listens: through the routing mesh, or for a container of its own. */
   readonly ports?: readonly { readonly port: number; readonly mode: 'ingress' | 'host' }[];
@@ -279,6 +281,7 @@ export function outagesOf(machines: readonly MachineViewModel[]): readonly Outag
   return [...byState].map(([state, names]) => ({ state, machines: names }));
 }
 
+/** A part of a total, such as 2 of 3 replicas. */
 export type Share = readonly [used: number, total: number];
 
 export interface VolumeViewModel {
@@ -314,7 +317,7 @@ export interface TaskViewModel {
   readonly image: string;
   /** The version of the image that its container runs. */
   readonly digest?: ShortDigest;
-  /** Absent unless its container runs and has a health check. */
+  /** The state of its health check; absent unless its container runs and has one. */
   readonly health?: HealthViewModel;
   /** Docker's error for a task that has failed or is pending. */
   readonly error?: string;
@@ -324,7 +327,7 @@ export interface TaskViewModel {
 
 export interface TaskRecord extends TaskViewModel {
   readonly machine?: string;
-  /** Absent unless it has started, and its machine still has it. The times are by that machine's clock. */
+  /** The task's container, if it has started and still exists. The times are by its machine's clock. */
   readonly container?: {
     readonly id: string;
     readonly startedAt: number;
@@ -389,7 +392,7 @@ export interface ServiceViewModel {
     | 'rollback_started'
     | 'rollback_paused'
     | 'rollback_completed';
-  /** Each is absent if its spec has no such block. */
+  /** The update and rollback settings of its spec; each is absent if the spec has no such block. */
   readonly updateConfig?: UpdateConfig;
   readonly rollbackConfig?: UpdateConfig;
   /** While an update or rollback is in progress or paused: how many of `running` have the new spec. */
@@ -404,11 +407,11 @@ export interface ServiceViewModel {
     readonly rejections: readonly Rejection[];
     /** Whether the task is bound to one node, like a task of a global service. */
     readonly hasNode: boolean;
-    /** Absent unless the reason names them. */
+    /** The task's placement constraints; absent unless `reason` blames them. */
     readonly constraints?: readonly string[];
     readonly remedy?: Remedy;
   };
-  /** Absent if `running` has reached `wanted`, and for a job. */
+  /** Why tasks are missing; absent if `running` has reached `wanted`, and for a job. */
   readonly shortage?: Shortage;
 }
 
@@ -483,7 +486,7 @@ export interface RequestLeg {
     | 'failure'
     /** The client timed out, wherever the request is. */
     | 'silence'
-    /** The first screen draws the heartbeats of agents in the same way. */
+    /** An agent's heartbeat, which the page draws like a request during its first experiment. */
     | 'heartbeat';
   readonly from: Stop;
   readonly to: Stop;
@@ -492,6 +495,7 @@ export interface RequestLeg {
   readonly due: number | undefined;
 }
 
+/** One end of a `RequestLeg`. */
 export interface Stop {
   /** Empty outside the swarm. */
   readonly machine: string;
