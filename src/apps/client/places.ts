@@ -76,7 +76,7 @@ export interface PlacedFault {
 
 /**
  * One schedule for each fault at each chosen request. The writes come first.
- * @param isRestartable as in `Workload`
+ * @param isRestartable whether the client is restarted if it is killed, so that killing it is a fault to try
  */
 export function faultsAt(
   seen: readonly SeenRequest[],
@@ -103,17 +103,17 @@ export function faultsAt(
           lasts(fault.kind) ? durations.map((duration) => ({ ...fault, duration })) : fault,
         )
         .map((fault) => ({ faults: [fault] }));
-    const own = (kind: RequestFault['kind']): FaultSchedule => ({
+    const requestFault = (kind: RequestFault['kind']): FaultSchedule => ({
       faults: [],
       requestFaults: [{ kind, request: name }],
     });
-    const hasOwnAfter = isWrite(request) || next === undefined || next.at - request.at >= shortestGap;
+    const needsFaultsAfter = isWrite(request) || next === undefined || next.at - request.at >= shortestGap;
     return [
       ...losses('before', [machine, leader]),
-      own('lost-response'),
-      ...(hasOwnAfter ? losses('after', [leader]) : []),
-      ...(isVersioned(route) ? [own('conflict')] : []),
-      ...(isRestartable ? [own('killed-program')] : []),
+      requestFault('lost-response'),
+      ...(needsFaultsAfter ? losses('after', [leader]) : []),
+      ...(isVersioned(route) ? [requestFault('conflict')] : []),
+      ...(isRestartable ? [requestFault('killed-program')] : []),
     ];
   };
   const all = chosen.flatMap((request, i) =>

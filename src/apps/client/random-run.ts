@@ -1,5 +1,5 @@
-// Runs a Docker client once under random faults, which come in rounds. In half of the runs, the first round
-// begins at one of the client's requests.
+// Runs a Docker client once under random faults, which come in rounds: groups of faults (`picks`) that are
+// repaired together. In half of the runs, the first round begins at one of the client's requests.
 
 import { type FaultSource, fromSchedule } from '../../lab/session/faults/injector.ts';
 import type { RequestPlace } from '../../lab/session/faults/request-place.ts';
@@ -22,34 +22,38 @@ export interface ClientTest {
 }
 
 /**
- * @param given the rounds of faults. Default: those of the seed
+ * @param fixedRounds the rounds of faults. Default: those of the seed
  * @throws UntestableClient
  */
-export async function runClientUnderFaults(test: ClientTest, given?: readonly Round[]): Promise<CheckedRun> {
-  return requireTestable(await runRounds(test, given));
+export async function runClientUnderFaults(
+  test: ClientTest,
+  fixedRounds?: readonly Round[],
+): Promise<CheckedRun> {
+  return requireTestable(await runRounds(test, fixedRounds));
 }
 
 async function runRounds(
   { subject, seed, faults: options, isPaced }: ClientTest,
-  given?: readonly Round[],
+  fixedRounds?: readonly Round[],
 ): Promise<CheckedRun> {
   const random = new Streams(seed, () => {}).stream('request');
-  if (random.draw(2) === 0) return await runUnderFaults(subject, seed, options, given);
-  const first = await checkSubject(subject, { seed, faults: fromSchedule(emptySchedule) });
-  if (first.broken !== undefined) return first;
-  const { chosen } = placesAmong(first.run.session.faults.requests.seen);
+  if (random.draw(2) === 0) return await runUnderFaults(subject, seed, options, fixedRounds);
+  const baseline = await checkSubject(subject, { seed, faults: fromSchedule(emptySchedule) });
+  if (baseline.broken !== undefined) return baseline;
+  const { chosen } = placesAmong(baseline.run.session.faults.requests.seen);
   const writes = chosen.filter(isWrite);
   const isAfterWrite = writes.length > 0 && random.draw(2) === 0;
-  const among = isAfterWrite ? writes : chosen;
-  const request = among[random.draw(among.length || 1)];
-  if (request === undefined) return await runUnderFaults(subject, seed, options, given);
+  const candidates = isAfterWrite ? writes : chosen;
+  const request = candidates[random.draw(candidates.length || 1)];
+  if (request === undefined) return await runUnderFaults(subject, seed, options, fixedRounds);
   const when = isAfterWrite || random.draw(2) === 0 ? 'after' : 'before';
   const place: RequestPlace = { ...nameOf(request, isPaced), when };
   const rounds = (maxPicks: number): readonly Round[] =>
-    (given ?? randomRounds(seed, options, maxPicks)).map((round, i) => ({
+    (fixedRounds ?? randomRounds(seed, options, maxPicks)).map((round, i) => ({
       ...round,
       // Aim the first fault at the leader, because a worker takes no part in a request.
       picks: round.picks.map((pick, j) => (i + j === 0 ? { ...pick, aim: 'leader' } : pick)),
+      // Start the round as early as possible, which for the first round is at the request.
       moment: 0,
     }));
   const faults: FaultSource = function* (injector, session) {

@@ -32,10 +32,10 @@ export function faultLines(
       ...sleep(fault.start - (faults[j - 1]?.start ?? fault.start)),
       injectionLine(fault, machines),
     ]);
-    const hit = faults.flatMap((fault) => (isDrain(fault) ? [] : fault.targets));
+    const hitMachines = faults.flatMap((fault) => (isDrain(fault) ? [] : fault.targets));
     // A drain needs a stable leader, also after faults on a minority of the managers.
-    const tolerated = i <= lastDrain ? 0 : minorityOf(managers.length);
-    const awaitsLeader = hit.filter((name) => managers.includes(name)).length > tolerated;
+    const toleratedManagers = i <= lastDrain ? 0 : minorityOf(managers.length);
+    const awaitsLeader = hitMachines.filter((name) => managers.includes(name)).length > toleratedManagers;
     const drained = faults.filter(isDrain).flatMap(({ targets }) => targets);
     const restarting = faults.flatMap(({ kind, targets }) => (faultKindRecords[kind].isAway ? targets : []));
     return [
@@ -47,6 +47,7 @@ export function faultLines(
 
 interface PlannedRound {
   readonly faults: readonly ScheduledFault[];
+  /** Microseconds from the last fault to the repair. `outlast` is longer than every property's limit. */
   readonly hold: number | 'outlast';
 }
 

@@ -4,6 +4,9 @@
 // Plans that differ only in their seeds and faults test the same system. Random faults can miss the machine
 // that matters, so each system is also searched (systems.ts): it runs under a series of cases, which are runs
 // with chosen faults, such as the crash of each machine.
+//
+// A `Gap` is something that the runs have not shown. The user sees it as a caveat, or as a problem that fails
+// the test. A property or assertion is *exposed* once a fault hits a machine that it depends on.
 
 import type { Arbitrary } from 'fast-check';
 import type { LabProperty } from '../../lab/api/custom-property.ts';
@@ -109,8 +112,8 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
     assert: tests.assert.bind(tests),
     assertEveryRequest: tests.assertEveryRequest.bind(tests),
   });
-  const figures = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '', caveats: [] } as const;
-  return Object.defineProperties(Object.assign(predicate, figures), {
+  const initial = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '', caveats: [] } as const;
+  return Object.defineProperties(Object.assign(predicate, initial), {
     runs: { get: () => tests.runs },
     faults: { get: () => tests.judgeAll().faults },
     verdict: { get: () => tests.judgeAll().verdict },
@@ -146,8 +149,9 @@ class PlanTests {
   readonly #reports = new Map<string, Error>();
   /** The setups whose saved counterexamples have passed. */
   readonly #replayed = new Set<string>();
+  /** A gap for each saved counterexample whose faults no longer touch its property. */
   readonly #staleGaps: Gap[] = [];
-  /** The guesses, by project and its options. They are cached, because finding them takes a deployment. */
+  /** What was assumed about each project, by its options. Cached, because finding out takes a deployment. */
   readonly #guesses = new Map<string, readonly Assumption[]>();
 
   constructor(expectations: Omit<Expectations, 'progress'>, userOptions: CaveatOptions) {
@@ -203,7 +207,10 @@ class PlanTests {
     return [...openObligations(judgeRuns(all, true).properties), ...unexposedAssertions(all)];
   }
 
-  /** @param passed the outcome of each passing case is appended to this array */
+  /**
+   * @param passed the outcome of each passing case is appended to this array
+   * @returns a function that builds the error of the first failed case; undefined if all cases pass
+   */
   async #searchSystem(
     system: System,
     passed: RunOutcome[],

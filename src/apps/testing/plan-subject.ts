@@ -20,8 +20,10 @@ import { aroundRun, openSystem } from './open-system.ts';
 import type { TestPlan } from './plan-options.ts';
 import type { TestProgress } from './progress.ts';
 
+/** What `holds` checks in every run, with the progress of the test. */
 export interface Expectations {
   readonly progress: TestProgress;
+  /** The properties that were given as strings. Those in TypeScript are in `custom`. */
   readonly lines: readonly string[];
   readonly custom: readonly CustomProperty[];
   readonly invariants: boolean;
@@ -31,7 +33,7 @@ export interface PlanSubject extends Subject {
   readonly expectations: Expectations;
   /** The files of the current folder, which the plan's lines can read. */
   readonly files: WorkloadFiles;
-  /** Only with a project. */
+  /** Deploys the plan's project (its stack files). Absent without a project. */
   readonly deployments?: Deployments | undefined;
 }
 
@@ -65,15 +67,15 @@ export async function subjectOf(plan: TestPlan, expectations: Expectations): Pro
   };
 }
 
-function sourceOf(plan: TestPlan, own: Workload, signal: AbortSignal | undefined): Source {
+function sourceOf(plan: TestPlan, setup: Workload, signal: AbortSignal | undefined): Source {
   const { project, file, cluster, engine, name, projectSwarm } = plan;
-  if (project === undefined) return openSystem(own, { engine, signal }).source;
+  if (project === undefined) return openSystem(setup, { engine, signal }).source;
   if (isDeployedFirst(plan))
-    return openSystem(file ?? own, { ...stackOptionsIn(plan), ...projectSwarm, signal }).source;
+    return openSystem(file ?? setup, { ...stackOptionsIn(plan), ...projectSwarm, signal }).source;
 
   const { deployments } = openSystem(project, { name, cluster }).source;
   assert(deployments !== undefined, 'a stack file is a project');
-  const prepared = aroundRun(own, (run, session) => deployments.prepare(session).then(run));
+  const prepared = aroundRun(setup, (run, session) => deployments.prepare(session).then(run));
   return { ...openSystem(prepared, { engine, signal }).source, deployments };
 }
 

@@ -1,4 +1,5 @@
-// `plans`: the fast-check generator of whole tests.
+// `plans`: the fast-check generator of whole tests. A plan has a swarm, a seed, a setup (command lines, a
+// scenario, a file or a project) and rounds of faults. With the option `replay`, it generates one fixed plan.
 
 import type { Arbitrary } from 'fast-check';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
@@ -38,11 +39,11 @@ export function plans<Result = void>(given: PlanOptions<Result> = {}): Arbitrary
   return replayOfSchedule(replay, given, setup);
 }
 
-function randomPlans(given: PlanOptions, setup: Setup, options: FaultOptions): Arbitrary<TestPlan> {
+function randomPlans(given: PlanOptions, setup: Setup, faultOptions: FaultOptions): Arbitrary<TestPlan> {
   const parts = fc.record({
     cluster: clusters(given),
     seed: fc.nat(1_000_000).map(String),
-    rounds: roundsOf(mostMachines(given, setup, options), options),
+    rounds: roundsOf(mostMachines(given, setup, faultOptions), faultOptions),
   });
   const { regressions } = given;
   const shared = {
@@ -52,18 +53,19 @@ function randomPlans(given: PlanOptions, setup: Setup, options: FaultOptions): A
   };
   // Write the faults as lines if possible: a user's own predicate reads them there, and relies on fast-check
   // to shrink them.
-  if (isOnlyLines(setup) && !dependOnRun(options))
+  if (isOnlyLines(setup) && !dependOnRun(faultOptions))
     return parts.map(({ cluster, seed, rounds }) => ({
-      ...withFaultLines(planIn(cluster, seed, given, setup), { options, rounds }),
+      ...withFaultLines(planIn(cluster, seed, given, setup), { options: faultOptions, rounds }),
       ...shared,
     }));
   return fc.noShrink(parts).map(({ cluster, seed, rounds }) => ({
     ...planIn(cluster, seed, given, setup),
-    faults: { options, rounds },
+    faults: { options: faultOptions, rounds },
     ...shared,
   }));
 }
 
+/** All swarms that the options allow, smallest first and without duplicates. Shrinking tries them. */
 function swarmsOf(given: PlanOptions, setup: Setup): readonly PlanSwarm[] {
   const { managers, workers } = sizesOf(given);
   const { cluster, nodes } = given;
@@ -105,8 +107,8 @@ function planIn(
   { lines, ...workload }: Setup,
 ): TestPlan {
   const machines = chosenMachines(given, generated);
-  const planOn = (own: ClusterRequest): TestPlan => ({
-    ...planOf(withEngine(withMachines(own, machines ?? {}), given.engine), seed, lines),
+  const planOn = (base: ClusterRequest): TestPlan => ({
+    ...planOf(withEngine(withMachines(base, machines ?? {}), given.engine), seed, lines),
     ...workload,
   });
   if (isDeployedFirst(workload)) {
@@ -142,6 +144,7 @@ function projectSwarmOf(
   return size === undefined ? {} : { size };
 }
 
+/** Whether the option `file` names a single stack file, and not a whole project or a workload. */
 function isOfStackFile({ file }: PlanOptions, { project }: Setup): boolean {
   return file !== undefined && file === project && !isWholeProject(file);
 }
@@ -165,11 +168,11 @@ function replayOfSchedule(replay: Replay, given: PlanOptions, setup: Setup): Arb
     ...(managers !== undefined && { managers: [managers] }),
     ...(workers !== undefined && { workers: [workers] }),
   };
-  const sized = given.cluster === undefined ? { ...given, ...size } : given;
+  const optionsWithSize = given.cluster === undefined ? { ...given, ...size } : given;
   // Keep the replay's size for a stack file: replays up to 0.6.0 name the machines of a generated swarm.
-  const chosen = isOfStackFile(given, setup) ? sized : given;
-  return fc.noShrink(clusters(sized)).map((cluster) => ({
-    ...planIn(cluster, seed, chosen, setup),
+  const planOptions = isOfStackFile(given, setup) ? optionsWithSize : given;
+  return fc.noShrink(clusters(optionsWithSize)).map((cluster) => ({
+    ...planIn(cluster, seed, planOptions, setup),
     schedule,
     [fc.toStringMethod]: planText,
   }));

@@ -1,5 +1,7 @@
 // The fast-check generator of rounds: groups of faults that are repaired together. A generated round names no
-// machines. Its numbers are mapped to machines when it runs.
+// machines. Each of its faults has an `aim`, such as a worker or the leader, an `index` among the machines
+// that fit the aim, and a `gap` in seconds until the next fault. `length` and `moment` encode how long the
+// round lasts and when it starts. The numbers are mapped to machines and times when the round runs.
 
 import type { Arbitrary } from 'fast-check';
 import { sizeLimits } from '../../simulation/model/limits.ts';

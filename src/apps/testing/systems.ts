@@ -65,7 +65,9 @@ const maxOptionalCases = 400;
 
 /** Searches systems one by one. Skips an optional case if its equivalent has run in another swarm. */
 export class SystemSearch {
+  /** The setup and key of each optional case that was chosen to run. */
   readonly #tried = new Set<string>();
+  /** How far the search of each system gets, such as every crash of up to two machines. */
   readonly #bounds: Bound[] = [];
   #systemsCutShort = 0;
   #swarms = 0;
@@ -76,6 +78,7 @@ export class SystemSearch {
     return this.#systemsCutShort > 0 ? undefined : least;
   }
 
+  /** What the searches have left untried. The user sees each as a caveat. */
   get gaps(): readonly Gap[] {
     const cutShort = {
       id: 'search-cut-short',

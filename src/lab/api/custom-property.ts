@@ -73,7 +73,7 @@ export function customProperty(
   };
 }
 
-const changedSwarm = 'its condition changed the swarm, and may only read';
+const changedSwarmMessage = 'its condition changed the swarm, and may only read';
 
 function functionProbe(
   { holds, found, when }: LabProperty,
@@ -85,31 +85,34 @@ function functionProbe(
   let isRunning = false;
   let caveat: PropertyCaveat | undefined;
   /** Since when the property has been met only because `lab.alive` leaves out unhealthy containers. */
-  let doubtedSince: number | undefined;
+  let metByOmissionSince: number | undefined;
   /**
    * Sets `caveat` if the property has been met for `within` only because `lab.alive` leaves out unhealthy
    * containers. As in a built-in condition, such a container must not count in favour of the property.
    */
-  const doubt = ({ unhealthyOf }: ConditionCall): void => {
+  const checkUnhealthy = ({ unhealthyOf }: ConditionCall): void => {
     const isMet = (when === 'always' || when === 'never') && value === (when === 'always');
-    const call = { countsUnhealthy: true };
-    if (unhealthyOf === undefined || !isMet || readOnly(call, () => holds(lab)) === value) {
-      doubtedSince = undefined;
+    const valueWithUnhealthy = () => readOnly({ countsUnhealthy: true }, () => holds(lab));
+    if (unhealthyOf === undefined || !isMet || valueWithUnhealthy() === value) {
+      metByOmissionSince = undefined;
       return;
     }
-    doubtedSince ??= world.now;
-    if (world.now - doubtedSince >= within) caveat ??= unhealthyCaveat(unhealthyOf);
+    metByOmissionSince ??= world.now;
+    if (world.now - metByOmissionSince >= within) caveat ??= unhealthyCaveat(unhealthyOf);
   };
-  /** Calls the condition once, for both `unavailable` and `holds`, which are always asked in this order. */
+  /**
+   * Calls the condition and stores its `value` for `Probe.holds`, which is always asked after `unavailable`.
+   * @returns why the condition cannot be evaluated now; undefined if it can
+   */
   const evaluate = (): string | undefined => {
     // A condition that injects a fault causes an event, after which it would be called again.
-    if (isRunning) throw new InvalidCondition(changedSwarm);
-    const inputs = world.journal.length;
+    if (isRunning) throw new InvalidCondition(changedSwarmMessage);
+    const journalLength = world.journal.length;
     isRunning = true;
     try {
       const call = { countsUnhealthy: false };
       value = readOnly(call, () => requireBoolean(holds(lab)));
-      doubt(call);
+      checkUnhealthy(call);
     } catch (error) {
       // There may be nothing to inspect yet, such as a service that is created later.
       if (error instanceof ScenarioFailure) return error.message.replace(/^at [\d:.]+: /, '');
@@ -119,7 +122,7 @@ function functionProbe(
     } finally {
       isRunning = false;
     }
-    if (world.journal.length !== inputs) throw new InvalidCondition(changedSwarm);
+    if (world.journal.length !== journalLength) throw new InvalidCondition(changedSwarmMessage);
     return undefined;
   };
   return {

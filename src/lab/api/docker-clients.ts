@@ -1,6 +1,6 @@
 // Runs a scenario's docker commands: the simulated docker client talks to a machine's engine, and the world
 // advances until the command exits. Inside a condition of `lab.until`, commands are read-only, take no
-// virtual time and do not appear in the story.
+// virtual time and do not appear in the story (the readable log of the run).
 
 import { noDaemonMessage } from '../../simulation/cluster/node-commands.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -105,23 +105,23 @@ export class DockerClients {
 
   /** Runs the condition of a property. */
   evaluate<R>(call: ConditionCall, read: () => R): R {
-    const before = this.condition;
+    const outerCondition = this.condition;
     this.condition = call;
     try {
       return this.readOnly(read);
     } finally {
-      this.condition = before;
+      this.condition = outerCondition;
     }
   }
 
   /** Runs a function during which docker commands are read-only. */
   readOnly<R>(read: () => R): R {
-    const before = this.#isReadOnly;
+    const wasReadOnly = this.#isReadOnly;
     this.#isReadOnly = true;
     try {
       return read();
     } finally {
-      this.#isReadOnly = before;
+      this.#isReadOnly = wasReadOnly;
     }
   }
 
@@ -150,8 +150,8 @@ export class DockerClients {
   stream(host: string, line: readonly string[], input?: Input): string {
     return this.#command(host, textOf(line), undefined, () => {
       const { exitCode, stderr, both } = this.#output(host, wordsOf(line), input);
-      const isCut = /^error from daemon in stream: /m.test(stderr);
-      if (exitCode === 1 && !isCut) throw new Rejection(trimNewlines(stderr));
+      const brokeAfterStart = /^error from daemon in stream: /m.test(stderr);
+      if (exitCode === 1 && !brokeAfterStart) throw new Rejection(trimNewlines(stderr));
       return trimNewlines(both);
     });
   }
@@ -216,6 +216,7 @@ export class DockerClients {
     return withWatchedStates(tasks, service, this.#driver.session);
   }
 
+  /** Adds a caveat if the command lists replica counts that include a task which no longer runs. */
   #noteStaleReplicas(command: readonly string[]): void {
     if (this.#isPolling) return;
     const { session } = this.#driver;
@@ -223,6 +224,7 @@ export class DockerClients {
       noteStaleRead(session, { kind: 'tasks', service, tasks: session.inspector.running(service) });
   }
 
+  /** Adds a caveat if the command lists a task as running although it no longer runs. */
   #noteStaleStates(command: readonly string[], output: string): void {
     if (this.#isPolling || !/running/i.test(output)) return;
     const { session } = this.#driver;

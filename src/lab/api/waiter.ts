@@ -59,20 +59,20 @@ export class Waiter extends Inspector {
   override tasks(service: string): readonly TaskView[] {
     const tasks = super.tasks(service);
     if (this.clients.isPolling) return tasks;
-    this.#checkRead({ kind: 'tasks', service, tasks });
+    this.#warnIfStale({ kind: 'tasks', service, tasks });
     return withWatchedStates(tasks, service, this.driver.session);
   }
 
   override running(service: string): readonly TaskView[] {
     const tasks = super.tasks(service).filter(isListedAsRunning);
-    this.#noteRead('running', service);
-    if (!this.clients.isPolling) this.#checkRead({ kind: 'tasks', service, tasks });
+    this.#recordAsAssertion('running', service);
+    if (!this.clients.isPolling) this.#warnIfStale({ kind: 'tasks', service, tasks });
     return tasks;
   }
 
   override alive(service: string): readonly AliveTask[] {
     const healthy = super.alive(service);
-    this.#noteRead('alive', service);
+    this.#recordAsAssertion('alive', service);
     const all = ContainerTracker.of(this.#swarm).list(service);
     if (all.length === healthy.length || this.clients.isPolling) return healthy;
     const { condition } = this.clients;
@@ -81,12 +81,13 @@ export class Waiter extends Inspector {
     return condition?.countsUnhealthy === true ? aliveTasks(all) : healthy;
   }
 
-  #checkRead(read: Read): void {
+  /** Adds a caveat if what the script has read from the managers' records differs from what really runs. */
+  #warnIfStale(read: Read): void {
     noteStaleRead(this.driver.session, read);
   }
 
   /** Records a read as an assertion, so that a later fault that nothing checks gets a caveat. */
-  #noteRead(method: string, service: string): void {
+  #recordAsAssertion(method: string, service: string): void {
     if (this.clients.isPolling || this.clients.condition !== undefined) return;
     this.driver.session.properties.assertions.addRead({
       text: `lab.${method}('${service}')`,
@@ -95,30 +96,30 @@ export class Waiter extends Inspector {
   }
 
   override managers(): readonly string[] {
-    if (this.clients.condition !== undefined) this.#checkRead({ kind: 'managers' });
+    if (this.clients.condition !== undefined) this.#warnIfStale({ kind: 'managers' });
     return super.managers();
   }
 
   override leader(): string | undefined {
-    if (this.clients.condition !== undefined) this.#checkRead({ kind: 'leader', allowsDelay: true });
+    if (this.clients.condition !== undefined) this.#warnIfStale({ kind: 'leader', allowsDelay: true });
     return super.leader();
   }
 
   override nodes(): readonly NodeView[] {
     const nodes = super.nodes();
-    if (!this.clients.isPolling) this.#checkRead({ kind: 'nodes', nodes, allowsDelay: true });
+    if (!this.clients.isPolling) this.#warnIfStale({ kind: 'nodes', nodes, allowsDelay: true });
     return nodes;
   }
 
   override containers(host: string): readonly string[] {
     const names = super.containers(host);
-    if (names.length > 0 && !this.clients.isPolling) this.#checkRead({ kind: 'containers', machine: host });
+    if (names.length > 0 && !this.clients.isPolling) this.#warnIfStale({ kind: 'containers', machine: host });
     return names;
   }
 
   override converged(service?: string): boolean {
     const isConverged = super.converged(service);
-    if (isConverged && !this.clients.isPolling) this.#checkRead({ kind: 'converged', service });
+    if (isConverged && !this.clients.isPolling) this.#warnIfStale({ kind: 'converged', service });
     return isConverged;
   }
 
@@ -139,19 +140,19 @@ export class Waiter extends Inspector {
    * @throws ScenarioFailure if it is still false after `limit`
    */
   until<T extends string>(what: string, condition: () => boolean, limit?: Duration<T>): void;
-  until(what: string, second: string | (() => boolean) = '5m', limit = '2m'): void {
+  until(what: string, conditionOrLimit: string | (() => boolean) = '5m', limit = '2m'): void {
     text('the first argument of lab.until', what);
-    if (typeof second === 'string') {
-      this.driver.run(waitForCondition, [what], { timeout: second, caller: this.driver });
+    if (typeof conditionOrLimit === 'string') {
+      this.driver.run(waitForCondition, [what], { timeout: conditionOrLimit, caller: this.driver });
       return;
     }
-    if (typeof second !== 'function')
+    if (typeof conditionOrLimit !== 'function')
       throw new ScenarioFailure(
         "the second argument of lab.until must be a function, or a timeout such as '2m'",
       );
     const name = `the result of the condition ${JSON.stringify(what)}`;
     const condition = (): boolean => {
-      const result = second();
+      const result = conditionOrLimit();
       boolean(name, result);
       return result;
     };
@@ -164,15 +165,15 @@ export class Waiter extends Inspector {
     limit: string,
     { never, lacking, restart = noRestart }: WaitDiagnostics = {},
   ): void {
-    const cached = cachedUntilChange(this.#swarm, () => never?.());
+    const cachedNever = cachedUntilChange(this.#swarm, () => never?.());
     // Do not give up early while a fault schedule runs, because it repairs its faults by itself.
-    const blocker = () => (this.driver.session.faults.isRunning ? undefined : cached());
+    const blocker = () => (this.driver.session.faults.isRunning ? undefined : cachedNever());
     const isOver = () => restart() === undefined && (this.clients.poll(condition) || blocker() !== undefined);
     this.clients.readOnly(() => this.driver.runUntil(isOver, duration('until', limit)));
     if (restart() !== undefined) throw new WaitFailure(this.time, what, limit, restart());
     if (this.clients.readOnly(condition)) return;
-    const early = blocker();
-    throw new WaitFailure(this.time, what, early === undefined ? limit : undefined, early ?? lacking?.());
+    const reason = blocker();
+    throw new WaitFailure(this.time, what, reason === undefined ? limit : undefined, reason ?? lacking?.());
   }
 
   /**
@@ -182,7 +183,7 @@ export class Waiter extends Inspector {
   untilLeader<T extends string>(limit: Duration<T> | '2m' = '2m'): string {
     const never = () => leaderBlocker(this.#swarm);
     this.#waitUntil('a leader', () => this.leader() !== undefined, limit, { never });
-    this.#checkRead({ kind: 'leader' });
+    this.#warnIfStale({ kind: 'leader' });
     return this.leader() ?? '';
   }
 
@@ -201,8 +202,8 @@ export class Waiter extends Inspector {
    * containers is stopping and none of its machines is restarting.
    */
   untilConverged<T extends string>(service?: string, limit: Duration<T> | '5m' = '5m'): void {
-    const is = () => this.converged(service);
-    this.#waitUntil(`${service ?? 'every service'} to converge`, is, limit, {
+    const isConverged = () => this.converged(service);
+    this.#waitUntil(`${service ?? 'every service'} to converge`, isConverged, limit, {
       restart: restartUnder(this.#swarm, service),
       never: () => convergenceBlocker(this.#swarm, service),
       lacking: () => blockingTaskError(this.#swarm, service, (name) => this.converged(name)),
@@ -217,13 +218,13 @@ export class Waiter extends Inspector {
   untilNode<T extends string>(name: string, status: NodeState, limit: Duration<T> | '2m' = '2m'): void {
     this.check([name]);
     checkNodeState('the state of a node', status);
-    const is = () => this.nodes().find((node) => node.name === name)?.status === status;
+    const hasStatus = () => this.nodes().find((node) => node.name === name)?.status === status;
     const never = () => nodeBlocker(this.#swarm, name, status);
-    this.#waitUntil(`node ${name} to be ${status}`, is, limit, {
+    this.#waitUntil(`node ${name} to be ${status}`, hasStatus, limit, {
       never,
       restart: restartOfNode(this.#swarm, name, status),
     });
-    this.#checkRead({ kind: 'nodes', nodes: [{ name, status }] });
+    this.#warnIfStale({ kind: 'nodes', nodes: [{ name, status }] });
   }
 
   /** Waits until the update status of a service has this state. */
@@ -233,11 +234,11 @@ export class Waiter extends Inspector {
     limit: Duration<T> | '10m' = '10m',
   ): void {
     checkUpdateState('the state of an update', state);
-    const now = () => this.updateStatus(service)?.state;
+    const current = () => this.updateStatus(service)?.state;
     const never = () =>
       leaderBlocker(this.#swarm) ??
       pausedUpdateBlocker(this.inspect(service), state) ??
-      finishedUpdateBlocker(now(), state);
-    this.#waitUntil(`the update of ${service} to be ${state}`, () => now() === state, limit, { never });
+      finishedUpdateBlocker(current(), state);
+    this.#waitUntil(`the update of ${service} to be ${state}`, () => current() === state, limit, { never });
   }
 }

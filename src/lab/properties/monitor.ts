@@ -26,6 +26,7 @@ export class InvalidCondition extends Error {}
 export interface MonitorState {
   /** When evaluation started; undefined before that and after a verdict. */
   startedAt?: number | undefined;
+  /** When the property last became met; undefined while it is not. */
   metSince?: number | undefined;
   /** The current or latest outage. It is one of the result's. */
   outage?: Outage;
@@ -39,6 +40,7 @@ export interface MonitorState {
   crashing?: string | undefined;
   /** The limit of the latest outage, once it has been extended. */
   extendedLimit?: number | undefined;
+  /** Whether the condition could ever be evaluated. It cannot, for example, before its service exists. */
   wasEvaluated: boolean;
   hasFailed: boolean;
 }
@@ -53,11 +55,12 @@ export class Monitor {
   readonly state: MonitorState;
   /** How long an outage may exceed its limit, in microseconds (`Properties.grace`). */
   readonly #grace: number;
+  /** What has happened to the property's services, for its start-up, crash loops and caveats. */
   readonly #history: ServiceHistory | undefined;
   readonly #inputs: ProbeInputs | undefined;
   /** The version of the probe's inputs and the number of faults at the last evaluation. */
   #seenVersion = -1;
-  #seenStruck = -1;
+  #seenFaultCount = -1;
   /** The time of the first fault that was injected before the property was ever met. */
   #firstFaultAt: number | undefined;
   /** Kept up to date, because it is read after every event. */
@@ -176,7 +179,7 @@ export class Monitor {
     this.state.startedAt = now;
     if (this.result.operator === 'eventually') this.state.outage = beginOutage(this.result, now);
     this.#updateDeadline();
-    if (this.result.operator === 'never') this.#record(true);
+    if (this.result.operator === 'never') this.#setMet(true);
     this.state.isStatedLate = limitsOutages(this.result) && this.#history?.isPastStartup() === true;
     if (this.state.isStatedLate) this.probe.endStartup?.();
     this.sample();
@@ -204,35 +207,36 @@ export class Monitor {
 
   /** Evaluates the condition if it may have changed. Call it after every event, and as soon as the deadline has passed. */
   sample(): void {
-    if (!this.#isAsleep() && this.isActive) this.#evaluate();
+    if (!this.#isUnchanged() && this.isActive) this.#evaluate();
   }
 
-  #isAsleep(): boolean {
+  /** Whether evaluation can be skipped: no input has changed, no fault has come, no deadline has passed. */
+  #isUnchanged(): boolean {
     const inputs = this.#inputs;
     if (inputs === undefined || inputs.source.version !== this.#seenVersion) return false;
     const { now, struck } = this.#world;
-    return struck === this.#seenStruck && now <= inputs.sleepsUntil && now <= this.#deadline;
+    return struck === this.#seenFaultCount && now <= inputs.sleepsUntil && now <= this.#deadline;
   }
 
   #evaluate(): void {
     this.#seenVersion = this.#inputs?.source.version ?? 0;
-    this.#seenStruck = this.#world.struck;
+    this.#seenFaultCount = this.#world.struck;
     try {
       if (this.#world.now > this.deadline) this.#extendLimit();
       // Allow one evaluation past the deadline: a probe that was waiting for the start-up could not be read
       // while the fault was applied.
-      const isFirstLook = this.state.isStartupOver && !this.state.wasEvaluated;
-      if (this.#world.now > this.deadline && !(isFirstLook && isTrue(this.probe)))
+      const isFirstEvaluation = this.state.isStartupOver && !this.state.wasEvaluated;
+      if (this.#world.now > this.deadline && !(isFirstEvaluation && isTrue(this.probe)))
         this.#violate(this.deadline);
       else {
-        const obstacle = this.probe.unavailable?.();
-        const isAvailable = obstacle === undefined;
-        if (!isAvailable && this.state.wasEvaluated) this.#history?.noteUnreadable(obstacle);
+        const whyUnavailable = this.probe.unavailable?.();
+        const isAvailable = whyUnavailable === undefined;
+        if (!isAvailable && this.state.wasEvaluated) this.#history?.noteUnreadable(whyUnavailable);
         const value = isAvailable && this.probe.holds();
         this.state.wasEvaluated ||= isAvailable;
         this.result.wasTrue ||= value;
         if (isAvailable && !value) this.#noteTruePart();
-        this.#record(value !== (this.result.operator === 'never'));
+        this.#setMet(value !== (this.result.operator === 'never'));
         const { isStatedLate, wasMet, outage } = this.state;
         if (isStatedLate && isAvailable && !wasMet && outage === undefined) this.#beginOutage();
       }
@@ -252,13 +256,14 @@ export class Monitor {
     if (part !== undefined) addCaveat(this.result, partlyTrueCaveat(text, part));
   }
 
+  /** Raises the limit to `extendsTo`, if the property has one and its condition only needs more time. */
   #extendLimit(): void {
     if (this.result.extendsTo === undefined || this.probe.isOnItsWay?.() !== true) return;
     this.state.extendedLimit = this.result.extendsTo;
     this.#updateDeadline();
   }
 
-  #record(isMet: boolean): void {
+  #setMet(isMet: boolean): void {
     const metSince = this.state.metSince;
     if (isMet === (metSince !== undefined)) return;
     const { now } = this.#world;

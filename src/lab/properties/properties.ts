@@ -1,5 +1,6 @@
 // Monitors the properties of a session during a run, and gives their verdicts at its end. A property is a
-// condition over time, such as `always web responds` (docs/reference/properties.md).
+// condition over time, such as `always web responds` (docs/reference/properties.md). A test *states* a
+// property to start monitoring it, and the property is *closed* when it gets its verdict.
 
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
@@ -76,7 +77,7 @@ export interface SavedProperties {
 
 interface SavedMonitor extends Pick<StatedProperty, 'statedAt' | 'isPersistent'> {
   readonly property: Property;
-  /** One of `results`. */
+  /** The same object as its entry in `SavedProperties.results`. */
   readonly result: PropertyResult;
   readonly monitor: MonitorState;
   readonly probe: ProbeState | undefined;
@@ -100,17 +101,19 @@ const defaultEventually = 5 * minute;
 export class Properties {
   readonly #host: PropertyHost;
   #stated: StatedProperty[] = [];
-  /** The texts of the closed properties that held, and a way to fail each `sometimes` that was never true. */
+  /** The texts of the closed properties that held. */
   readonly #held: string[] = [];
-  readonly #unmet: (() => void)[] = [];
+  /** For each closed `sometimes` property that was never true, a function that fails it. */
+  readonly #unmetSometimes: (() => void)[] = [];
   readonly #results = new Set<PropertyResult>();
-  /** Undefined until a property is stated in the current world. */
+  /** Decides when the monitors are evaluated. Undefined until a property is stated in the current world. */
   #wakeups: Wakeups | undefined;
-  #default: PropertyResult | undefined;
+  #defaultResult: PropertyResult | undefined;
   /** Properties that were undecided when their world was replaced, by text. */
   readonly #abandoned = new Map<string, PropertyFailure>();
   readonly #failures: PropertyFailure[] = [];
   #end: RunPosition | undefined;
+  /** Tracks which properties are exposed: a fault has hit a machine that they depend on. */
   readonly exposures: Exposures;
   readonly assertions: AssertionLog;
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
@@ -179,21 +182,21 @@ export class Properties {
 
   /** Whether the property of `addDefault` is still the only one. */
   get hasOnlyDefault(): boolean {
-    return this.#default !== undefined;
+    return this.#defaultResult !== undefined;
   }
 
   /** Adds an `eventually` property for every world. It is withdrawn as soon as another is stated. */
   addDefault(property: Property): void {
     this.add(property, true);
-    this.#default = this.#stated.at(-1)?.monitor.result;
+    this.#defaultResult = this.#stated.at(-1)?.monitor.result;
   }
 
   /** Starts to monitor a property. */
   add(property: Property | CustomProperty, isPersistent = false): void {
-    if (this.#default !== undefined) {
-      this.#stated = this.#stated.filter(({ monitor }) => monitor.result !== this.#default);
-      this.#results.delete(this.#default);
-      this.#default = undefined;
+    if (this.#defaultResult !== undefined) {
+      this.#stated = this.#stated.filter(({ monitor }) => monitor.result !== this.#defaultResult);
+      this.#results.delete(this.#defaultResult);
+      this.#defaultResult = undefined;
     }
     const { text, operator } = property;
     if (this.isMonitored?.(text) === false) return;
@@ -355,7 +358,7 @@ export class Properties {
     monitor.stop();
     monitor.result.isJudged = true;
     if (unknown !== undefined) monitor.fail('not tested', unknown);
-    else if (operator === 'sometimes' && !wasTrue) this.#unmet.push(monitor.prepareNoEvidence());
+    else if (operator === 'sometimes' && !wasTrue) this.#unmetSometimes.push(monitor.prepareNoEvidence());
     else if (operator !== 'sometimes' && !monitor.hasEvidence) monitor.prepareNoEvidence()();
     else this.#held.push(text);
   }
@@ -402,18 +405,18 @@ export class Properties {
     if (this.endsRun) return;
     for (const each of this.#stated) {
       const { probe, hasEvidence } = each.monitor;
-      const doubt =
+      const whyUnconfirmed =
         hasEvidence && each.property.operator !== 'never' && each.property.operator !== 'sometimes'
           ? probe.unconfirmed?.()
           : undefined;
-      if (doubt !== undefined) each.monitor.fail('violated', doubt);
+      if (whyUnconfirmed !== undefined) each.monitor.fail('violated', whyUnconfirmed);
       // Without a manager a condition may be unreadable. It then counts as false, but `never` is not tested.
-      const isBlind = each.property.operator === 'never' && this.#host.swarm.state() === undefined;
-      const reason = isBlind ? probe.unavailable?.() : undefined;
+      const isUnreadable = each.property.operator === 'never' && this.#host.swarm.state() === undefined;
+      const reason = isUnreadable ? probe.unavailable?.() : undefined;
       if (reason !== undefined) each.monitor.fail('not tested', reason);
       this.#close(each);
     }
-    if (!sharesSometimes) for (const fail of this.#unmet) fail();
+    if (!sharesSometimes) for (const fail of this.#unmetSometimes) fail();
     if (this.hasFailed) return;
     this.#end = end;
     for (const text of this.#held) this.#host.addStoryLine('kept', '', text);
@@ -423,7 +426,7 @@ export class Properties {
   clear(): void {
     for (const { monitor } of this.#stated) if (monitor.isActive) monitor.stop();
     this.#stated = [];
-    for (const list of [this.#held, this.#unmet, this.#failures]) list.length = 0;
+    for (const list of [this.#held, this.#unmetSometimes, this.#failures]) list.length = 0;
     this.#results.clear();
     this.#abandoned.clear();
     this.#end = undefined;
@@ -537,6 +540,7 @@ function whyUndecided({ result, metSince, hasEvidence, probe }: Monitor): string
   return `its world was replaced ${when}; state it again after that, or use --persistent`;
 }
 
+/** What to ask `lab explain` about after a failure. `last` stands for the last committed change. */
 function subjectOf(condition: Condition | undefined): string {
   if (condition === undefined) return 'last';
   if (['has quorum', 'leader', 'managers'].includes(condition.kind)) return 'leader';

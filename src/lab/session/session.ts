@@ -79,7 +79,7 @@ export class Session implements PropertyHost {
   #subjects: Subjects;
   #story = new Story((line) => this.#onStoryLine(line));
   #storyLines: StoryLine[] = [];
-  #typed: CommandHistory | undefined = new CommandHistory();
+  #history: CommandHistory | undefined = new CommandHistory();
   #isPastConcealed = false;
   /**
    * While `refusal` is set, as in an exercise, a request for an explanation fails with that message. Copies
@@ -151,6 +151,7 @@ export class Session implements PropertyHost {
     return this.#subjects;
   }
 
+  /** The seed and the cluster from which the current world was created. */
   get beginning(): WorldSetup {
     return this.#beginning;
   }
@@ -232,7 +233,7 @@ export class Session implements PropertyHost {
     }
     this.#beginning = beginning;
     this.#isPastConcealed = false;
-    this.#typed = this.#typed?.inNewWorld() ?? new CommandHistory();
+    this.#history = this.#history?.inNewWorld() ?? new CommandHistory();
     this.#enter(swarm);
   }
 
@@ -249,7 +250,7 @@ export class Session implements PropertyHost {
   /** Like `save`, for an earlier state of the swarm. */
   saveAt(swarm: Swarm): string {
     const story = this.#storyLines.filter(({ at }) => at <= swarm.world.now);
-    const lines = this.#typed?.until(swarm.world.now);
+    const lines = this.#history?.until(swarm.world.now);
     return sessionText({
       beginning: this.#beginning,
       story,
@@ -267,7 +268,7 @@ export class Session implements PropertyHost {
     const { beginning, story, swarm, lines, notSimulated = [] } = openSession(text);
     for (const entry of notSimulated) this.notSimulated.add(entry);
     this.#beginning = beginning;
-    this.#typed = lines && new CommandHistory(lines);
+    this.#history = lines && new CommandHistory(lines);
     for (const watcher of this.#watchers(story)) swarm.watch(watcher);
     this.#onStart?.(swarm.world);
     const state = swarm.state();
@@ -286,7 +287,7 @@ export class Session implements PropertyHost {
     this.#beginning = other.#beginning;
     this.#isPastConcealed = other.#isPastConcealed;
     this.explanations = other.explanations;
-    this.#typed = other.#typed && new CommandHistory(other.#typed.until(swarm.world.now));
+    this.#history = other.#history && new CommandHistory(other.#history.until(swarm.world.now));
     for (const watcher of this.#watchers(other.story)) swarm.watch(watcher);
     this.#story.resume(swarm);
     this.#watch(swarm, other.notSimulated);
@@ -306,7 +307,7 @@ export class Session implements PropertyHost {
   /** Drops the story and the commands so far, which are the hidden setup of an exercise. */
   concealPast(): void {
     this.#storyLines = [];
-    this.#typed = undefined;
+    this.#history = undefined;
     this.#isPastConcealed = true;
   }
 
@@ -314,7 +315,7 @@ export class Session implements PropertyHost {
 
   /** The commands run in this world; undefined if it was saved without them. */
   get history(): CommandHistory | undefined {
-    return this.#typed;
+    return this.#history;
   }
 
   /**
@@ -322,7 +323,7 @@ export class Session implements PropertyHost {
    * @throws ScenarioFailure if the world was saved without its commands
    */
   get plan(): Plan {
-    if (this.#typed !== undefined) return this.#typed.plan(this.#beginning, this.#swarm.world.now);
+    if (this.#history !== undefined) return this.#history.plan(this.#beginning, this.#swarm.world.now);
     if (this.#isPastConcealed)
       throw new ScenarioFailure('there is no plan for an exercise: its setup is hidden');
     throw new ScenarioFailure(
@@ -362,6 +363,7 @@ export class Session implements PropertyHost {
     return [...this.openChecks].filter(({ command, isTested }) => command === 'lab wait' && !isTested).length;
   }
 
+  /** The known differences that `all settled with exemptions` has had to ignore, by name. */
   exemptions: Set<string> | undefined;
 
   /** The story so far. */
@@ -387,6 +389,7 @@ export class Session implements PropertyHost {
 
   #onStoryLine(line: StoryLine): void {
     this.#storyLines.push(line);
+    // A `kept` line reports an assertion or a property that held.
     if (line.kind === 'kept') this.heldCount += 1;
     // Bound the memory of long sessions by dropping the older half.
     if (this.#storyLines.length > maxStoryLines)

@@ -47,10 +47,10 @@ export function formSwarm(swarm: Swarm, { content, nodes = {} }: ClusterRequest)
     swarm.setProgram(name, serviceProgram(program));
   createBindSources(swarm, content, services);
   new Fibers(swarm).drive(createContent(swarm, content, services));
-  const blocking = new ConvergenceCache();
+  const cache = new ConvergenceCache();
   swarm.runUntil(() => {
     const state = swarm.state();
-    return state !== undefined && areAllConverged(swarm.world, state, blocking);
+    return state !== undefined && areAllConverged(swarm.world, state, cache);
   }, convergenceTimeout);
 }
 
@@ -76,10 +76,10 @@ function createBindSources(
   { paths, placement }: SwarmContent,
   services: readonly api.ServiceSpec[],
 ): void {
+  const lacksTasks = ({ Name = '', Mode }: api.ServiceSpec): boolean =>
+    Boolean(Mode.Global ?? Mode.Replicated?.Replicas) && placement?.[Name]?.length === 0;
   const sources = services
-    .filter(
-      ({ Name = '', Mode }) => placement?.[Name]?.length !== 0 || !(Mode.Global ?? Mode.Replicated?.Replicas),
-    )
+    .filter((service) => !lacksTasks(service))
     .flatMap(({ TaskTemplate }) => TaskTemplate.ContainerSpec?.Mounts ?? [])
     .flatMap(({ Type, Source = '' }) => (Type === 'bind' ? Source : []));
   for (const { name } of swarm.machines) {
@@ -105,9 +105,9 @@ function readSpec(service: ApiObject, index: number): api.ServiceSpec {
 function scriptJobImages(swarm: Swarm, services: readonly api.ServiceSpec[]): void {
   const isJob = ({ Mode }: api.ServiceSpec) => Boolean(Mode.ReplicatedJob ?? Mode.GlobalJob);
   const imageOf = ({ TaskTemplate }: api.ServiceSpec) => TaskTemplate.ContainerSpec?.Image ?? '';
-  const others = new Set(services.filter((each) => !isJob(each)).map(imageOf));
+  const longRunningImages = new Set(services.filter((each) => !isJob(each)).map(imageOf));
   for (const image of new Set(services.filter(isJob).map(imageOf))) {
-    if (tryParseImage(image) === undefined || others.has(image)) continue;
+    if (tryParseImage(image) === undefined || longRunningImages.has(image)) continue;
     swarm.scriptImage(image, { run: { kind: 'exit', after: second, code: 0 } });
   }
 }

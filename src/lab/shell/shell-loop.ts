@@ -37,8 +37,8 @@ export const realWallClock: WallClock = {
 };
 
 /** Milliseconds of work after which the loop yields to the console. */
-const slice = 20;
-/** The number of process turns after which the loop yields, even if `slice` has not passed. */
+const sliceMillis = 20;
+/** The number of process turns after which the loop yields, even if `sliceMillis` has not passed. */
 const maxTurns = 20;
 /** The virtual time that a command gets to exit by itself after Ctrl-C. */
 const gracePeriod = second;
@@ -70,7 +70,7 @@ interface Reading {
   answer: Answer | undefined;
   /** The virtual time at which it was requested. */
   readonly since: number;
-  /** A virtual time, and the wall-clock time at which it was due. */
+  /** A virtual time and the wall-clock time that corresponds to it. Time at the prompt counts from them. */
   pace: { readonly virtual: number; readonly wall: number };
 }
 
@@ -180,7 +180,7 @@ export class InteractiveShell {
       if (this.#reading !== undefined && this.#reading.prompt !== this.#keyboard.prompt) this.#withdraw();
       if (this.#system.processes.advance()) {
         turns += 1;
-        if (turns < maxTurns && this.#wall.now() - startedAt < slice) continue;
+        if (turns < maxTurns && this.#wall.now() - startedAt < sliceMillis) continue;
         await this.#wall.pause();
         [turns, startedAt] = [0, this.#wall.now()];
       } else if (this.#tools.isWaiting) {
@@ -193,7 +193,7 @@ export class InteractiveShell {
   /** Takes one step towards reading a line: handles an event, lets time pass, or delivers the line. */
   async #read(prompt: string): Promise<void> {
     // As in plans, a line is read only after all events of the current microsecond.
-    if (this.#finishMoment()) return;
+    if (this.#handleDueEvent()) return;
     this.#reading ??= this.#startReading(prompt);
     const reading = this.#reading;
     const { answer, since } = reading;
@@ -260,7 +260,7 @@ export class InteractiveShell {
     const isUndisturbed = () => !this.#system.processes.isReady && this.#keyboard.prompt === reading.prompt;
     while (swarm.world.now < due && isUndisturbed()) {
       fibers.step(due);
-      if (this.#wall.now() - startedAt < slice) continue;
+      if (this.#wall.now() - startedAt < sliceMillis) continue;
       // If the simulation fell behind the wall clock, it does not try to catch up.
       reading.pace = { virtual: swarm.world.now, wall: this.#wall.now() };
       return;
@@ -268,7 +268,7 @@ export class InteractiveShell {
   }
 
   /** Handles one event of this microsecond. @returns whether there was one */
-  #finishMoment(): boolean {
+  #handleDueEvent(): boolean {
     const { fibers, swarm } = this.#session;
     const { now, nextAt = Number.POSITIVE_INFINITY } = swarm.world;
     if (nextAt > now) return false;
@@ -278,16 +278,16 @@ export class InteractiveShell {
 
   /** Records the input, so that the session can be exported as a plan. */
   #record(prompt: string, answer: Answer): void {
-    const { history: typed, swarm } = this.#session;
+    const { history, swarm } = this.#session;
     const keys = { dropped: interruptLine, end: endLine };
     const text = answer.kind === 'line' ? answer.text : keys[answer.kind];
-    typed?.addAtPrompt(swarm.world.now, swarm.machines[0]?.name ?? '', prompt, text);
+    history?.addAtPrompt(swarm.world.now, swarm.machines[0]?.name ?? '', prompt, text);
   }
 
   /** As in plans, commands see Ctrl-C only after all events of the current microsecond. */
   #deliverInterrupt(): void {
     this.#interrupt.isPressed = false;
-    while (this.#finishMoment());
+    while (this.#handleDueEvent());
     this.#interrupt.isPressed = true;
     this.#record('', { kind: 'dropped' });
     this.#session.fibers.poll();
@@ -300,45 +300,46 @@ export class InteractiveShell {
 
   /** Advances time until a process can run, and yields to the console after every slice. */
   async #wait(main: Process): Promise<void> {
-    let virtual = this.#session.swarm.world.now;
-    let wall = this.#wall.now();
-    let end: number | undefined;
+    // Virtual time is paced from this pair of times. `graceEnd` is set once Ctrl-C has been delivered.
+    let virtualStart = this.#session.swarm.world.now;
+    let wallStart = this.#wall.now();
+    let graceEnd: number | undefined;
     while (!this.#isReady) {
       const { fibers, swarm } = this.#session;
       // A new Ctrl-C is recorded before any command can react to it.
-      if (end !== undefined || !this.#interrupt.isPressed) {
+      if (graceEnd !== undefined || !this.#interrupt.isPressed) {
         const startedAt = this.#wall.now();
         const due =
           this.#rate === Number.POSITIVE_INFINITY
             ? endless
-            : virtual + (startedAt - wall) * 1_000 * this.#rate;
-        let behind = true;
-        while (!this.#isReady && this.#wall.now() - startedAt < slice && behind) {
-          behind = fibers.step(Math.min(Math.floor(due), end ?? due));
+            : virtualStart + (startedAt - wallStart) * 1_000 * this.#rate;
+        let isBehind = true;
+        while (!this.#isReady && this.#wall.now() - startedAt < sliceMillis && isBehind) {
+          isBehind = fibers.step(Math.min(Math.floor(due), graceEnd ?? due));
         }
         if (this.#isReady) return;
         // If the simulation fell behind the wall clock, it does not try to catch up.
-        if (behind) {
-          virtual = swarm.world.now;
-          wall = this.#wall.now();
+        if (isBehind) {
+          virtualStart = swarm.world.now;
+          wallStart = this.#wall.now();
         }
         await this.#wall.pause();
       }
       if (!this.#interrupt.isPressed) continue;
       const { now } = swarm.world;
-      if (end === undefined) {
+      if (graceEnd === undefined) {
         this.#deliverInterrupt();
-        end = now + gracePeriod;
+        graceEnd = now + gracePeriod;
       }
       // A command that passes Ctrl-C on to a container keeps running.
       if (this.#isReady || !this.#interrupt.isPressed) return;
-      if (now >= end || this.#interrupt.watchers === 0) {
+      if (now >= graceEnd || this.#interrupt.watchers === 0) {
         main.kill('INT');
         this.#interrupt.isPressed = false;
         return;
       }
       // Run the grace period at full speed.
-      virtual = end;
+      virtualStart = graceEnd;
     }
   }
 }

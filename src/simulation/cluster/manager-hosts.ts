@@ -8,7 +8,7 @@ import type { SwarmWorld } from './types.ts';
 export class ManagerHosts {
   readonly #world: SwarmWorld;
   #hosts: readonly string[] = [];
-  /** The values at the last query. */
+  /** At the last query: the number of machines, the number of handled events, and the last event's host. */
   #machineCount = 0;
   #handled = 0;
   #lastHost: string | undefined;
@@ -36,6 +36,7 @@ export class ManagerHosts {
     return this.#hosts;
   }
 
+  /** Whether the host of an event is known, and is either listed already or has no manager. */
   #isAccountedFor(host: string | undefined): boolean {
     return host !== undefined && (this.#hosts.includes(host) || !this.#hasManager(host));
   }

@@ -101,7 +101,7 @@ export interface Joining {
   readonly port: number | undefined;
   readonly token: string;
   readonly availability: Availability;
-  /** As in `Identity`. */
+  /** The advertise address, `ip:port`; undefined for the machine's own address. */
   readonly advertised: string | undefined;
   /** Set once it is issued. A manager then still has to join the Raft group. */
   certificate: Certificate | undefined;
@@ -289,7 +289,7 @@ export type NodeCommand =
   | ({ readonly kind: 'node.stop-daemon' } & StopRequest)
   /** `docker create`. */
   | { readonly kind: 'node.create-container'; readonly command: number; readonly config: ContainerConfig }
-  /** `docker rename` and `docker update`. `taskId` is as in `ContainerCommand`. */
+  /** `docker rename` and `docker update`. `taskId` is the ID of a task, or of a standalone container. */
   | {
       readonly kind: 'node.change-container';
       readonly command: number;

@@ -54,7 +54,7 @@ export interface ShrunkCounterexample extends Counterexample {
  */
 export async function counterexampleOf(
   subject: Subject,
-  found: FailedRun,
+  original: FailedRun,
   mayContinue: MayContinue,
 ): Promise<ShrunkCounterexample | undefined> {
   const shrinkWith = async (focus: string | undefined): Promise<ShrunkCounterexample | undefined> => {
@@ -66,19 +66,19 @@ export async function counterexampleOf(
     };
     const fails = async (schedule: FaultSchedule): Promise<boolean> => {
       const faults = fromSchedule(schedule);
-      const checked = await checkSubject(subject, { seed: found.seed, faults }, { ...limit, onSession });
+      const checked = await checkSubject(subject, { seed: original.seed, faults }, { ...limit, onSession });
       events += checked.run.session.swarm.world.handled;
       limit ??= eventLimitOf(checked);
-      const isSame = isSameFailure(checked.broken, found.failure);
+      const isSame = isSameFailure(checked.broken, original.failure);
       if (isSame) failing.unshift(schedule);
       return isSame;
     };
-    if (!(await fails(found.schedule))) return undefined;
-    const schedule = await shrinkSchedule(found.schedule, fails, () => mayContinue(events));
-    const confirmed = await confirm(subject, { ...found, schedule });
+    if (!(await fails(original.schedule))) return undefined;
+    const schedule = await shrinkSchedule(original.schedule, fails, () => mayContinue(events));
+    const confirmed = await confirm(subject, { ...original, schedule });
     return confirmed && { ...confirmed, larger: failing.slice(1), focus };
   };
-  return (await shrinkWith(found.failure.property)) ?? (await shrinkWith(undefined));
+  return (await shrinkWith(original.failure.property)) ?? (await shrinkWith(undefined));
 }
 
 /** Repeats a run with all properties. Undefined if it does not fail in the same way. */
@@ -86,37 +86,44 @@ export async function confirm(
   subject: Subject,
   { seed, schedule, failure }: FailedRun,
 ): Promise<Counterexample | undefined> {
-  let last: SwarmWorld | undefined;
+  let beforeRepair: SwarmWorld | undefined;
   const onSession = (session: Session): void => {
     session.faults.onLine = (_, isRepair) => {
-      if (isRepair && outageOf(session, failure) !== undefined) last = session.swarm.world.fork();
+      if (isRepair && outageStartOf(session, failure) !== undefined)
+        beforeRepair = session.swarm.world.fork();
     };
   };
   const checked = await checkSubject(subject, { seed, faults: fromSchedule(schedule) }, { onSession });
   const { broken, run } = checked;
   if (broken === undefined || !isSameFailure(broken, failure)) return undefined;
-  const since = outageOf(run.session, broken) ?? Number.POSITIVE_INFINITY;
-  return { schedule, failure: broken, checked, ...(last && last.now >= since && { beforeRepair: last }) };
+  const since = outageStartOf(run.session, broken) ?? Number.POSITIVE_INFINITY;
+  return {
+    schedule,
+    failure: broken,
+    checked,
+    ...(beforeRepair && beforeRepair.now >= since && { beforeRepair }),
+  };
 }
 
 /** Runs a counterexample once more, and records in `hit` which service ran on each target machine. */
 export async function withMeaning(
   subject: Subject,
-  found: SavedCounterexample,
+  saved: SavedCounterexample,
 ): Promise<SavedCounterexample> {
   const hit = new Map<string, string>();
-  const faults = fromSchedule(parseSchedule('a counterexample', found.faults));
-  const onSession = (session: Session): void => noteHits(session, found.property, hit);
-  await checkSubject(subject, { seed: found.seed, faults }, { onSession });
-  return hit.size === 0 ? found : { ...found, hit: Object.fromEntries(hit) };
+  const faults = fromSchedule(parseSchedule('a counterexample', saved.faults));
+  const onSession = (session: Session): void => noteHits(session, saved.property, hit);
+  await checkSubject(subject, { seed: saved.seed, faults }, { onSession });
+  return hit.size === 0 ? saved : { ...saved, hit: Object.fromEntries(hit) };
 }
 
 /** When the property's current outage began; undefined if it has none. */
-function outageOf({ properties }: Session, { property }: PropertyFailure): number | undefined {
+function outageStartOf({ properties }: Session, { property }: PropertyFailure): number | undefined {
   const outage = properties.results.find(({ text }) => text === property)?.outages.at(-1);
   return outage?.to === undefined ? outage?.from : undefined;
 }
 
+/** A filter for `isMonitored` that selects only the property `focus`. Without a focus, all are monitored. */
 export function only(focus: string | undefined): ((property: string) => boolean) | undefined {
   return focus === undefined ? undefined : (property) => property === focus;
 }

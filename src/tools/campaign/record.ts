@@ -15,7 +15,7 @@ import type { SeedOutcome } from './outcome.ts';
 export interface RunRecord extends ShardRecord {
   /** The workload's file or, for `--swarm FILE` alone, that file. Absent if whole swarms are generated. */
   readonly file?: string;
-  /** Absent in releases before 0.4.0. */
+  /** The properties, workload and fault options of the campaign. Absent in releases before 0.4.0. */
   readonly test?: TestRecord;
   /** Only for a project: the assumptions that were made where the project's files say nothing. */
   readonly guesses?: readonly Assumption[];

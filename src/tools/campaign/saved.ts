@@ -43,16 +43,17 @@ export function noteHits(session: Session, property: string, hit: Map<string, st
   };
 }
 
+/** The fault source that replays a saved counterexample. */
 export function fromSaved(saved: SavedCounterexample): FaultSource {
   const schedule = parseSchedule('a saved counterexample', saved.faults);
-  const then = propertyOf(saved.property);
+  const savedProperty = propertyOf(saved.property);
   return function* (injector, session) {
-    const aim = aimer(session.swarm, new Map(Object.entries(saved.hit ?? {})), schedule.faults);
-    const raise = then === undefined ? 0 : raiseOfLimit(then, session);
+    const retarget = targetMapper(session.swarm, new Map(Object.entries(saved.hit ?? {})), schedule.faults);
+    const extraTime = savedProperty === undefined ? 0 : raiseOfLimit(savedProperty, session);
     const planned = schedule.faults.map((fault) => ({
       ...fault,
-      targets: () => fault.targets.flatMap(aim),
-      ...(fault.duration !== undefined && { duration: fault.duration + raise }),
+      targets: () => fault.targets.flatMap(retarget),
+      ...(fault.duration !== undefined && { duration: fault.duration + extraTime }),
     }));
     if (schedule.slowJoinsAt !== undefined) injector.slowJoins(schedule.slowJoinsAt);
     yield* injector.play(planned, schedule.leaders);
@@ -60,13 +61,17 @@ export function fromSaved(saved: SavedCounterexample): FaultSource {
   };
 }
 
+/**
+ * The outcome of a replay. A replay that passes is *stale* if some of its faults changed nothing, or if none
+ * hit a machine that the property depends on (the property was not `exposed`).
+ */
 export function savedOutcome(saved: SavedCounterexample, checked: CheckedRun): SeedOutcome {
   const schedule = parseSchedule('a saved counterexample', saved.faults);
-  const then = propertyOf(saved.property);
+  const savedProperty = propertyOf(saved.property);
   const outcome = { ...seedOutcome(saved.seed, checked), run: runName(saved) };
-  const own = outcome.properties.filter((each) => isSameClaim(propertyOf(each.property), then));
+  const matching = outcome.properties.filter((each) => isSameClaim(propertyOf(each.property), savedProperty));
   // Use all properties if the saved property no longer exists, as when its service was renamed.
-  const judged = own.length === 0 && then !== undefined ? outcome.properties : own;
+  const judged = matching.length === 0 && savedProperty !== undefined ? outcome.properties : matching;
   const isMissed =
     checked.run.session.faults.schedule.faults.length < schedule.faults.length ||
     (schedule.faults.length > 0 &&
@@ -80,7 +85,7 @@ export function savedOutcome(saved: SavedCounterexample, checked: CheckedRun): S
  * machine if the service in `hit` has moved there, and no machine if the saved one is gone and nothing
  * replaces it. The choice is made when the machine's first fault starts, and then kept.
  */
-function aimer(
+function targetMapper(
   swarm: Swarm,
   hit: ReadonlyMap<string, string>,
   faults: readonly ScheduledFault[],
@@ -102,15 +107,16 @@ function aimer(
 }
 
 /** By how much the limit of a property has grown since it was saved, in microseconds. */
-function raiseOfLimit(then: Property, { properties }: Session): number {
+function raiseOfLimit(savedProperty: Property, { properties }: Session): number {
   const limits = properties.inForce.flatMap(({ property }) => {
     const condition = conditionOf(property);
-    const now = condition && { ...property, condition };
-    return now && isSameClaim(now, then) ? limitOf(now) : [];
+    const current = condition && { ...property, condition };
+    return current && isSameClaim(current, savedProperty) ? limitOf(current) : [];
   });
-  return limits.length === 0 ? 0 : Math.max(0, Math.min(...limits) - limitOf(then));
+  return limits.length === 0 ? 0 : Math.max(0, Math.min(...limits) - limitOf(savedProperty));
 }
 
+/** Whether two properties are the same apart from their time limits. */
 function isSameClaim(one: Property | undefined, other: Property | undefined): boolean {
   return one !== undefined && one.operator === other?.operator && equalData(one.condition, other.condition);
 }

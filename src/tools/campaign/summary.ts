@@ -70,8 +70,10 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
     notes: [...judged.notes, ...(judged.failed.length > 0 ? [] : (run?.search?.gaps ?? []))],
   };
   const { verdict, outcomes, failed, properties } = judgement;
+  // A case that has taken the place of a seed has that seed as its `run`, and so counts among the seeds.
   const cases = outcomes.filter((each) => each.run === each.case);
   const seeds = outcomes.filter((each) => each.run !== each.case).sort(bySeed);
+  // A shard can run a case of another shard's seed. That seed fails without having a line in `seeds`.
   const failedWithLine = seeds.filter((each) => failed.includes(each)).map(({ seed }) => seed);
   const failedSeeds = [
     ...failedWithLine,
@@ -83,6 +85,7 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
   const lacksEvidence = problems.length === 0 && judgement.problems.length > 0 && failed.length === 0;
   const testedNothing = lacksEvidence && !properties.some((each) => each.verdict === 'held');
   const untested = properties.filter((each) => each.verdict === 'not tested').length;
+  // A stale counterexample is a saved one that passes, but whose faults no longer touch its property.
   const stale = seeds.filter(({ isStale }) => isStale).length;
   const passed = testedNothing ? 0 : seeds.length - failedWithLine.length - stale;
   const random = count(seeds.filter((each) => !isSaved(each)).length, 'random seed');

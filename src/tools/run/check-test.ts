@@ -56,7 +56,7 @@ export interface CheckedRun extends RunResult {
   causeOf(failure: PropertyFailure): ReportedCause;
 }
 
-/** A test without its seed and its faults: what the runs of a sweep have in common. */
+/** A test without its seed and its faults: what a series of runs (a *sweep*) has in common. */
 export interface Subject
   extends Pick<Test, 'workload' | 'properties'>,
     Pick<
@@ -85,12 +85,12 @@ export async function checkTest(
   const reported = new Map<PropertyFailure, ReportedCause>();
   const errorsUnderFaults: CommandError[] = [];
   const causes = new ViolationCauses();
-  let current: Session | undefined;
+  let startedSession: Session | undefined;
   const counter = new FaultCounter();
   const run = await runTest(test, {
     ...options,
     onSession: (session) => {
-      current = session;
+      startedSession = session;
       counter.watch(session.swarm);
       session.onWorldReplaced(() => counter.watch(session.swarm));
       if (maxEvents !== undefined) stopAfter(session, maxEvents);
@@ -103,28 +103,29 @@ export async function checkTest(
       causes.watch(session);
     },
     onFailure: (failure) => {
-      const hasTimedOut = current !== undefined && isTimedOutWait(failure, current);
+      const hasTimedOut = startedSession !== undefined && isTimedOutWait(failure, startedSession);
       failed.push({ ...failure, faults: counter.counts, hasTimedOut });
     },
     onErrorUnderFaults: (error) => errorsUnderFaults.push(error),
   });
   const { failures, results, endOfRun } = run.session.properties;
-  const own = workloadFailureOf(run);
+  const ofWorkload = workloadFailureOf(run);
   return {
     run,
     failed,
     errorsUnderFaults,
     causes,
-    broken: run.error === undefined ? (failures[0] ?? own) : own,
+    broken: run.error === undefined ? (failures[0] ?? ofWorkload) : ofWorkload,
     // A property that is malformed has no monitor.
-    workloadFailure: own ?? failures.find(({ property }) => !results.some(({ text }) => text === property)),
+    workloadFailure:
+      ofWorkload ?? failures.find(({ property }) => !results.some(({ text }) => text === property)),
     ...endOfRun,
     faults: withRequestFaults(counter.counts, run.session.faults.requests.injected),
     causeOf: (failure) => reported.get(failure) ?? { cause: failure.found },
   };
 }
 
-/** A `lab wait` that timed out has just left a check open. A `lab wait` with a wrong argument has not. */
+/** Tells a timeout of `lab wait` from a wrong argument: only a timeout leaves an entry in `openChecks`. */
 function isTimedOutWait({ words }: CommandError, { openChecks, swarm }: Session): boolean {
   if (words[0] !== 'lab' || words[1] !== 'wait') return false;
   return [...openChecks].some(({ command, at }) => command === 'lab wait' && at === swarm.world.now);
@@ -140,6 +141,7 @@ function stopAfter(session: Session, events: number): void {
 
 class TooLong extends Error {}
 
+/** The first problem outside the monitored properties. Its `subject` for `lab explain` is always `last`. */
 function workloadFailureOf({
   session,
   failure,

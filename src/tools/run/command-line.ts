@@ -19,7 +19,7 @@ export interface ReplayFlags {
   readonly keepGoing?: boolean;
   /** False for `--no-repair`. */
   readonly repair?: boolean;
-  /** These three only for a project. */
+  /** This and the rest choose the stack files to deploy, their swarm, the stack's name and `.env` files. */
   readonly project?: string | undefined;
   readonly swarm?: string | undefined;
   readonly name?: string | undefined;

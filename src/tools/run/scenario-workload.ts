@@ -31,7 +31,7 @@ import { mustStop } from './workload.ts';
 interface ScenarioSettings extends SourcePlace {
   /** The lab object can change the world after the script has ended, as `runScenario` has always allowed. */
   readonly staysOpen?: true;
-  /** As in `RunOptions`. */
+  /** Whether the recorded plan also has the script's waits for convergence. */
   readonly recordsWaits?: boolean | undefined;
 }
 

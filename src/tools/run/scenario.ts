@@ -61,7 +61,7 @@ export function runScenario(scenario: Scenario, given: Partial<RunOptions> = {})
   return runScenarioIn('.', scenario, given);
 }
 
-/** @param folder as in `SourcePlace` */
+/** @param folder where the files that the scenario reads are looked up first */
 function runScenarioIn(folder: string, scenario: Scenario, given: Partial<RunOptions>): Outcome {
   const { onLine = given.tell, onStart = given.started, onPlan = given.taken, onEnd = given.over } = given;
   const { invariants = false, trace, recordsWaits } = given;

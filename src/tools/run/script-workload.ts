@@ -98,7 +98,8 @@ class ScriptExecution implements Execution {
   /** The latest error of a program since the first injected fault, handled or not. */
   #lastErrorUnderFaults: Required<Pick<WorkloadFailure, 'location' | 'message' | 'at'>> | undefined;
   /** The latest line of standard error, and how many commands had run by then. */
-  #lastError = { text: '', commands: 0 };
+  #lastStderr = { text: '', commands: 0 };
+  /** The location of the first `docker stack deploy` that failed before any fault. */
   #failedDeploy: string | undefined;
 
   constructor(script: Script, session: Session, io: WorkloadIo) {
@@ -150,7 +151,7 @@ class ScriptExecution implements Execution {
     const { out = () => {}, err } = this.#io;
     const session = this.#session;
     const printError = (text: string): void => {
-      if (text.trim() !== '') this.#lastError = { text, commands: system.commands };
+      if (text.trim() !== '') this.#lastStderr = { text, commands: system.commands };
       err?.(text);
     };
     const main = system.processes.start((proc) => {
@@ -190,6 +191,7 @@ class ScriptExecution implements Execution {
     };
   }
 
+  /** Advice for a script that may have failed because a command (the `refusal`) is not simulated. */
   #adviceAfter(failure: WorkloadFailure): Pick<WorkloadFailure, 'advice'> {
     const { refusal } = this.#standIns;
     if (refusal === undefined) return {};
@@ -204,9 +206,9 @@ class ScriptExecution implements Execution {
     const cause = this.#lastErrorUnderFaults;
     if (cause === undefined) return failure;
     const { location, message, at } = cause;
-    const isDirect =
+    const isSameCommand =
       failure.location === undefined ? at === this.#session.swarm.world.now : failure.location === location;
-    if (isDirect) return { ...failure, location, message, at };
+    if (isSameCommand) return { ...failure, location, message, at };
     return {
       ...failure,
       message: `${failure.message}; the last error before was in ${location}: ${message}`,
@@ -242,7 +244,7 @@ class ScriptExecution implements Execution {
 
   /** The error message of the last command, or of the one before it, as in `echo why >&2; exit 1`. */
   #messageOf(status: number, place?: Place): string {
-    const { text, commands } = this.#lastError;
+    const { text, commands } = this.#lastStderr;
     const { text: script } = this.#script;
     const source =
       place?.file === nameOf(this.#script) ? script.split('\n')[place.line - 1]?.trim() : undefined;

@@ -58,11 +58,11 @@ export interface TestRun {
   readonly strictProblem: string | undefined;
   /** Where the workload was when it ended. */
   readonly location: string | undefined;
-  /** As in `Execution`; undefined unless the workload is a client. */
+  /** The requests that the workload has sent, as lines of a report; undefined unless it is a client. */
   readonly requests: readonly string[] | undefined;
-  /** As in `Execution`. */
+  /** The last lines that the workload has printed, if it is a program of the host. */
   readonly output: readonly string[] | undefined;
-  /** As in `Execution`. */
+  /** Notes on what did not count as a failure, such as an exit code that the user allows. */
   readonly remarks: readonly string[];
   /** When the workload ended, in microseconds. */
   readonly workloadEnd: number;
@@ -70,7 +70,7 @@ export interface TestRun {
   readonly wasCutShort: boolean;
   /** Whether a script has ended before its background jobs, which then do nothing more. */
   readonly hasUnfinishedJobs: boolean;
-  /** See `Execution`. */
+  /** The location of a `docker stack deploy` whose failure a script has ignored, before any fault. */
   readonly failedDeploy: string | undefined;
   /** The record of the run; undefined if its world was saved without commands. */
   plan(): Plan | undefined;
@@ -115,7 +115,7 @@ function* stepsOf(
   options.onSession?.(session);
   const parsed = properties.map((each) => (typeof each === 'string' ? parseProperty(each) : each));
   const stateAll = (): void => {
-    for (const property of parsed.splice(0)) state(property, session);
+    for (const property of parsed.splice(0)) addProperty(property, session);
   };
   if (options.needsProperty === true && properties.length === 0)
     session.properties.addDefault(parseProperty(defaultProperty));
@@ -132,16 +132,20 @@ function* stepsOf(
   try {
     failure = yield execution.run();
     workloadEnd = now();
-    if (session.properties.hasOnlyDefault) record(defaultProperty, session);
+    if (session.properties.hasOnlyDefault) recordProperty(defaultProperty, session);
     if (options.isOverdue?.(session) === true)
       failure = { exitCode: 1, message: 'it still waits long after the fault', wasStopped: true };
     wasCutShort = mustStop(session, options);
-    const own =
+    const ownMachine =
       failure && isFailedCommand(failure)
         ? unreachableOwnMachine(session, failure.at ?? workloadEnd)
         : undefined;
-    if (own !== undefined && session.failedAssertions.length === 0 && options.excuses?.(own) === true) {
-      [failure, lostOwnMachine] = [undefined, own];
+    if (
+      ownMachine !== undefined &&
+      session.failedAssertions.length === 0 &&
+      options.excuses?.(ownMachine) === true
+    ) {
+      [failure, lostOwnMachine] = [undefined, ownMachine];
       session.properties.withdrawUnknown();
     }
     if (failure === undefined || keepsGoing) session.faults.finish();
@@ -184,11 +188,11 @@ export function unreachableOwnMachine({ swarm, faults }: Session, at: number): s
   return faults.madeUnreachable(machine, at) ? machine : undefined;
 }
 
-function state(property: Property | CustomProperty, session: Session): void {
+function addProperty(property: Property | CustomProperty, session: Session): void {
   session.properties.add(property, true);
-  if ('condition' in property) record(property.text, session);
+  if ('condition' in property) recordProperty(property.text, session);
 }
 
-function record(property: string, { history, swarm }: Session): void {
+function recordProperty(property: string, { history, swarm }: Session): void {
   history?.add(0, swarm.machines[0]?.name ?? '', propertyLine(property));
 }

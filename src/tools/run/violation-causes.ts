@@ -44,6 +44,9 @@ function aspectOf(condition: Condition): Question['about'] {
   return condition.kind === 'image' || condition.kind === 'update' ? 'update' : undefined;
 }
 
+/** The key for the cause at the managers, among the names of services. No service has this name. */
+const managersKey = '';
+
 export class ViolationCauses {
   /** The manager that led at the first scheduled fault. */
   firstLeader: string | undefined;
@@ -81,12 +84,12 @@ export class ViolationCauses {
   add(failure: PropertyFailure, probed: ProbedCondition, session: Session): void {
     const cause = failure.verdict === 'not tested' ? undefined : violationCause(failure, probed, session);
     const result = session.properties.results.find(({ text }) => text === failure.property);
-    // Only repairs during the last outage count. For `eventually` none does: its time starts at the last one.
+    // Only repairs during the last outage count. An `eventually` outage starts after the last repair.
     const since =
       result?.operator === 'eventually'
         ? Number.POSITIVE_INFINITY
         : (result?.outages.at(-1)?.from ?? failure.at);
-    const service = cause === undefined || cause.kind === 'no quorum' ? '' : cause.service.spec.name;
+    const service = cause === undefined || cause.kind === 'no quorum' ? managersKey : cause.service.spec.name;
     const isRecovering = cause === undefined ? isAboutManagers(probed.condition) : showsOnlyRecovery(cause);
     const earlier = this.#beforeRepairs
       .filter(({ at }) => isRecovering && at >= since)
@@ -95,10 +98,10 @@ export class ViolationCauses {
     this.#byFailure.set(failure, earlier ?? cause);
   }
 
-  /** Records the current cause for each service by its name, and for the managers under the empty name. */
+  /** Records the current cause for each service by its name, and for the managers under `managersKey`. */
   #noteCauses({ swarm }: Session): void {
     const names = (swarm.state()?.list('service') ?? []).map(({ spec }) => spec.name);
-    const causes = new Map(['', ...names].map((service) => [service, causeOf(swarm, { service })]));
+    const causes = new Map([managersKey, ...names].map((service) => [service, causeOf(swarm, { service })]));
     this.#beforeRepairs.push({ at: swarm.world.now, causes });
   }
 }

@@ -33,7 +33,7 @@ export const conditionHelp = `Conditions:
   failed SERVICE           a task has failed or was rejected
   image SERVICE IMAGE      all running tasks have this image`;
 
-/** Conditions without arguments, under their current and their released spellings. */
+/** Conditions without arguments, under their current spellings and those of earlier releases. */
 const phrases: ReadonlyMap<string, Condition> = new Map<string, Condition>([
   ['has quorum', { kind: 'has quorum' }],
   ['commands are taken', { kind: 'has quorum' }],
@@ -212,28 +212,30 @@ function splitProperty(text: string): PropertyParts {
 /** Parses a condition. For requests it also handles URLs, `SERVICE:PORT`, `via`, `from` and `if routed`. */
 function parseWords(words: readonly string[]): Condition {
   if (words.slice(-2).join(' ') === 'if routed') {
-    const known = parseWords(words.slice(0, -2));
-    if (isAboutRequests(known)) return { ...known, presumesRoute: true };
+    const unqualified = parseWords(words.slice(0, -2));
+    if (isAboutRequests(unqualified)) return { ...unqualified, presumesRoute: true };
   }
   const [, address, predicate] =
     /^(https?:\/\/\S*?)((?: responds| answers|\.success(?![\w./-])).*)$/i.exec(words.join(' ')) ?? [];
+  // Parse the rest as if it were about a service named ADDRESS, and then put the URL in its place.
   if (address !== undefined) return aboutAddress(address, parseWords(`ADDRESS${predicate}`.split(' ')));
+  // `web:8080 responds via lb` has the service `web`, the port, the rest ` responds` and the route ` via lb`.
   const [, service, port, rest = '', route] =
     /^([\w.-]+)(?::(\d+))?((?: responds| answers|\.success\b).*?)((?: (?:via|from) \S+)*)$/.exec(
       words.join(' '),
     ) ?? [];
   if (service === undefined || (port === undefined && route === '')) return parsePlain(words);
   const condition = parsePlain(`${service}${rest}`.split(' '));
-  const [, word, name = '', ...more] = route?.split(' ') ?? [];
-  if (more.length > 0)
+  const [, routeKind, name = '', ...otherRoutes] = route?.split(' ') ?? [];
+  if (otherRoutes.length > 0)
     throw new ScenarioFailure(`${JSON.stringify(words.join(' '))}: give one route, with "via" or "from"`);
   if (port !== undefined && (Number(port) < 1 || Number(port) > maxPort))
     throw new ScenarioFailure(`${JSON.stringify(words.join(' '))}: a port is from 1 to ${maxPort}`);
   return {
     ...condition,
     ...(port !== undefined && { port: Number(port) }),
-    ...(word === 'via' && { via: name }),
-    ...(word === 'from' && { from: name }),
+    ...(routeKind === 'via' && { via: name }),
+    ...(routeKind === 'from' && { from: name }),
   };
 }
 

@@ -15,9 +15,9 @@ export type ProbeUse = Operator | 'command';
 export type ProbeState = RespondsState | SuccessState | MarkerState | ProgramDataState | StartupState;
 
 export interface Probe {
-  /** Absent if the condition depends only on the current state of the world. */
+  /** What the probe remembers of the past. Absent if only the current state of the world matters. */
   readonly state?: ProbeState | undefined;
-  /** Absent if any event may change the value of the condition. */
+  /** What can change the value of the condition. Absent if any event can. */
   readonly inputs?: ProbeInputs | undefined;
   /**
    * The value of the condition, valid only while `unavailable` returns undefined. It must be cheap, because
@@ -28,7 +28,7 @@ export interface Probe {
   readonly found: () => string;
   /** The subject to pass to `lab explain` now, if the condition does not name that subject itself. */
   readonly subject?: () => string | undefined;
-  /** For a condition in TypeScript: the names that it reads. */
+  /** For a condition in TypeScript: the names that it reads, such as those of services. */
   readonly reads?: () => readonly string[];
   /** The service at which the last failed request of the probe failed. */
   readonly brokenAt?: () => string | undefined;

@@ -68,26 +68,30 @@ export function createProbe(
   }
 }
 
+/**
+ * The probe of `SERVICE keeps its data`. For a property, it follows the paths that the service's program
+ * describes as its data. Without such paths, it writes markers to the service's volumes and looks for them.
+ */
 function dataProbe(service: string, swarm: Swarm, use: ProbeUse, saved: ProbeState | undefined): Probe {
   if (use === 'command') return dataHistoryProbe(service, swarm);
   const tracker = ContainerTracker.of(swarm);
-  let described: Probe | undefined;
-  let marked: Probe | undefined;
+  let programProbe: Probe | undefined;
+  let markerProbe: Probe | undefined;
   // Choose the probe on each use, because `lab program` may describe the data after the property was stated.
   const current = (): Probe => {
-    if (described !== undefined) return described;
+    if (programProbe !== undefined) return programProbe;
     const program = servicePrograms(swarm.world).get(service);
     if (program !== undefined && describedData(program).length > 0) {
-      described = programDataProbe(
+      programProbe = programDataProbe(
         service,
         program,
         swarm,
         saved?.kind === 'program data' ? saved : undefined,
       );
-      return described;
+      return programProbe;
     }
-    marked ??= dataMarkerProbe(service, swarm, saved?.kind === 'markers' ? saved : undefined);
-    return marked;
+    markerProbe ??= dataMarkerProbe(service, swarm, saved?.kind === 'markers' ? saved : undefined);
+    return markerProbe;
   };
   const holds = (): boolean => current().holds();
   holds();

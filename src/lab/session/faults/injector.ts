@@ -1,5 +1,6 @@
 // Injects and repairs the faults of a test while its workload (the test's script or scenario) runs, or after
-// the workload has ended. It records the faults as a schedule that reproduces the run.
+// the workload has ended. It records the faults as a schedule that reproduces the run. Times in a schedule
+// count from the moment at which *faults begin*: at `lab faults begin`, or else at the end of the workload.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
@@ -120,12 +121,15 @@ export class FaultInjector {
   #runner: FiberHandle<void> | undefined;
   #injected: ScheduledFault[] = [];
   #leaders: LeaderChange[] = [];
+  /** The injected faults that still wait for their repair. */
   #active: readonly ScheduledFault[] = [];
   /** When each self-repairing fault ended, in microseconds since faults began; Infinity while it lasts. */
-  readonly #returns = new WeakMap<ScheduledFault, number>();
+  readonly #selfRepairs = new WeakMap<ScheduledFault, number>();
+  /** Until when `waitUntil` keeps the run going, in microseconds since faults began. */
   #until: number | undefined;
+  /** When `slowJoins` took effect, in microseconds since faults began. */
   #slowJoinsAt: number | undefined;
-  #resumesAt: number | undefined;
+  #restoredBeganAt: number | undefined;
   /** The machine on whose terminal the run's plan types the fault commands. The workload leaves it free. */
   #terminal = '';
   /** When faults began, in microseconds of virtual time. */
@@ -210,7 +214,7 @@ export class FaultInjector {
   madeUnreachable(machine: string, at: number): boolean {
     const time = at - (this.beganAt ?? at);
     return this.#injected.some((fault) => {
-      const end = this.#returns.get(fault) ?? endOf(fault);
+      const end = this.#selfRepairs.get(fault) ?? endOf(fault);
       const isOver = (fault.duration !== undefined || !lasts(fault.kind)) && end + reactionTime < time;
       return disconnects(fault.kind) && fault.targets.includes(machine) && fault.start <= time && !isOver;
     });
@@ -246,7 +250,7 @@ export class FaultInjector {
 
   /** Restores saved state in a copy of the world. When faults begin, they continue its clock and schedule. */
   restore({ beganAt, schedule: { faults, leaders = [], slowJoinsAt }, inputs }: SavedInjector): void {
-    [this.#resumesAt, this.#injected, this.#leaders] = [beganAt, [...faults], [...leaders]];
+    [this.#restoredBeganAt, this.#injected, this.#leaders] = [beganAt, [...faults], [...leaders]];
     this.#slowJoinsAt = slowJoinsAt;
     this.ownChanges.injectedPositions = inputs;
   }
@@ -256,7 +260,7 @@ export class FaultInjector {
     this.isRequested ||= isDuringWorkload;
     if (this.#source === undefined || this.beganAt !== undefined) return;
     this.isDuringWorkload = isDuringWorkload;
-    const fibers = this.#open();
+    const fibers = this.#beginFaults();
     this.#start(this.#source(this, this.#session));
     this.#runner = this.#session.fibers.start(fibers.asFiber());
   }
@@ -266,7 +270,7 @@ export class FaultInjector {
    * @param faults creates their fiber; called after faults have begun
    */
   inject(faults: () => Fiber<void>): void {
-    if (this.#fibers === undefined) this.#open();
+    if (this.#fibers === undefined) this.#beginFaults();
     this.#start(faults());
     this.#wake();
   }
@@ -276,9 +280,9 @@ export class FaultInjector {
     return this.#source !== undefined && this.#session.properties.endsRun;
   }
 
-  #open(): Fibers {
+  #beginFaults(): Fibers {
     const { swarm } = this.#session;
-    this.beganAt = this.#resumesAt ?? swarm.world.now;
+    this.beganAt = this.#restoredBeganAt ?? swarm.world.now;
     this.#terminal = swarm.machines.at(this.isDuringWorkload ? -1 : 0)?.name ?? '';
     this.#fibers = new Fibers(swarm);
     return this.#fibers;
@@ -319,7 +323,7 @@ export class FaultInjector {
     leaders: readonly LeaderChange[] = [],
   ): Fiber<readonly (ScheduledFault | undefined)[]> {
     const changes = leaders.map((change) => this.#start(this.#lead(change)));
-    const running = faults.map((fault) => this.#start(this.#play(fault)));
+    const running = faults.map((fault) => this.#start(this.#playFault(fault)));
     const all = [...changes, ...running];
     yield* sleepUntil(Number.POSITIVE_INFINITY, () => all.every(({ end }) => end !== undefined));
     return running.map(({ end }) => (end !== undefined && 'result' in end ? end.result : undefined));
@@ -373,7 +377,7 @@ export class FaultInjector {
     this.#record(leadLine(manager), false);
   }
 
-  *#play(planned: PlannedFault): Fiber<ScheduledFault | undefined> {
+  *#playFault(planned: PlannedFault): Fiber<ScheduledFault | undefined> {
     const { kind, targets, service, reach, start, request, duration } = planned;
     const { swarm, properties } = this.#session;
     if (request === undefined) yield* this.#sleepUntil(start);
@@ -389,8 +393,8 @@ export class FaultInjector {
     if (this.#isOver) return undefined;
     this.beforeFault(wanted);
     const position = swarm.world.journal.length;
-    const expose = properties.exposures.beforeFault();
-    const chosen = reach?.(wanted.targets);
+    const noteImpact = properties.exposures.beforeFault();
+    const allowedHosts = reach?.(wanted.targets);
     const hit = this.#act(() => injectFault(swarm, wanted));
     if (hit === undefined) return undefined;
     const place = request ?? this.requests.place;
@@ -403,21 +407,21 @@ export class FaultInjector {
     this.#injected.push(fault);
     const isLate = this.#hasAssertions || this.isWorkloadOver;
     if (isLate && properties.inForce.length === 0) this.#unasserted.push(fault);
-    const isAway = () => hit.targets.some((name) => faultKindRecords[kind].isAway?.(swarm, name));
-    expose({
+    const isRestarting = () => hit.targets.some((name) => faultKindRecords[kind].isAway?.(swarm, name));
+    noteImpact({
       hosts: hit.targets,
       // A task is named after its service, whose name has no dot.
       service: hit.service?.split('.')[0],
-      reach: chosen,
+      reach: allowedHosts,
       isEngineOnly: kind === 'daemon-restart',
-      lasts: () => this.#active.includes(fault) || this.#returns.get(fault) === Number.POSITIVE_INFINITY,
+      lasts: () => this.#active.includes(fault) || this.#selfRepairs.get(fault) === Number.POSITIVE_INFINITY,
     });
     this.#record(injectionLine(fault, this.#machines), false, kind);
-    if (isAway()) {
-      this.#returns.set(fault, Number.POSITIVE_INFINITY);
+    if (isRestarting()) {
+      this.#selfRepairs.set(fault, Number.POSITIVE_INFINITY);
       const deadline = swarm.world.now + repairTimeout;
-      while (isAway() && swarm.world.now < deadline) yield* sleepUntil(swarm.world.now + second);
-      this.#returns.set(fault, this.elapsed);
+      while (isRestarting() && swarm.world.now < deadline) yield* sleepUntil(swarm.world.now + second);
+      this.#selfRepairs.set(fault, this.elapsed);
     }
     if (!lasts(kind)) return fault;
     this.#active = [...this.#active, fault];
@@ -434,6 +438,7 @@ export class FaultInjector {
       (other) => other.duration === undefined || endOf(other) > this.elapsed,
     );
     const deadline = swarm.world.now + repairTimeout;
+    // Leave out the targets that the workload has changed itself since the fault.
     const left = (): TargetedFault => ({
       kind: fault.kind,
       targets: this.ownChanges.unclaimed(fault, position),

@@ -30,7 +30,7 @@ import type { LabSystem } from '../system.ts';
 import { attempt } from '../wait-until.ts';
 
 /** The client's startup time before its first request. It spaces a script's commands as in a real shell. */
-const clientStart = 50 * millisecond;
+const clientStartupTime = 50 * millisecond;
 
 const socketActivation = {
   kind: 'simplification',
@@ -52,15 +52,15 @@ function meetsFormedSwarm({ beginning, swarm }: Session, args: readonly string[]
   const hasLeft = swarm.world.journal.some(
     ({ input }) => input.kind === 'command' && input.body.kind === 'node.leave',
   );
-  const isOwn = swarm.machines.length === clusterShape(beginning.cluster).machines.length;
-  return isOwn && !hasLeft && !args.includes('--force-new-cluster');
+  const hasOriginalMachines = swarm.machines.length === clusterShape(beginning.cluster).machines.length;
+  return hasOriginalMachines && !hasLeft && !args.includes('--force-new-cluster');
 }
 
-export function dockerProgram(surroundings: ProgramContext, system: LabSystem): ShellProgram {
-  const client = dockerClient(surroundings, system);
+export function dockerProgram(context: ProgramContext, system: LabSystem): ShellProgram {
+  const client = dockerClient(context, system);
   return function* (call) {
     const status = yield* client(call);
-    const { session } = surroundings;
+    const { session } = context;
     if (status !== 0 && !call.shell.isInteractive && meetsFormedSwarm(session, call.args))
       session.notSimulated.add(formedSwarm);
     if (status === 0 && !(call.output instanceof Printer)) noteCapturedListing(session, call.args);
@@ -68,12 +68,13 @@ export function dockerProgram(surroundings: ProgramContext, system: LabSystem): 
   };
 }
 
-function dockerClient(surroundings: ProgramContext, system: LabSystem): ShellProgram {
-  const { session } = surroundings;
+/** `docker` itself. It also prints or records caveats about what the command needs but is not simulated. */
+function dockerClient(context: ProgramContext, system: LabSystem): ShellProgram {
+  const { session } = context;
   const emptyLogs = new EmptyLogs();
-  return reporting('docker', surroundings, function* (args, terminal) {
+  return withFailureReport('docker', context, function* (args, terminal) {
     if (terminal.rejectWrite) return yield* readOnlyDocker(args, dockerHost(session, terminal), terminal);
-    yield* sleepUntil(session.swarm.world.now + clientStart);
+    yield* sleepUntil(session.swarm.world.now + clientStartupTime);
     const machine = machineAt(terminal, session);
     session.addStoryCommand(machine, `docker ${args.map(quoted).join(' ')}`);
     const host = dockerHost(session, terminal);
@@ -118,7 +119,7 @@ function dockerClient(surroundings: ProgramContext, system: LabSystem): ShellPro
   });
 }
 
-const usualFiles = ['compose', 'docker-compose', 'docker-compose.override'].flatMap((name) => [
+const defaultComposeFiles = ['compose', 'docker-compose', 'docker-compose.override'].flatMap((name) => [
   `${name}.yml`,
   `${name}.yaml`,
 ]);
@@ -127,10 +128,10 @@ const usualFiles = ['compose', 'docker-compose', 'docker-compose.override'].flat
  * The caveat for `docker-compose config`. Compose 1 printed a valid stack file, with the variables of the
  * current folder's `.env`, so the remedy substitutes `docker stack config`.
  */
-function oldConfig({ args, shell }: Call): Omission {
+function composeConfigCaveat({ args, shell }: Call): Omission {
   const named = args.filter((_, i) => args[i - 1] === '-f' || args[i - 1] === '--file');
   const exists = (path: string) => shell.files.find(shell.path(path)) !== undefined;
-  const files = named.length > 0 ? named : usualFiles.filter(exists);
+  const files = named.length > 0 ? named : defaultComposeFiles.filter(exists);
   const variables = exists('.env') ? 'set -a; . ./.env; ' : '';
   const standIn = `docker-compose config=${variables}docker stack config -c ${quoted(files.join(','))}`;
   return {
@@ -141,18 +142,18 @@ function oldConfig({ args, shell }: Call): Omission {
 }
 
 /** `docker-compose` is the plugin under its own name, as it has been since Compose 2. */
-export function composeProgram(surroundings: ProgramContext, system: LabSystem): ShellProgram {
-  const run = dockerProgram(surroundings, system);
+export function composeProgram(context: ProgramContext, system: LabSystem): ShellProgram {
+  const run = dockerProgram(context, system);
   return (call) => {
     if (call.args.at(-1) === 'config')
-      surroundings.session.notSimulated.addCommand(oldConfig(call), call.shell.place);
+      context.session.notSimulated.addCommand(composeConfigCaveat(call), call.shell.place);
     return run({ ...call, args: ['compose', ...call.args] });
   };
 }
 
-export function labProgram(surroundings: ProgramContext): ShellProgram {
-  const { session, skipsLab, holdsLabUntil, withRealFiles = (terminal) => terminal } = surroundings;
-  return reporting('lab', surroundings, function* (args, terminal) {
+export function labProgram(context: ProgramContext): ShellProgram {
+  const { session, skipsLab, holdsLabUntil, withRealFiles = (terminal) => terminal } = context;
+  return withFailureReport('lab', context, function* (args, terminal) {
     if (skipsLab?.(args)) return 0;
     const start = holdsLabUntil?.(args) ?? 0;
     if (start > session.swarm.world.now) yield* sleepUntil(start);
@@ -164,16 +165,16 @@ export function labProgram(surroundings: ProgramContext): ShellProgram {
  * Wraps a command so that its failure is reported with its error message, even where the shell would drop the
  * exit code: in a pipeline, or before `&&`.
  */
-function reporting(
+function withFailureReport(
   name: string,
-  surroundings: ProgramContext,
+  context: ProgramContext,
   command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
   report: 'reportFailure' | 'reportError' = 'reportFailure',
 ): ShellProgram {
-  if (surroundings.onFailure === undefined) return terminalProgram(surroundings, command);
+  if (context.onFailure === undefined) return terminalProgram(context, command);
   return function* (call) {
     let message = '';
-    const status = yield* terminalProgram(surroundings, (args, terminal) => {
+    const status = yield* terminalProgram(context, (args, terminal) => {
       const err = (text: string): void => {
         message += text;
         terminal.err(text);
@@ -185,27 +186,30 @@ function reporting(
   };
 }
 
-export function curlProgram(surroundings: ProgramContext): ShellProgram {
-  return reporting(
+export function curlProgram(context: ProgramContext): ShellProgram {
+  return withFailureReport(
     'curl',
-    surroundings,
-    (args, terminal) => curl(args, surroundings.session, terminal),
+    context,
+    (args, terminal) => curl(args, context.session, terminal),
     'reportError',
   );
 }
 
+/** The exit code of `curl --fail` after an HTTP error. */
+const curlHttpError = 22;
+
 /** `wget -qO- URL...`. Exits with 4 after any network error, or else with 8 after an HTTP error. */
-export function wgetProgram(surroundings: ProgramContext): ShellProgram {
-  return terminalProgram(surroundings, function* (args, terminal) {
+export function wgetProgram(context: ProgramContext): ShellProgram {
+  return terminalProgram(context, function* (args, terminal) {
     const commands = curlArguments(args);
     if ('what' in commands) {
-      terminal.err(`${omit(surroundings.session, terminal, omissionOf('wget', commands))}\n`);
+      terminal.err(`${omit(context.session, terminal, omissionOf('wget', commands))}\n`);
       return 2;
     }
     const failures: number[] = [];
     for (const command of commands) {
-      const code = yield* curl(command, surroundings.session, terminal);
-      if (code !== 0) failures.push(code === 22 ? 8 : 4);
+      const code = yield* curl(command, context.session, terminal);
+      if (code !== 0) failures.push(code === curlHttpError ? 8 : 4);
     }
     return failures.length === 0 ? 0 : Math.min(...failures);
   });

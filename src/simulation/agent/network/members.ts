@@ -2,7 +2,7 @@
 // peer per second. A peer that does not respond is suspected, and declared failed unless it refutes in time.
 // The timeout is short if others confirm the suspicion and long if none do, so that a node that is itself cut
 // off does not declare all others failed at once (R-N2, R-N3). A node probes only while some peer has
-// endpoints.
+// endpoints (addresses of containers on overlays). The detector's state is `network.watch`.
 
 import { hour, millisecond, second } from '../../model/duration.ts';
 import type { GossipMessage, NodeEndpoints, Suspicion } from '../../model/networking/traffic.ts';
@@ -146,6 +146,7 @@ function acknowledgeProbe(context: AgentContext, state: AgentState, host: string
   watch.probed = undefined;
 }
 
+/** Records that a peer has probed this node, if the time since the last probe is being tracked. */
 function recordProbe(context: AgentContext, { network }: AgentState): void {
   if (network.unprobedSince !== undefined) network.unprobedSince = context.now();
 }
@@ -240,6 +241,7 @@ function suspect(context: AgentContext, state: AgentState, suspicion: Suspicion)
     return;
   const old = watch.suspected.get(host);
   if (old !== undefined && old.version >= version) {
+    // `by` has the first accuser and each node that has confirmed. Only `wanted` confirmations count.
     if (old.by.size > old.wanted || old.by.has(from)) return;
     old.by.add(from);
     context.cancel(old.timer);

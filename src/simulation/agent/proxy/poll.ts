@@ -76,7 +76,7 @@ export function handlePollTimer(context: AgentContext, state: AgentState, key: s
   const container = state.containers.get(key);
   if (container?.phase !== 'running') return;
   const proxy = proxyStateOf(container);
-  const events = productOf(container)?.watchesEvents ? countEvents(context, state) : 0;
+  const events = productOf(container)?.watchesEvents ? eventChecksum(context, state) : 0;
   if (productOf(container) === undefined) lookUpOnce(context, state, container);
   else if (proxy.pending !== undefined) endPoll(context, container, undefined);
   else if (proxy.waitLeft > 0 && events === proxy.events) wait(context, container, proxy.waitLeft);
@@ -86,7 +86,8 @@ export function handlePollTimer(context: AgentContext, state: AgentState, key: s
   }
 }
 
-function countEvents(context: AgentContext, { containers }: AgentState): number {
+/** A checksum that changes when a service changes, or a container on this machine starts or ends. */
+function eventChecksum(context: AgentContext, { containers }: AgentState): number {
   let sum = context.serviceVersions();
   for (const { pid } of containers.values()) sum += pid;
   return sum;
@@ -106,7 +107,7 @@ function poll(context: AgentContext, state: AgentState, container: Container): v
   context.callResourceApi(manager, { id: call, method: 'list', kind: 'service', also: ['task', 'network'] });
 }
 
-/** @param api as in `ProxyProgram` */
+/** @param api the Engine API version that the proxy insists on; `none` if it has no access */
 export function isApiRefused(api: string | undefined, engineVersion: string): boolean {
   return api !== undefined && (api === 'none' || isOlder(api, releaseOf(engineVersion).api.oldest));
 }
@@ -165,6 +166,7 @@ function endPoll(context: AgentContext, container: Container, tables: RecordTabl
   wait(context, container, settings.interval);
 }
 
+/** Schedules the next poll. A proxy that watches events wakes up in between, to check for them. */
 function wait(context: AgentContext, container: Container, time: number): void {
   const step = productOf(container)?.watchesEvents ? Math.min(time, eventDelay) : time;
   proxyStateOf(container).waitLeft = time - step;

@@ -21,6 +21,7 @@ import { productOf, proxyStateOf } from './poll.ts';
 import { forwardingOf, withCurrentAddresses } from './upstreams.ts';
 
 const badGateway = 502;
+/** nginx's special status that closes the connection without a response. */
 const closesConnection = 444;
 /**
  * nginx's timeout and status. They apply to a proxy whose product is unknown, and to the wait for a backend
@@ -30,8 +31,8 @@ const longWait = { timeout: minute, status: 504 };
 /** The kernel gives up on an address of its network after three unanswered ARP requests. */
 const arpTimeout = 3 * second;
 /**
- * The kernel sends them only after its ARP entry has expired, which takes 15 to 45 s without an answer and
- * then 8 s of probes (arp(7)).
+ * How long the ARP entry of a silent address lasts: 15 to 45 s without an answer, and then 8 s of probes
+ * (arp(7)). Only then does `arpTimeout` begin.
  */
 const neighbourTime = { min: 23 * second, spread: 30 * second };
 /** When the last SYN within a timeout of 30 s is sent, since Linux 6.5. */
@@ -58,6 +59,7 @@ export function passToBackend(
   const route = found && withCurrentAddresses(state, container, found);
   const { probe } = serving;
   const { authServices = [], attempts = 1 } = route ?? {};
+  // The proxy calls each authorization service and then tries backends. `place` counts its earlier calls.
   const place = previous === undefined ? 0 : previous.place + 1;
   const authService = authServices[place];
   const backend =
@@ -175,10 +177,10 @@ function dialOf(
 ): NonNullable<Query['upstream']> {
   const { timeout: usualTimeout, status } = forwardingOf(state, proxy)?.dial ?? longWait;
   const timeout = ownTimeout ?? usualTimeout;
-  const knownFor = Math.max(0, (proxyStateOf(proxy).neighbours.get(to) ?? 0) - context.now());
-  const isForgotten = knownFor <= lastRetransmission && knownFor + arpTimeout <= timeout;
-  return isTask && isReachable && isForgotten
-    ? { timeout: knownFor + arpTimeout, status: badGateway }
+  const arpTimeLeft = Math.max(0, (proxyStateOf(proxy).neighbours.get(to) ?? 0) - context.now());
+  const failsOnArp = arpTimeLeft <= lastRetransmission && arpTimeLeft + arpTimeout <= timeout;
+  return isTask && isReachable && failsOnArp
+    ? { timeout: arpTimeLeft + arpTimeout, status: badGateway }
     : { timeout, status };
 }
 
@@ -189,7 +191,8 @@ function problemOf(
   { to, isTask, isReachable }: ProxyBackend,
 ): Hop['problem'] {
   if (!isReachable) return 'other network';
-  return isTask && endpointAt(state, proxy, to)?.disabled !== false ? 'stale address' : 'no answer';
+  const isGoneOrStopping = isTask && endpointAt(state, proxy, to)?.disabled !== false;
+  return isGoneOrStopping ? 'stale address' : 'no answer';
 }
 
 export function backendConnected({ network: { queries } }: AgentState, id: number): void {

@@ -9,7 +9,7 @@ import { isVirtualIp } from '../network/balancers.ts';
 import { type Resolution, resolveName } from '../network/names.ts';
 import type { AgentState } from '../state.ts';
 
-/** Resolves a name through the proxy's task, as only the task identifies ingress, where no name resolves. */
+/** Resolves a name for the proxy. It passes the task, from which the resolver knows to skip ingress. */
 export function resolveFor(state: AgentState, proxy: Container, name: string): Resolution | undefined {
   return resolveName(state, state.tasks.get(proxy.taskId)?.task ?? proxy, name);
 }
@@ -41,6 +41,10 @@ export function forwardingOf(state: AgentState, proxy: Container): Forwarding | 
   return kindOf(tryParseImage(image)?.path ?? '') === 'caddy' ? servers.caddy : undefined;
 }
 
+/**
+ * Replaces a backend that is a service's name by the addresses that the name has now, if there are several
+ * and the proxy tries each, as Caddy does. Any other route is returned unchanged.
+ */
 export function withCurrentAddresses(state: AgentState, proxy: Container, route: ProxyRoute): ProxyRoute {
   if (route.backends?.[0]?.to !== route.service) return route;
   const found = resolveFor(state, proxy, route.service);

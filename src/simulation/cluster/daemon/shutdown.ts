@@ -49,8 +49,9 @@ export interface Shutdown {
   /** When it stops waiting, by this host's clock. */
   deadline: number;
   restart: boolean;
-  /** These two are as in `StopRequest`. */
+  /** The signal that ends the daemon, unless systemd sent it. */
   signal?: 'TERM' | 'KILL';
+  /** The whole machine shuts down. */
   machine?: true;
 }
 

@@ -33,7 +33,7 @@ export interface ProxyRoute extends RouteRule, Pick<FixedRoute, 'status' | 'conn
   readonly name: string;
   /** The service that defines the route. */
   readonly service: string;
-  /** Absent if the proxy answers itself. */
+  /** Where requests are forwarded. Absent if the proxy answers itself. */
   readonly backends?: readonly ProxyBackend[];
   /** The services that must authorize each request before it is forwarded. */
   readonly authServices?: readonly string[];
@@ -186,7 +186,10 @@ export function ruleOf({ matches, priority, entryPoints }: Router, settings: Pro
   return { matches, priority, ports: [...entryPoints, ...redirecting].map(({ port }) => port) };
 }
 
-/** The rule of a fixed route. A route without `order` outranks all others, including routes from labels. */
+/**
+ * The rule of a fixed route. A route without `order` outranks all others, including routes from labels. Among
+ * such routes, a named host outranks `anyHost`, and then the longer path wins.
+ */
 export function fixedRule(route: Omit<FixedRoute, 'service'>): RouteRule {
   const { address, order, port, isExact, pattern, isCaseless, redirectsTo } = route;
   const { host, path } = address;

@@ -44,7 +44,7 @@ export interface FixedRoute extends Pick<Match, 'pattern' | 'isCaseless'> {
 
 /** The part of a service's program that makes it a proxy. */
 export interface ProxyProgram {
-  /** Absent if the proxy reads no labels. */
+  /** Which label-reading proxy it is. Absent if it reads no labels. */
   readonly product?: ProductName;
   readonly server?: ServerName;
   readonly routes: readonly FixedRoute[];
@@ -118,7 +118,7 @@ export interface Middleware {
   readonly authHost?: string;
   /** How many backends a request may try. */
   readonly attempts?: number;
-  /** As in `Router`. */
+  /** The part of the middleware that is not simulated, as a noun phrase. */
   readonly unread?: string;
   /** It is defined even while its service has no running task. */
   readonly outlivesTasks?: true;
@@ -213,6 +213,6 @@ export interface Correction {
 export interface ProxyInput {
   readonly argv: readonly string[];
   readonly env: readonly string[];
-  /** As in `ProxyProgram`. */
+  /** What the proxy's settings files say about routes, as `KEY=VALUE`. */
   readonly settings?: readonly string[] | undefined;
 }
