@@ -26,8 +26,13 @@ export function changesFor(cause: Cause, swarm: Swarm): readonly Change[] {
   ];
 }
 
+/** `false` stands for an edit that does not apply. */
 type Candidates = readonly (Change | false)[];
 
+/**
+ * A `shortfall` is a lack of serving tasks. In a cause, `loss` says why the previous task ended, `obstacle`
+ * says why the next task does not serve yet, and `slip` is a constraint that no node meets.
+ */
 function serviceChanges(cause: ServiceCause, swarm: Swarm): Candidates {
   const edit = new ServiceEdits(cause.service.spec);
   const loss = 'loss' in cause ? cause.loss : undefined;

@@ -18,11 +18,11 @@ export interface Search extends FaultOptions {
 
 export interface RunFailure {
   readonly failure: PropertyFailure;
-  /** Absent if the run cannot be repeated here. */
+  /** The failed run, with its session. Absent if the run cannot be repeated here. */
   readonly checked?: CheckedRun | undefined;
-  /** The result of `findCulprit`. */
+  /** The command that failed only under the faults, and so caused the failure. */
   readonly culprit?: CommandError | undefined;
-  /** The result of `findFix`. */
+  /** A sentence that describes tested changes with which the test passes. */
   readonly fix?: string | undefined;
   /** The URL of a page with the timeline of the run, or a message that says why there is no page. */
   readonly page?: string;

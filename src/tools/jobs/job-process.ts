@@ -1,4 +1,4 @@
-// Child processes that run the jobs of a sweep.
+// A child process that executes jobs. A job describes a few simulated runs as plain data (job.ts).
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import type { Job } from './job.ts';
 
-/** A source file in a checkout, and a separate entry point in the package. */
+/** The child's program: a source file in a checkout, and a separate entry point in the package. */
 const program = ['../../apps/cli/job-program.ts', '../cli/job-program.js']
   .map((path) => fileURLToPath(new URL(path, import.meta.url)))
   .find((path) => existsSync(path));

@@ -1,4 +1,5 @@
-// Makes the runs of a sweep on this computer: in this process, in child processes, or in both.
+// Executes a sweep, a series of simulated runs, on this computer: in this process, in child processes, or in
+// both.
 
 import { availableParallelism } from 'node:os';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
@@ -8,7 +9,7 @@ import { JobProcess } from './job-process.ts';
 export interface LocalOptions<Outcome> {
   /** Does a run in this process. */
   readonly run: (name: string) => Promise<Outcome>;
-  /** How many processes do runs. Default: this one, and one for each further core once that pays. */
+  /** How many processes do runs. Default: this one, plus up to one per further core if much work is left. */
   readonly workers?: number | undefined;
   /** Estimates how long this process alone would still take, in milliseconds. */
   readonly timeLeft: () => number;
@@ -24,23 +25,23 @@ export async function runLocally<Outcome>(
   work: Work<Outcome>,
   { run, workers, timeLeft, processes }: LocalOptions<Outcome>,
 ): Promise<void> {
-  const left = work.runs[Symbol.iterator]();
-  const lost: string[] = [];
+  const remainingRuns = work.runs[Symbol.iterator]();
+  const errors: string[] = [];
   const takeRuns = async (runOne: (name: string) => Promise<readonly Outcome[]>): Promise<void> => {
     try {
       while (!work.stop.aborted) {
-        const { value: name, done } = left.next();
+        const { value: name, done } = remainingRuns.next();
         if (done === true) return;
         try {
           (await runOne(name)).forEach(work.onOutcome);
         } catch (error) {
           if (!(error instanceof ScenarioFailure)) throw error;
-          lost.push(error.message);
+          errors.push(error.message);
         }
       }
     } finally {
       // After an unexpected error here, the other processes get no more runs either.
-      left.return?.();
+      remainingRuns.return?.();
     }
   };
   const children: Promise<unknown>[] = [];
@@ -65,7 +66,7 @@ export async function runLocally<Outcome>(
       return [outcome];
     });
   await Promise.all(children);
-  const [first, ...others] = lost;
+  const [first, ...others] = errors;
   if (first !== undefined)
     throw new ScenarioFailure(others.length === 0 ? first : `${first} (and ${others.length} more)`);
 }

@@ -1,5 +1,6 @@
-// `swarmlab campaign` and `swarmlab check` in the shell of a lesson or of the playground: a campaign on a script in the
-// simulated file system, or the check of a stack file. The playground also has `swarmlab run`.
+// Implements `swarmlab campaign` and `swarmlab check` for the simulated shell of a lesson or the playground.
+// A campaign runs a script under injected faults, once for each seed and for each case that a fault search
+// plans. `check` tests a stack file. The playground also has `swarmlab run`, and shows the run on its page.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { type Language, languageOf } from '../../lab/base/language.ts';
@@ -192,22 +193,23 @@ async function* runCampaign(
     ...problems.map(({ message }) => message),
     '',
   ].join('\n');
-  const [first] = firstFailures(outcomes).flatMap((outcome) => failedRunOf(outcome) ?? []);
+  const [firstFailed] = firstFailures(outcomes).flatMap((outcome) => failedRunOf(outcome) ?? []);
   let runs = 0;
-  const found = first && (await counterexampleOf(subject, first, () => runs++ < maxShrinkRuns));
+  const shrunk = firstFailed && (await counterexampleOf(subject, firstFailed, () => runs++ < maxShrinkRuns));
   const report = { text: summary, isPassed: verdict === 'held', hasReadFiles: files.data.texts.length > 0 };
-  if (first === undefined || found === undefined) return report;
-  const faults = faultLinesOf(found);
+  if (firstFailed === undefined || shrunk === undefined) return report;
+  const faults = faultLinesOf(shrunk);
+  // The counterexample is the script with the shrunk faults: at its `lab faults begin`, or else at its end.
   const lines = [
-    `lab seed ${quoted(first.seed)}`,
-    `# Shrunk from: ${scheduleText(first.schedule)}`,
+    `lab seed ${quoted(firstFailed.seed)}`,
+    `# Shrunk from: ${scheduleText(firstFailed.schedule)}`,
     ...properties.map((property) => propertyLine(property, true)),
-    found.checked.run.session.faults.isDuringWorkload
+    shrunk.checked.run.session.faults.isDuringWorkload
       ? script.trimEnd().replace(/\blab\s+faults\s+begin\b/, () => `{ (${faults.join('; ') || ':'}) & }`)
       : [script.trimEnd(), ...faults].join('\n'),
-    ...(needsEnd(found) ? ['wait', verdictsLine()] : []),
+    ...(needsEnd(shrunk) ? ['wait', verdictsLine()] : []),
   ];
-  const text = `${await failureText(request, subject, found)}\n\n${summary}`;
+  const text = `${await failureText(request, subject, shrunk)}\n\n${summary}`;
   return { ...report, text, counterexample: `${lines.join('\n')}\n` };
 }
 
@@ -237,7 +239,7 @@ function needsEnd({ failure, checked }: Counterexample): boolean {
 }
 
 /**
- * Prints the report that the playground's editor shows, or replays one of its findings. The stack check is loaded on demand.
+ * Prints the report that the playground's editor shows, or replays one of its findings.
  * @param show the number of a finding
  * @returns the exit code
  */
@@ -263,7 +265,7 @@ async function checkStackFile(
 export interface Replay {
   readonly name: string;
   readonly plan: Plan;
-  /** Only for a finding. */
+  /** For a finding of the stack check: what the playground points out during the replay. */
   readonly watched?: Watched;
 }
 
@@ -287,7 +289,9 @@ export async function* pageProgram(
     if (command === 'tolerance') throw new ScenarioFailure(t.noTolerance);
     const request = readRequest(args, call, t);
     yield;
-    const { status, ...replay } = await (playsFinding ? finding(request) : repeat(request, call, t));
+    const { status, ...replay } = await (playsFinding
+      ? replayFinding(request)
+      : replayFile(request, call, t));
     onReplay({ name: `${command} ${request.file}`, ...replay });
     call.output.print(`${t.isOnBranch}\n`);
     return status;
@@ -298,11 +302,16 @@ export async function* pageProgram(
   }
 }
 
-interface Repeated extends Omit<Replay, 'name'> {
+interface ReplayResult extends Omit<Replay, 'name'> {
+  /** The exit code of the command. */
   readonly status: number;
 }
 
-async function repeat(request: ReplayRequest, { output, errors }: Call, t: ReplayTexts): Promise<Repeated> {
+async function replayFile(
+  request: ReplayRequest,
+  { output, errors }: Call,
+  t: ReplayTexts,
+): Promise<ReplayResult> {
   const { file, flags } = request;
   const [schedule, skipsRepair] = [flags.get('--faults')?.at(-1), flags.has('--no-repair')];
   const faults = schedule === undefined ? undefined : fromSchedule(parseSchedule('--faults', schedule));
@@ -331,7 +340,7 @@ async function stackTest({ file, text, flags }: ReplayRequest): Promise<Test> {
   return { workload: deployments.workload(flags.get('--property') ?? []), seed: '1' };
 }
 
-async function finding({ file, text, flags }: ReplayRequest): Promise<Repeated> {
+async function replayFinding({ file, text, flags }: ReplayRequest): Promise<ReplayResult> {
   const result = await checkStack({ ...stackOf(file, text), env: new Map() });
   const number = Number(flags.get('--play')?.at(-1));
   return { ...(await findingReplay(numberedFinding(result, '--play', number), result)), status: 0 };

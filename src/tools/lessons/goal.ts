@@ -1,4 +1,8 @@
-// Evaluates the goal of a step on copies of the learner's world.
+// Evaluates the goal of a lesson step: a list of shell commands (conditions) that must all succeed. They run
+// in a `Sandbox`, a copy of the learner's world, in which time can also pass to see what will happen.
+//
+// In an exercise, the learner repairs a broken swarm. The goal must then hold for `repairDuration`, and a
+// `Safeguard` must find no damage, such as lost data. A lesson can give any step these rules ("guarded").
 
 import { minute, second } from '../../simulation/model/duration.ts';
 import type { Language, Section, SourceLine } from './lesson.ts';
@@ -8,6 +12,7 @@ import { type Damage, isPermanent, type Safeguard } from './safeguard.ts';
 import type { Sandbox } from './sandbox.ts';
 
 export interface FailedCondition {
+  /** The condition, as a line of the lesson file. */
   readonly expected: SourceLine;
   /** The condition's error message, or the output that it tests. May be empty, or have several lines. */
   readonly found: string;
@@ -53,11 +58,11 @@ export class Goal {
     const [first] = this.#conditions;
     if (first === undefined) return undefined;
     const damage = this.#safeguard?.damage();
-    const harm = damage && { expected: first, found: '', isInvalid: false, damage };
+    const damageFailure = damage && { expected: first, found: '', isInvalid: false, damage };
     // A repair often stops a service for a moment, so report a failed condition before a stopped service.
-    if (damage !== undefined && damage.kind !== 'stopped') return harm;
+    if (damage !== undefined && damage.kind !== 'stopped') return damageFailure;
     this.#sandbox.refresh();
-    return this.#failureNow() ?? harm ?? this.#failureLater() ?? this.#failureAtLast(first);
+    return this.#failureNow() ?? damageFailure ?? this.#failureLater() ?? this.#failureOfFinalChecks(first);
   }
 
   /**
@@ -101,7 +106,7 @@ export class Goal {
     sandbox.refresh();
     for (const start = sandbox.now; sandbox.now <= start + limit; ) {
       if ((this.#failureNow() ?? this.#failureLater()) === undefined)
-        return this.#failureAtLast(first) === undefined;
+        return this.#failureOfFinalChecks(first) === undefined;
       sandbox.pass(sandbox.now - start < lookAhead ? sampleInterval : minute);
     }
     return false;
@@ -119,7 +124,7 @@ export class Goal {
   }
 
   /** The final checks, once the conditions have held long enough: stopped services, and the restart test. */
-  #failureAtLast(expected: SourceLine): FailedCondition | undefined {
+  #failureOfFinalChecks(expected: SourceLine): FailedCondition | undefined {
     const damage = this.#safeguard?.stoppedIn(this.#sandbox.swarm);
     if (damage !== undefined) return { expected, found: '', isInvalid: false, damage };
     return this.#mustSurviveRestart ? this.#failureAfterRestart() : undefined;

@@ -1,5 +1,9 @@
 // A parsed lesson. It is plain data, so that a worker can send it to a page. docs/reference/lessons.md
 // describes the file format. Line numbers start at 1.
+//
+// A lesson has an introduction and steps. A step has text and suggested commands (`before`), a goal (`until`)
+// and a result (`after`). A what-if branch is an alternative to a step. In an exercise, a hidden setup breaks
+// the swarm, and the learner repairs it. The checker is the tool that plays a lesson to test it.
 
 import type { Language } from '../../lab/base/language.ts';
 import type { Subject } from './subject.ts';

@@ -1,5 +1,15 @@
-// Plays a lesson on a host, for the terminal, the playground and the checker. A player only moves forward:
-// to restart a step or to start a what-if branch, open a new player on a new host.
+// Plays a lesson on a host (a simulated swarm with its terminals), for the terminal, the playground and the
+// checker that tests lessons. A player only moves forward: to restart a step or to start a what-if branch,
+// open a new player on a new host.
+//
+// A lesson is a Markdown file with setup commands and steps. A section is a step, or a what-if branch: an
+// alternative that starts from the same state as its step. Each section has three parts, in this order:
+// - `before`: text, blocks of suggested commands, and perhaps a question that asks the learner to predict the
+//   outcome. The learner may type other commands, and has to if the solution is hidden.
+// - `until`: the goal, shell commands that must all succeed. Without a goal, running `before` is enough.
+// - `after`: the result, which appears when the goal is reached. Its commands run automatically.
+//
+// An exercise is a lesson whose hidden setup breaks the swarm. Its first step is the repair.
 
 import { isUnfinished } from '../../lab/bash/interact.ts';
 import type { CommandFailure, Shell } from '../../lab/bash/shell.ts';
@@ -31,7 +41,7 @@ import { isRepair } from './task.ts';
 import { variantOf } from './variant.ts';
 
 /**
- * `working` until the step's goal is reached, `showing` while the commands below `until` run, then `done`. A
+ * `working` until the step's goal is reached, `showing` while the commands of `after` run, then `done`. A
  * question ends as `differs` if the learner's commands gave another outcome than the suggested ones.
  */
 export type Phase = 'working' | 'showing' | 'done' | 'differs';
@@ -49,6 +59,7 @@ export interface PlayerState {
   readonly showsSolution?: true;
   /** The index of the learner's choice. */
   readonly answer?: number | 'skipped';
+  /** The right answer to the question, and whether the learner chose it. Set when the goal is reached. */
   readonly grade?: Grade;
   /** The trade-offs of the learner's solution to an exercise. Set when the repair ends. */
   readonly prices?: readonly Price[];
@@ -77,7 +88,7 @@ const pollInterval = second;
 const idleInterval = 3 * second;
 
 export class LessonPlayer {
-  /** The variant for the host's seed. */
+  /** The lesson with the fault and the variable values that the host's seed selects. */
   readonly lesson: Lesson;
   readonly #host: LessonHost;
   readonly #seed: string;
@@ -85,7 +96,7 @@ export class LessonPlayer {
   #sandbox: Sandbox;
   #section: Section;
   #state: PlayerState;
-  /** The swarm when the conditions were last evaluated; undefined if a command has run since. */
+  /** The swarm's change count and time at the goal's last evaluation; undefined if a command ran since. */
   #evaluated: { readonly changes: number; readonly at: number } | undefined;
   /** The learner's own commands since the lesson was opened. */
   readonly #ownCommands: string[] = [];
@@ -93,10 +104,10 @@ export class LessonPlayer {
   #hasOwnCommands = false;
   /** The suggested block that ran last, unless the learner has entered another command since. */
   #running: BlockRun | undefined;
-  /** Set during the repair of an exercise, and during a guarded step. */
+  /** Detects damage, such as lost data. Set during a repair, and in a step marked `until guarded`. */
   #safeguard: Safeguard | undefined;
-  /** The broken swarm of an exercise. Set during its repair. */
-  #broken: Survey | undefined;
+  /** A snapshot of an exercise's swarm before the repair, for finding the trade-offs of the solution. */
+  #beforeRepair: Survey | undefined;
 
   /** Call `open` next. */
   constructor(lesson: Lesson, host: LessonHost) {
@@ -130,7 +141,7 @@ export class LessonPlayer {
     for (const { commands, hidden } of commandBlocks(this.lesson.intro))
       for (const command of commands) {
         onCommand?.(command);
-        // A function serves the lesson's conditions, and would puzzle the learner.
+        // Hide shell functions too: they only serve the goals, and would puzzle the learner.
         type(command.text, hidden !== undefined || isFunction(command.text));
         if (!(await this.finishCommands())) return;
       }
@@ -228,9 +239,9 @@ export class LessonPlayer {
   runNext(): void {
     const { nextBlock } = this;
     const commands = this.#remaining.filter(({ block }) => block === nextBlock);
-    this.#noteMoments();
+    this.#addEventsToGrade();
     this.#evaluated = undefined;
-    this.#count(commands.length);
+    this.#countAsRun(commands.length);
     for (const { command } of commands) this.#host.type(command.text);
   }
 
@@ -246,7 +257,7 @@ export class LessonPlayer {
     this.#safeguard?.record();
     if (words(text) === '' || isUnfinished(text)) return;
     const isWorking = this.#state.phase === 'working';
-    if (isWorking && words(text) === words(this.#remaining[0]?.command.text)) this.#count(1);
+    if (isWorking && words(text) === words(this.#remaining[0]?.command.text)) this.#countAsRun(1);
     else {
       this.#ownCommands.push(text);
       this.#hasOwnCommands = true;
@@ -277,7 +288,7 @@ export class LessonPlayer {
   }
 
   /**
-   * Ends the step if its goal is reached, and then runs the blocks below `until`, one per call. It is cheap
+   * Ends the step if its goal is reached, and then runs the blocks of `after`, one per call. It is cheap
    * while nothing changes, so a host may call it for every frame.
    * @returns whether `state` has changed
    */
@@ -287,7 +298,7 @@ export class LessonPlayer {
     else if (before.phase === 'working') await this.#endIfReached();
     else if (before.phase === 'showing' && this.nextBlock !== undefined) this.runNext();
     else if (before.phase === 'showing') {
-      this.#noteMoments();
+      this.#addEventsToGrade();
       this.#running = undefined;
       this.#state = { ...this.#state, phase: 'done' };
     }
@@ -366,7 +377,7 @@ export class LessonPlayer {
     return true;
   }
 
-  /** Like `solve`, but leaves out explanations below `until`, which are slow and change nothing. */
+  /** Like `solve`, but leaves out the explanations in `after`, which are slow and change nothing. */
   async #replay(endTime: number | undefined): Promise<void> {
     await this.#reachGoal(endTime);
     for (const { commands } of commandBlocks(this.#section.after))
@@ -402,10 +413,11 @@ export class LessonPlayer {
     const solution = solutionOf(this.#section).flatMap(({ commands }) => commands.map(({ text }) => text));
     const { session } = this.#host;
     this.#safeguard = this.isRepair || this.#section.isGuarded ? new Safeguard(session, solution) : undefined;
-    this.#broken = this.isRepair ? surveyOf(session.swarm) : undefined;
+    this.#beforeRepair = this.isRepair ? surveyOf(session.swarm) : undefined;
     this.#lockExplanations();
   }
 
+  /** Makes `lab explain` and similar commands refuse for as long as they would give the cause away. */
   #lockExplanations(): void {
     const refusal = this.isCauseHidden ? lessonTexts[this.lesson.language].explanationLocked : undefined;
     this.#host.session.explanations.refusal = refusal;
@@ -423,7 +435,7 @@ export class LessonPlayer {
   }
 
   /** Notes that suggested commands are about to run. */
-  #count(commands: number): void {
+  #countAsRun(commands: number): void {
     const { nextBlock: block, state } = this;
     if (block !== this.#running?.block) this.#running = block && new BlockRun(block);
     this.#state = { ...state, commandsRun: state.commandsRun + commands };
@@ -453,8 +465,11 @@ export class LessonPlayer {
       this.#state = { ...this.#state, phase: 'differs', grade: { ...grade, isCorrect: undefined } };
     } else
       this.#state = { ...this.#state, phase: 'showing', commandsRun: commandCount, ...(grade && { grade }) };
-    if (this.#broken !== undefined)
-      this.#state = { ...this.#state, prices: pricesOf(this.#broken, surveyOf(this.#host.session.swarm)) };
+    if (this.#beforeRepair !== undefined)
+      this.#state = {
+        ...this.#state,
+        prices: pricesOf(this.#beforeRepair, surveyOf(this.#host.session.swarm)),
+      };
     this.#running = undefined;
     this.#lockExplanations();
   }
@@ -469,7 +484,8 @@ export class LessonPlayer {
     return reference.state.grade?.right.join() !== right.join();
   }
 
-  #noteMoments(): void {
+  /** Adds the timed lines (`moments`) that the last block printed, as evidence for the right answer. */
+  #addEventsToGrade(): void {
     const { grade } = this.#state;
     if (grade !== undefined && this.#running !== undefined)
       this.#state = { ...this.#state, grade: withMoments(grade, this.#running.moments) };

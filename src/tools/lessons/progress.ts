@@ -1,4 +1,6 @@
 // A learner's progress, and the JSON in which the terminal and the page store and export it.
+// An exercise is a lesson in which the learner repairs a broken swarm. A task here is a step that the learner
+// solves without suggested commands. A final test is a quiz of questions and exercises from the course.
 
 import { isObject } from '../../simulation/model/is-record.ts';
 import { type FinalTest, nextItem, scoreOf, type TestItem } from './final-test.ts';

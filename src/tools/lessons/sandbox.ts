@@ -1,4 +1,5 @@
-// Runs command lines on a copy of the learner's world, so that they leave no trace in it or in its story.
+// Runs command lines on a copy of the learner's world, so that they leave no trace in it or in its event log.
+// Most are conditions: the read-only commands with which a lesson tests whether a step is done.
 
 import { scriptFolder } from '../../lab/base/script-folder.ts';
 import { runShellToExit } from '../../lab/bash/lifecycle.ts';
@@ -27,7 +28,7 @@ export interface CommandResult {
   readonly words: readonly string[];
   /** Whether it has sent a request. */
   readonly hasRequested: boolean;
-  /** Set if the error is that of a `lab expect`. */
+  /** If the error comes from `lab expect`: what it found, as a sentence for the learner. */
   readonly observation?: Observation | undefined;
 }
 
@@ -165,8 +166,8 @@ export class Sandbox {
         env: loginEnvironment,
       });
       shell.variables = (this.#sealedVariables ?? this.#loginShell?.variables)?.copy() ?? shell.variables;
-      const own = this.#sealedVariables === undefined ? (this.#loginShell?.functions ?? []) : [];
-      for (const [name, body] of own)
+      const learnerFunctions = this.#sealedVariables === undefined ? (this.#loginShell?.functions ?? []) : [];
+      for (const [name, body] of learnerFunctions)
         if (name !== 'docker' && name !== 'lab') shell.functions.set(name, body);
       for (const [name, body] of this.#functions) shell.functions.set(name, body);
       shell.descriptors.set(0, new TextInput(''));

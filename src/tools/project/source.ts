@@ -16,7 +16,7 @@ import { folder } from './load/stack-file.ts';
 import { type ChosenSwarm, onSwarm, type Project } from './project.ts';
 import { Deployments } from './workload.ts';
 
-/** Plain data, which a job can carry. With both, the workload starts from the project. */
+/** A source as plain data, for sending to another process. A workload with a project starts from it. */
 export type SourceSpec =
   | { readonly workload: WorkloadSpec; readonly project?: undefined; readonly engine?: string | undefined }
   | { readonly project: Project; readonly workload?: WorkloadSpec };
@@ -37,25 +37,26 @@ export function optionsOf(spec: {
 export interface Source {
   /** The test with these properties besides the file's own. */
   subject(properties: readonly (string | CustomProperty)[]): Subject;
-  /** Absent without a project. */
+  /** Deploys the project, once for each seed. Absent without a project. */
   readonly deployments?: Deployments;
 }
 
 /**
+ * Reads a source into plain data. `isExported` is set for `--export`, which writes a test for a real swarm.
  * @param file absent for the services of `options.swarm`
  * @throws ScenarioFailure if a file cannot be read
  */
 export function readSource(
   file: string | undefined,
   options: SourceOptions,
-  { isExported, ...how }: ReadOptions & { readonly isExported?: boolean } = {},
+  { isExported, ...readOptions }: ReadOptions & { readonly isExported?: boolean } = {},
 ): { readonly spec: SourceSpec; readonly files: WorkloadFiles } {
   if (file === undefined || isProject(file)) {
     if ((options.standIn ?? options.arg ?? options.fresh) !== undefined) throw new UsageError(onlyScripts);
     if (options.project !== undefined)
       throw new UsageError('--project is for a script or a scenario: name one, or remove the flag');
     return {
-      spec: { project: readProject(file === undefined ? [] : [file], options, how) },
+      spec: { project: readProject(file === undefined ? [] : [file], options, readOptions) },
       files: new WorkloadFiles({ listings: [], texts: [] }),
     };
   }
@@ -106,7 +107,7 @@ function withVariables(workload: WorkloadSpec, options: StackOptions): WorkloadS
 }
 
 /**
- * @param watchdog as in `workloadOf`
+ * @param watchdog whether to end the process if a scenario computes without end
  * @throws ScenarioFailure if a scenario cannot be loaded
  */
 export function openSource(spec: SourceSpec, files: WorkloadFiles, watchdog: boolean): Source {

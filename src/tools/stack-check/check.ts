@@ -1,4 +1,9 @@
 // Checks a stack or a running swarm: runs the trials, applies the user's `accept:`, and builds the result.
+// A trial is one failure or operation, such as a drain, on a copy of the deployed swarm. A finding is a
+// problem that trials show, and a cell is the verdict on one service in one kind of trial.
+//
+// Some findings block trials: a service that never starts cannot be tested. The trials then run again on a
+// repaired stack. Unlike a fix, such a repair is neither verified nor proposed to the user.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { listOf } from '../../lab/base/wording.ts';
@@ -46,10 +51,10 @@ const defaults = { ...noSettings, seed: '1', failOn: 'warning' } as const;
  */
 export async function checkStack(
   stacks: StackFile | readonly StackFile[],
-  given: CheckSettings = {},
+  overrides: CheckSettings = {},
 ): Promise<StackResult> {
   const files = [stacks].flat();
-  const project = projectOf(files, { ...defaults, ...given });
+  const project = projectOf(files, { ...defaults, ...overrides });
   const { settings, isReal } = project;
   const trials = await trialsOn(project);
   const { managers, workers, services } = trials;
@@ -58,22 +63,22 @@ export async function checkStack(
     const fixes = findings.flatMap((finding) =>
       needsLargerSwarm(finding) ? [] : candidatesFor(finding, trials, machines, project.stacks).slice(0, 1),
     );
-    const [fixed, swarm] = withFixesApplied(files, settings, machines, fixes);
+    const [fixedFiles, swarmSettings] = withFixesApplied(files, settings, machines, fixes);
     const larger = isReal
       ? {}
       : largerSwarm(
-          { ...machines, workers, ...swarm, labels: settings.labels },
+          { ...machines, workers, ...swarmSettings, labels: settings.labels },
           findings.filter(needsLargerSwarm),
           services,
         );
-    const repaired = {
+    const repairedSettings = {
       ...settings,
-      ...swarm,
+      ...swarmSettings,
       ...larger,
       images: workingImages(settings, findings, services),
     };
     // Evaluate with the user's original settings, so that a value set by the repair does not count as stated.
-    return await trialsOn(projectOf(fixed, repaired), settings);
+    return await trialsOn(projectOf(fixedFiles, repairedSettings), settings);
   };
   return {
     stack: files.length === 0 ? 'the swarm' : listOf(files.map(({ stack }) => stack)),
@@ -123,7 +128,7 @@ async function resultOf(
   const { settings, setup, stacks } = project;
   const { skipped = [] } = settings;
   const locate = locatorOf(stacks);
-  const { cells, findings, services, notSimulated = [], ...trials } = await withHiddenVerdicts(first, repair);
+  const { cells, findings, services, notSimulated = [], ...trials } = await rerunBlockedTrials(first, repair);
   const located = findings.map((finding) => ({
     ...asDeployed(finding, stacks, services),
     ...locate(finding.service, finding.cause)?.place,
@@ -160,7 +165,7 @@ async function resultOf(
 }
 
 /** If a finding has blocked some trials, runs them again on a repaired stack and adds their verdicts. */
-async function withHiddenVerdicts(trials: Trials, repair: Repair): Promise<Trials> {
+async function rerunBlockedTrials(trials: Trials, repair: Repair): Promise<Trials> {
   const blocking = trials.findings.filter(({ name }) => findingRecords[name].blocksTrials);
   const isPrevented = trials.tried === 0 || trials.cells.some(({ isBlocked }) => isBlocked);
   if (blocking.length === 0 || !isPrevented) return trials;
@@ -173,7 +178,7 @@ async function withHiddenVerdicts(trials: Trials, repair: Repair): Promise<Trial
   }
   const before = withMissingCells(trials.cells, repaired.cells);
   const { cells, findings } = withRepaired({ ...trials, cells: before }, repaired);
-  const judged = [
+  const unblockedServices = [
     ...new Set(
       before.flatMap(({ service, isBlocked }, i) => (isBlocked && !cells[i]?.isBlocked ? service : [])),
     ),
@@ -184,6 +189,6 @@ async function withHiddenVerdicts(trials: Trials, repair: Repair): Promise<Trial
     tried: trials.tried || repaired.tried,
     cells,
     findings: findings.toSorted((a, b) => findingNames.indexOf(a.name) - findingNames.indexOf(b.name)),
-    facts: [...trials.facts, ...note('repaired', judged, msg('asIfRepaired', causes))],
+    facts: [...trials.facts, ...note('repaired', unblockedServices, msg('asIfRepaired', causes))],
   };
 }

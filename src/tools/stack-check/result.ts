@@ -1,6 +1,9 @@
 // The result of a stack check. The headline, the table, the exit code, JSON and JUnit all derive from its
 // cells, each of which is the outcome for one service in one kind of trial. Field names are keys of the
 // `--json` output, unless `report/json.ts` renames them. Times are in virtual seconds.
+//
+// A trial is one failure or operation on a copy of the deployed swarm. A finding is a problem that trials
+// show. A caveat is a limit on what the result proves, such as an assumption that the check had to make.
 
 import type { Harm } from '../../lab/observe/harm.ts';
 import type { Assumption, ImageAssumption } from '../project/assumptions.ts';
@@ -93,7 +96,7 @@ export interface Cell extends Measurements {
 export interface Measurements {
   /** The worst that happened to the service. Absent if it stayed up. */
   readonly harm?: Harm;
-  /** Absent if the service gets no requests. */
+  /** How the test requests to the service fared. Absent if it gets none. */
   readonly requests?: RequestStats;
   /** The time without a ready replica or, for quorum members, without a ready majority. */
   readonly downtime?: number;
@@ -103,7 +106,7 @@ export interface Measurements {
   readonly waitsForMachine?: true;
   /** The time until all replicas were ready again; absent if they were not. */
   readonly backAfter?: number;
-  /** Absent if the service has no data on its machine. */
+  /** Whether the data on the service's machine survived. Absent if it has none. */
   readonly data?: 'kept' | 'lost';
   /** How an update ended. */
   readonly update?: 'completed' | 'paused' | 'rolled back' | 'never ended';
@@ -125,12 +128,14 @@ export interface StackResult {
   readonly machineSize?: Readonly<Record<Resource, number>>;
   /** The number of trials. */
   readonly tried: number;
+  /** Whether all services came up in the first deployment, and after how long. */
   readonly comesUp:
     | { readonly after: number }
     /** The reason, and how long the check waited. */
     | { readonly not: string; readonly waited: number };
   /** Every service as it was deployed, with its role. */
   readonly services: readonly StackService[];
+  /** The availability of each URL and published port. */
   readonly addresses: readonly AddressAnswer<Message>[];
   readonly cells: readonly Cell[];
   /** The findings that the user has not accepted, one for each cause: the errors first, then worst first. */
@@ -139,7 +144,9 @@ export interface StackResult {
   /** The entries under `accept:` that match nothing. */
   readonly unusedAcceptances: readonly Acceptance[];
   readonly facts: readonly Fact[];
+  /** What the check assumed where the files say nothing, except for startup times. */
   readonly assumptions: readonly Assumption[];
+  /** The startup times that it assumed for images. */
   readonly assumed: readonly ImageAssumption[];
   /** The caveats, in the form that all commands share. They include `assumptions` and `assumed`. */
   readonly caveats: readonly StackCaveat[];
@@ -149,7 +156,7 @@ export interface StackResult {
 }
 
 export interface StackCaveat extends Caveat {
-  /** Absent for what was not simulated, which is translated by its ID. */
+  /** The translatable text. Absent for a caveat about an unsimulated feature, which its ID translates. */
   readonly message?: Message;
   /** Used when the report asks the user to confirm the assumption. Not in the JSON. */
   readonly answer?: Assumption['answer'];

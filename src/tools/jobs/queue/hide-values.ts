@@ -1,4 +1,6 @@
-// Takes the hidden values of a project's variables out of the jobs that go to a queue.
+// Keeps possible secrets out of the jobs (batches of runs) that go to a queue of workers. The values of a
+// project's variables that may be secret are called hidden. Jobs get the `shown` project instead of the
+// `real` one, with a placeholder for each hidden value (project/load/shown-values.ts).
 
 import { UsageError } from '../../../lab/base/failure.ts';
 import { listOf } from '../../../lab/base/wording.ts';

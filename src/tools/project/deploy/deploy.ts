@@ -1,4 +1,4 @@
-// Deploys a project with docker commands, and waits until it has settled.
+// Deploys a project by typing docker commands into a simulated terminal, and waits until it has settled.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import type { CommandFailure } from '../../../lab/bash/shell.ts';
@@ -44,26 +44,30 @@ export async function describeServices(project: OpenProject): Promise<readonly S
  * @throws StackRejection if no stack is left
  */
 export async function withoutRejected(project: Project): Promise<Project> {
-  const { skipped: before = [] } = project;
+  const { skipped: skippedEarlier = [] } = project;
   // The check itself reports the error of a single stack.
-  if (project.stacks.length + before.length < 2) return project;
+  if (project.stacks.length + skippedEarlier.length < 2) return project;
   const { engine } = project.options;
   const settings = { ...readSettings(...project.settings), ...(engine !== undefined && { engine }) };
   const open = openProject(stackFilesOf(project), settings, project.cluster);
   const { rejected } = await typeStacks(open, open.stacks);
   if (rejected === undefined) return project;
   const rejection = await rejectionOf(open, rejected);
-  if (open.stacks.length === 1) throw withOtherMistakes(rejection, before);
-  const own = rejectedStack(rejected.stack, rejection);
-  const others = open.stacks.filter(({ stack }) => stack !== own.stack);
-  const skipped = [own, ...dependents(own.kind === 'unused' ? [] : [rejected.stack], others)];
+  if (open.stacks.length === 1) throw withOtherMistakes(rejection, skippedEarlier);
+  const skippedStack = rejectedStack(rejected.stack, rejection);
+  const others = open.stacks.filter(({ stack }) => stack !== skippedStack.stack);
+  const skipped = [
+    skippedStack,
+    ...dependents(skippedStack.kind === 'unused' ? [] : [rejected.stack], others),
+  ];
   return await withoutRejected({
     ...project,
     stacks: project.stacks.filter(({ stack }) => skipped.every((each) => each.stack !== stack)),
-    skipped: [...before, ...skipped],
+    skipped: [...skippedEarlier, ...skipped],
   });
 }
 
+/** Types only the deployment commands: sets no programs or host paths, and does not wait for any task. */
 function typeStacks(project: OpenProject, stacks: readonly OpenStack[]): Promise<Deployment> {
   return typeDeployment(
     { ...project, stacks: stacks.map(({ realFiles, ...stack }) => stack) },
@@ -73,18 +77,21 @@ function typeStacks(project: OpenProject, stacks: readonly OpenStack[]): Promise
   );
 }
 
+/** Finds the place in a rejected stack that causes docker's error, by deploying edited versions of it. */
 async function rejectionOf(
   project: OpenProject,
   { stack, before, error }: NonNullable<Deployment['rejected']>,
 ): Promise<StackRejection> {
   // Each step of the search for the cause deploys again, so omit the earlier stacks where possible.
   const needed = before.filter((other) => neededFrom(stack, other) !== undefined);
-  const isOwn = (await typeStacks(project, [...needed, stack])).rejected?.error === error;
+  const failsWithoutOthers = (await typeStacks(project, [...needed, stack])).rejected?.error === error;
   const search = searchCause(sourcesOf(stack), stack.contents, error);
   let step = search.next();
   while (!step.done) {
     const changed = { ...withTexts(stack, step.value.map(emitYaml)), contents: step.value };
-    step = search.next((await typeStacks(project, [...(isOwn ? needed : before), changed])).rejected?.error);
+    step = search.next(
+      (await typeStacks(project, [...(failsWithoutOthers ? needed : before), changed])).rejected?.error,
+    );
   }
   return new StackRejection(step.value, error, stack.unset);
 }
@@ -100,9 +107,10 @@ function awaitsPorts({ swarm }: Session): boolean {
 }
 
 /**
- * A local bind-mount source is created only on the machines where its service first runs, as an operator
- * would have it. A first deployment, with every source on every machine, shows which ones those are.
- * @param described as `describeServices` returns them
+ * Deploys the project and waits until it has settled. A local bind-mount source is created only on the
+ * machines where its service first runs, as an operator would do. A first deployment, with every source on
+ * every machine, shows which machines those are.
+ * @param described the services from `describeServices`, which determine the programs and the host paths
  */
 export async function deploy(
   project: OpenProject,
@@ -128,6 +136,7 @@ export async function deploy(
   );
 }
 
+/** The host paths to create on a machine. */
 type PathsOn = (machine: string) => readonly string[];
 
 /** The host paths that the services mount, and that a new machine does not have. */

@@ -24,17 +24,17 @@ export interface SettledSwarm {
   readonly failed: ReadonlyMap<string, Trouble>;
   /**
    * The services that publish ports through a full ingress network. None of their tasks can be replaced, so
-   * trials would only repeat that one finding for each of them.
+   * testing failures on them would only report the full network again.
    */
   readonly starved: ReadonlySet<string>;
 }
 
 /** A service that is not up after this time counts as never coming up. */
 export const startupTimeout = 900 * second;
-/** The time between two looks at the services. */
+/** The time between two checks of the services. */
 export const sampleInterval = second / 2;
 
-/** How long all must stay up for the swarm to count as settled. */
+/** How long all services must stay up for the swarm to count as settled. */
 export const settleTime = 2 * second;
 
 /** A service with this many ended tasks is in a restart loop. */
@@ -54,6 +54,7 @@ export async function settle(
   const began = world.now;
   const quiescence = new Quiescence(swarm);
   const cache = new ConvergenceCache();
+  // Of the jobs, wait only for those that swarm does not restart for ever (`ends`).
   const isDone = (service: StackService): boolean =>
     isLongRunning(service)
       ? isUp(swarm, service, cache)
@@ -66,25 +67,25 @@ export async function settle(
     world.now - unsettledAt <= settleTime && world.now < began + startupTimeout;
   ) {
     await terminals.advance(world.now + sampleInterval, () => true);
-    const open = awaited.filter((service) => !isDone(service));
-    if (open.length > 0) unsettledAt = world.now;
-    if (quiescence.isReached() || (open.length > 0 && open.every(isLooping))) break;
+    const unfinished = awaited.filter((service) => !isDone(service));
+    if (unfinished.length > 0) unsettledAt = world.now;
+    if (quiescence.isReached() || (unfinished.length > 0 && unfinished.every(isLooping))) break;
   }
   const upAt = world.now;
-  const areRouted = (): boolean =>
+  const haveProxiesPolled = (): boolean =>
     awaited.every(({ fullName }) => hasPolledSince(swarm, fullName, upAt - settleTime));
-  while (!areRouted() && world.now < upAt + startupTimeout)
+  while (!haveProxiesPolled() && world.now < upAt + startupTimeout)
     await terminals.advance(world.now + sampleInterval, () => true);
-  const all = services();
+  const finalServices = services();
   const hasFailed = (service: StackService): boolean =>
     isLongRunning(service) ? !isDone(service) : hasJobFailed(tasksOf(service));
-  const failed = new Map(all.filter(hasFailed).map(({ name, id }) => [name, troubleOf(swarm, id)]));
+  const failed = new Map(finalServices.filter(hasFailed).map(({ name, id }) => [name, troubleOf(swarm, id)]));
   const starved = [...failed.values()].some(isIngressFull)
-    ? all.filter(({ port }) => port?.publishMode === 'ingress')
+    ? finalServices.filter(({ port }) => port?.publishMode === 'ingress')
     : [];
   return {
     session,
-    services: all,
+    services: finalServices,
     took: (world.now - began) / second,
     failed,
     starved: new Set(starved.map(({ name }) => name)),

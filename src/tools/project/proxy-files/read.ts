@@ -43,15 +43,17 @@ export function readProxyFiles(
       const entries = file === undefined ? [] : textsAt(mounted.tree, file.path, target, format);
       return entries.length > 0 ? entries : [[target, undefined]];
     });
+    // The mounts whose content is only assumed, from a project file of the same name.
     const copies = mounts.flatMap(({ source, file }) =>
       file?.original ? [[source, file.original] as const] : [],
     );
     const isOfficial = officialImage.test(image) && !new Map(stack.builds).has(image);
     const input = inputOf(new Map([...builtIn, ...texts]), service, isOfficial);
     const { mistake, ...files } = parse(format, input, targets, all);
-    const isCertain = isOfficial && copies.length === 0 && hasDefaultStartup(service, format, targets);
-    const target = isCertain && mistake && mountContaining(mistake.place, mounts);
-    const refusal = target && mistake && { ...mistake, target };
+    // An error in the files stops the proxy (a refusal) only if it is sure to read them as they are here.
+    const readsTheseFiles = isOfficial && copies.length === 0 && hasDefaultStartup(service, format, targets);
+    const faultyMount = readsTheseFiles && mistake && mountContaining(mistake.place, mounts);
+    const refusal = faultyMount && mistake && { ...mistake, target: faultyMount };
     return [[key, { ...files, ...(refusal && { refusal }), ...(copies.length > 0 && { copies }) }] as const];
   });
 }

@@ -1,5 +1,8 @@
 // Reads the routing settings from Traefik's main (static) configuration file, and from the files of its file
 // provider (traefik: pkg/cli/loader_file.go).
+//
+// Each file is flattened to a list of settings, such as `entrypoints.web.address=:80`. Only the parts that
+// affect routing are kept, because the rest may be a secret. They configure the simulated proxy.
 
 import { parse as parseToml, TomlError } from 'smol-toml';
 import { parse as parseYaml, YAMLParseError } from 'yaml';
@@ -17,8 +20,12 @@ const usualPaths = ['/etc/traefik', '/root/.config', '/root/.traefik', ''].flatM
 );
 
 /**
- * Of each setting, only the text that the first matching pattern covers is kept. The rest may be a secret.
+ * A pseudo-setting which says that part of a file was not understood. The simulated proxy looks for it, and
+ * then treats its routes as uncertain.
  */
+const notUnderstoodMark = 'unread';
+
+/** The parts of the main file's settings to keep. A pattern that ends before the `=` drops the value. */
 const mainParts = [
   /^providers\.(?:docker|swarm)(?:\.(?:swarmmode|\w*refreshseconds|exposedbydefault|network|constraints|watch|endpoint))?=.*/,
   /^providers\.(?:docker|swarm)\.defaultrule/,
@@ -27,12 +34,13 @@ const mainParts = [
   /^entrypoints\.[^.]+\.(?:address|asdefault|http\.(?:tls|middlewares|redirections\.entrypoint\.to))=.*/,
   /^entrypoints\.[^.]+\.http\.tls/,
   /^core\.defaultrulesyntax=.*/,
-  /^unread/,
+  new RegExp(`^${notUnderstoodMark}`),
   // The settings of Traefik 1.
   /^docker(?:\.(?:swarmmode|swarmmoderefreshseconds|exposedbydefault|network|constraints|watch|endpoint|domain))?=.*/,
   /^(?:defaultentrypoints|constraints|entrypoints\.[^.]+\.redirect\.entrypoint)=.*/,
   /^(?:entrypoints\.[^.]+\.(?:tls|auth\.forward)|docker|consul|etcd|zookeeper)\b/,
 ];
+/** The parts to keep from the file provider's files: middlewares, TLS options and transports. */
 const providerParts = [
   /^http\.middlewares\.[^.]+\.(?:chain\.middlewares|retry\.attempts)=.*/,
   /^http\.middlewares\.[^.]+\.forwardauth\.address=\w+:\/\/[\w.-]+/,
@@ -43,32 +51,43 @@ const providerParts = [
 export function readTraefik(texts: MountedTexts, input: ProxyInput): Reading {
   const flags = flagsIn(input.argv);
   // Version 1 also has `-c`.
-  const given = (flags.get('configfile') ?? flags.get('c')?.match(/.*\.toml$/)?.[0])?.replace(
+  const pathFromFlag = (flags.get('configfile') ?? flags.get('c')?.match(/.*\.toml$/)?.[0])?.replace(
     /^(?:\.?\/)?/,
     '/',
   );
-  const main = given ?? usualPaths.find((path) => [...texts.keys()].some((target) => isIn(path, target)));
-  const found = main === undefined ? [] : settingsIn(main, texts.get(main));
-  if (found === undefined) return { unread: 'its settings are in a file' };
+  const mainPath =
+    pathFromFlag ?? usualPaths.find((path) => [...texts.keys()].some((target) => isIn(path, target)));
+  const mainSettings = mainPath === undefined ? [] : settingsIn(mainPath, texts.get(mainPath));
+  if (mainSettings === undefined) return { unread: 'its settings are in a file' };
   // Version 1 has other keys, and no `providers`.
-  const unknown = found.some((each) => each.startsWith('providers.')) ? findUnknownKey(found) : undefined;
-  const own = unknown === undefined ? found : [...found, 'unread'];
-  const settings = main === undefined ? [] : [mainFileMark, ...partsOf(own, mainParts)];
+  const unknownKey = mainSettings.some((each) => each.startsWith('providers.'))
+    ? findUnknownKey(mainSettings)
+    : undefined;
+  const markedSettings = unknownKey === undefined ? mainSettings : [...mainSettings, notUnderstoodMark];
+  // `mainFileMark` tells the simulated proxy to ignore its flags and variables, as Traefik does with a file.
+  const settings = mainPath === undefined ? [] : [mainFileMark, ...partsOf(markedSettings, mainParts)];
   const options = traefikOptions({ ...input, settings });
-  const provided = options.get('providers.file.directory') ?? options.get('providers.file.filename');
-  const definitions = [...texts]
-    .filter(([path]) => provided !== undefined && isIn(path, provided.replace(/^(?:\.?\/)?/, '/')))
-    .flatMap(([path, text]) => settingsIn(path, text) ?? (/\.(?:toml|ya?ml)$/.test(path) ? 'unread' : []));
+  const providerPath = options.get('providers.file.directory') ?? options.get('providers.file.filename');
+  const providerSettings = [...texts]
+    .filter(([path]) => providerPath !== undefined && isIn(path, providerPath.replace(/^(?:\.?\/)?/, '/')))
+    .flatMap(
+      ([path, text]) => settingsIn(path, text) ?? (/\.(?:toml|ya?ml)$/.test(path) ? notUnderstoodMark : []),
+    );
   // One file that does not parse stops the whole provider, so none of its definitions is known.
-  const defined = definitions.includes('unread') ? [] : partsOf(definitions, providerParts);
-  const isMistake =
-    unknown !== undefined && !found.includes('unread') && isMisspelling(unknown.name, unknown.known);
+  const definitions = providerSettings.includes(notUnderstoodMark)
+    ? []
+    : partsOf(providerSettings, providerParts);
+  const isTypo =
+    unknownKey !== undefined &&
+    !mainSettings.includes(notUnderstoodMark) &&
+    isMisspelling(unknownKey.name, unknownKey.known);
   return {
-    settings: [...settings, ...defined],
-    ...(isMistake && { mistake: { kind: 'unknown', place: main ?? '', name: unknown.name } }),
+    settings: [...settings, ...definitions],
+    ...(isTypo && { mistake: { kind: 'unknown', place: mainPath ?? '', name: unknownKey.name } }),
   };
 }
 
+/** Of each setting, keeps only the text that the first matching pattern covers, without a URL's login. */
 function partsOf(settings: readonly string[], patterns: readonly RegExp[]): readonly string[] {
   const parts = settings
     .map((setting) => setting.replace(/:\/\/.*@/, '://'))
@@ -78,7 +97,10 @@ function partsOf(settings: readonly string[], patterns: readonly RegExp[]): read
 
 const maxSkippedLines = 20;
 
-/** A line that cannot be parsed, such as one of a template, is skipped, and gives the setting `unread`. */
+/**
+ * The flattened settings of a TOML or YAML file; undefined if it cannot be read. A line that does not parse,
+ * such as a line of a template, is skipped, and `notUnderstoodMark` is added.
+ */
 function settingsIn(path: string, text: string | undefined): readonly string[] | undefined {
   if (text === undefined || !/\.(?:toml|ya?ml)$/.test(path)) return undefined;
   const lines = text.split('\n');
@@ -87,7 +109,7 @@ function settingsIn(path: string, text: string | undefined): readonly string[] |
   for (let skipped = 0; skipped < maxSkippedLines; skipped++) {
     try {
       const content = parse(lines.join('\n')) ?? {};
-      return [...flattened(content, ''), ...(skipped > 0 || !isRecord(content) ? ['unread'] : [])];
+      return [...flattened(content, ''), ...(skipped > 0 || !isRecord(content) ? [notUnderstoodMark] : [])];
     } catch (error) {
       const line = lineOf(error);
       if (line === undefined) return undefined;

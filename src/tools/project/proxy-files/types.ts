@@ -8,7 +8,7 @@ import { editDistance } from '../../../lab/base/validate.ts';
 import type { FixedRoute } from '../../../simulation/model/proxy/types.ts';
 
 export interface ProxyFiles {
-  /** For Traefik, as `lab program --proxy-setting` takes them. */
+  /** For Traefik: the settings that affect routing, mostly as `KEY=VALUE` (`lab program --proxy-setting`). */
   readonly settings?: readonly string[];
   /** The first route that matches a request applies. */
   readonly routes?: readonly FileRoute[];

@@ -10,11 +10,13 @@ import { type ServiceNeed, withRequired } from './needs.ts';
 
 /** Part of the JSON of the commands, so the keys are fixed. */
 export interface ProjectAddress {
-  /** As a condition names it: `https://shop.example`, or `web:8080` for a published port. */
+  /** As written in a property: `https://shop.example`, or `web:8080` for a published port. */
   readonly address: string;
-  /** The published port, the service that has it, and the one that answers. */
+  /** The published port. */
   readonly port: number;
+  /** The service that publishes the port, such as a proxy. */
   readonly entry: string;
+  /** The service that answers the requests. */
   readonly service: string;
   /** The port is in host mode, so only the machines with a task of `entry` answer. */
   readonly isHostMode?: true;
@@ -30,6 +32,7 @@ export interface ProjectAddress {
   readonly unknown?: { readonly behind: string; readonly reason: string };
 }
 
+/** One service on a route. */
 export interface RouteStop extends Pick<StackService, 'name' | 'key' | 'fullName' | 'replicas'> {
   readonly needs: readonly ServiceNeed[];
   /** The service is a proxy with a data mount. If it loses that data, it just gets new certificates. */
@@ -140,8 +143,8 @@ export function isPlainPort({ address, service, port, route }: ProjectAddress): 
 }
 
 /**
- * The suffix for a generated property of the address: ` if routed` tests only the known part of a route. Only
- * the user's own properties are left untested by an unknown route.
+ * The suffix for a property that swarmlab generates for the address. If part of the route is unknown,
+ * ` if routed` tests the known part. Without it, as in the user's own properties, the result is "not tested".
  */
 export function ifRouted({ address, unknown }: ProjectAddress): string {
   return unknown !== undefined && isWebAddress(address) ? ' if routed' : '';

@@ -1,4 +1,6 @@
 // The result of a check for each address (availability and data loss), and the table that reports print.
+// An address is a URL or a published port. Its route lists the services that a request needs, and a hop is
+// one of those services.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
@@ -15,6 +17,7 @@ export interface Episode {
   readonly hop?: string | undefined;
   /** What failed, such as a machine. */
   readonly machine?: string | undefined;
+  /** Requests failed although no fault was injected. */
   readonly isFaultless?: boolean;
   /** The update of its service has not ended. */
   readonly isStuck?: boolean;
@@ -23,7 +26,7 @@ export interface Episode {
 /** The worst outcome of several runs. Part of the JSON of the stack check. */
 export type Availability =
   | { readonly state: 'not tested' }
-  /** The known part of the route recovers. `failsFor` covers only that part. */
+  /** The route is known only up to the service `behind`. That part recovers, after `failsFor` seconds. */
   | { readonly state: 'unknown'; readonly behind: string; readonly failsFor: number }
   /** `sentNoRequests`: `failsFor` is the time without a running task. `neverEnds`: the deploy is stuck. */
   | {
@@ -32,14 +35,16 @@ export type Availability =
       readonly sentNoRequests?: true;
       readonly neverEnds?: true;
     }
-  /** `broken`: even without a fault. */
+  /** `down`: the address does not recover from a fault. `broken`: it fails even without a fault. */
   | {
       readonly state: 'down' | 'broken';
       readonly at: readonly Breakage[];
     };
 
+/** Where the requests to an address fail, and after which faults. */
 export interface Breakage {
   readonly hop: string;
+  /** The machines, or whatever else failed, whose loss took the hop down. */
   readonly with: readonly string[];
   /**
    * Set if swarmlab invented the machine names in `with`. `label`: the label or role that the hop requires.
@@ -50,15 +55,17 @@ export interface Breakage {
 /** An assumption behind a table cell. If it is wrong, the cell's result is better or different. */
 export interface CellCondition<Message = unknown> {
   readonly column: 'faults' | 'deploy' | 'data';
-  /** As a clause. */
+  /** The assumption as a clause, such as `api uses db`. */
   readonly text: string;
-  /** For other languages. It is not in the JSON. */
+  /** The translatable form of `text`. It is not in the JSON. */
   readonly message: Message;
 }
 
+/** One row of the table. */
 export interface AddressAnswer<Message = unknown> extends ProjectAddress {
+  /** The availability under the injected faults, such as the loss of one machine. */
   readonly faults: Availability;
-  /** When its service gets a new image. Only the stack check tries that. */
+  /** The availability while its service gets a new image. Only the stack check tries that. */
   readonly deploy?: Availability;
   /** The services on the route that lose data. Absent if no data was watched, or data is only at risk. */
   readonly dataLost?: readonly string[];

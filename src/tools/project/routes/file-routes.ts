@@ -16,20 +16,22 @@ import { isLongRunning, type StackService } from '../services/services.ts';
 import type { ServiceNeed } from './needs.ts';
 
 export interface FileRouting {
+  /** nginx or Caddy. Undefined for a proxy that is not simulated. */
   readonly server: ServerName | undefined;
   /** The routes for the simulated proxy. They refer to services by `StackService.name`. */
   readonly routes: readonly FixedRoute[];
   readonly sites: readonly Site[];
   /** The proxy's dependencies for requests that are not for one of its sites, such as from another proxy. */
   readonly needs: readonly ServiceNeed[];
-  /** As `lab program --resolves-once` takes them. */
+  /** The DNS names of services that the proxy looks up only at startup (`lab program --resolves-once`). */
   readonly resolvesOnce: readonly string[];
-  /** Why the destination of those requests is unknown, as a clause for the report. */
+  /** Why it is unknown where requests go that are not for one of its sites, as a clause for the report. */
   readonly unknown: string | undefined;
 }
 
 /** A route of a file, with the services that its hosts stand for. */
 interface Upstream extends FileRoute {
+  /** The position among the proxy's routes, from 1. The lowest that matches applies. */
   readonly order: number;
   readonly services: readonly StackService[];
   /** Why its hosts are not known, as a clause. */
@@ -45,18 +47,21 @@ export function fileRoutingOf(proxy: StackService, all: readonly StackService[])
   const files = proxy.proxyFiles ?? { ...(mounted && { unread: unreadFile(mounted.target) }) };
   const { routes = [], hosts = [], staticHosts = [] } = files;
   // nginx exits if a name does not resolve. Skip names with a dot, which may be hosts outside the swarm.
-  const missing = staticHosts.find(
+  const unresolvedHost = staticHosts.find(
     (host) => !/\.|^localhost$/.test(host) && servicesAt(host, proxy, all).length === 0,
   );
+  // A reason that makes all routes uncertain. A route's `doubt` is such a reason for that route alone.
   const unread =
     files.unread ??
-    (missing && `${notAServiceText(missing)}, and nginx exits at a name that does not resolve`) ??
+    (unresolvedHost &&
+      `${notAServiceText(unresolvedHost)}, and nginx exits at a name that does not resolve`) ??
     (routes.length === 0 ? whyBuiltIn(proxy, all) : undefined);
   const upstreams = routes.map((route, index) => upstreamOf(route, index + 1, proxy, all));
   const { published, sites } = publishedRoutes(upstreams, proxy, files.refusal ? undefined : unread);
-  const needed = sites.length === 0 ? upstreams : defaultUpstream(upstreams);
+  const neededUpstreams = sites.length === 0 ? upstreams : defaultUpstream(upstreams);
+  // Each group is one dependency: any of its services can answer.
   const groups = [
-    ...needed.map(({ services }) => services),
+    ...neededUpstreams.map(({ services }) => services),
     ...hosts.map((host) => servicesAt(host, proxy, all)),
   ];
   const names = groups.map((group) => group.map(({ name }) => name)).filter((group) => group.length > 0);
@@ -80,7 +85,7 @@ export function fileRoutingOf(proxy: StackService, all: readonly StackService[])
       ? undefined
       : (unread ??
         (hasNoPublishedSite ? 'its settings have no site on a published port' : undefined) ??
-        needed
+        neededUpstreams
           .map(
             (each) =>
               each.unknown ??
@@ -201,7 +206,7 @@ function publishedRoutes(
   for (const upstream of upstreams) {
     const {
       services,
-      unknown: foreign,
+      unknown: whyHostsUnknown,
       doubt,
       hosts,
       address: listen,
@@ -213,20 +218,20 @@ function publishedRoutes(
     if (port === undefined) continue;
     const [first = proxy, second] = services;
     const service = second === undefined ? first.name : proxy.name;
-    const isFollowed =
+    const redirectsToPublishedPort =
       redirectsTo !== listen.port && ports.some(({ targetPort }) => targetPort === redirectsTo);
     const unknown = [
       unread,
-      foreign,
+      whyHostsUnknown,
       doubt,
       second && 'its choice among several services is not simulated',
       redirectsTo !== undefined && 'it redirects the request',
     ].find(Boolean);
-    const takes = (path: string): boolean =>
+    const isChosenFor = (path: string): boolean =>
       bestRoute(rules, listen.host, path, listen.port)?.upstream === upstream;
     const candidates =
       route.pattern === undefined ? [listen.path, `${listen.path}*`] : samplePaths(route.pattern);
-    const path = isHidden || !isWorthListing(upstream, upstreams) ? undefined : candidates.find(takes);
+    const path = isHidden || !isWorthListing(upstream, upstreams) ? undefined : candidates.find(isChosenFor);
     const address = { ...listen, port };
     // A pattern or a shadowed prefix is listed under a sample path, so the route's own address is hidden.
     const isListed = path === listen.path;
@@ -234,7 +239,7 @@ function publishedRoutes(
     published.push({
       ...common,
       address,
-      ...(isFollowed && { redirectsTo }),
+      ...(redirectsToPublishedPort && { redirectsTo }),
       ...(!isListed && { isHidden: true }),
     });
     if (path === undefined) continue;

@@ -1,4 +1,6 @@
 // Infers what each service needs in order to answer a request, or takes it from `needs:` in `swarmlab.yml`.
+// A need is a dependency on one or more services: on `any` of them, on a `majority`, or an `optional` one. A
+// store is a service that keeps data for others, such as a database or a queue.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
@@ -17,17 +19,20 @@ export interface ServiceNeed extends NeedSetting {
   readonly isGuess?: true;
 }
 
-/** Returns the needs of each service, by its name. An inferred need that would close a cycle is dropped. */
+/**
+ * Returns the needs of each service, by its name. An inferred need that would close a cycle is dropped.
+ * @param fromFiles returns the needs that the configuration files of a proxy show
+ */
 export function needsOf(
   all: readonly StackService[],
   fromFiles: (service: StackService) => readonly ServiceNeed[],
-  given: ReadonlyMap<string, readonly NeedSetting[]> = new Map(),
+  fromSettings: ReadonlyMap<string, readonly NeedSetting[]> = new Map(),
 ): ReadonlyMap<string, readonly ServiceNeed[]> {
   const nameOf = (name: string): string => serviceInSettings('needs', name, all).name;
   const needs = new Map<string, readonly ServiceNeed[]>(
-    [...given].map(([name, own]) => [
+    [...fromSettings].map(([name, statedNeeds]) => [
       nameOf(name),
-      own.map((need) => ({ ...need, services: need.services.map(nameOf) })),
+      statedNeeds.map((need) => ({ ...need, services: need.services.map(nameOf) })),
     ]),
   );
   const byName = new Map(all.map((service) => [service.name, service]));
@@ -38,15 +43,15 @@ export function needsOf(
     if (needs.has(service.name)) continue;
     const isAcyclic = ({ services }: ServiceNeed): boolean =>
       !withRequired(services, (name) => needs.get(name)).includes(service.name);
-    const read = fromFiles(service);
-    // Where its settings give its routes, `depends_on` adds nothing.
+    const fileNeeds = fromFiles(service);
+    // If the configuration files of a proxy give all its routes, `depends_on` adds nothing.
     const inferred =
       service.proxyFiles?.routes?.length && !service.proxyFiles.unread
         ? []
         : inferredNeeds(service, all, byName);
     const isNew = ({ services }: ServiceNeed): boolean =>
-      read.every((each) => each.services.join() !== services.join());
-    needs.set(service.name, [...read, ...inferred.filter(isNew)].filter(isAcyclic));
+      fileNeeds.every((each) => each.services.join() !== services.join());
+    needs.set(service.name, [...fileNeeds, ...inferred.filter(isNew)].filter(isAcyclic));
   }
   return needs;
 }
@@ -63,6 +68,7 @@ export function withRequired(
   return [...found];
 }
 
+/** Infers no need from or to a proxy that routes by labels, which has `routes` in the image table. */
 function inferredNeeds(
   service: StackService,
   all: readonly StackService[],
@@ -167,7 +173,7 @@ function isOptional(
   return key === 'depends_on' && !isFront;
 }
 
-/** As `lab program --needs` takes it. */
+/** Formats a need for `lab program --needs`, such as `any of db1 db2`. A majority counts replicas. */
 export function needArgument({ kind, services }: NeedSetting, all: readonly StackService[]): string {
   const members = all.filter(({ name }) => services.includes(name));
   const names = members.map(({ fullName }) => fullName).join(' ');

@@ -1,5 +1,7 @@
 // Finds the proxies that take their routes from the labels or variables of services, as Traefik does, and
 // works out the addresses that each service gets from them.
+// `products` has the proxies that are simulated. `rowOf` returns what the table of well-known images says
+// about an image. The exposure of a service is what its labels ask a proxy for, such as routers and networks.
 
 import {
   addressesOfRouter,
@@ -39,17 +41,17 @@ import { isLongRunning, labelLines, type StackService } from '../services/servic
 
 export interface ProjectProxy {
   readonly service: StackService;
-  /** Absent for a proxy that is not one of the simulated `products`. */
+  /** The proxy's kind, its options, and what labels and files define for it. Only for one of `products`. */
   readonly reads?: {
     readonly product: ProductName;
     readonly settings: ProxySettings;
     readonly definitions: Definitions;
   };
-  /** As in `ProxyProgram`. */
+  /** The Engine API version that it insists on, or `none` if it has no access. Default: it negotiates. */
   readonly api?: string | undefined;
   /** The service through which it asks the swarm, in place of the local socket. */
   readonly socketProxy?: string | undefined;
-  /** As in `ProjectAddress`. */
+  /** A mounted folder that was not read. A main settings file in it would override the proxy's flags. */
   readonly unreadFolder?: string | undefined;
   /** Why the proxy's routing is not simulated, as a clause. It then calls each service by its DNS name. */
   readonly unread?: string;
@@ -67,21 +69,21 @@ export interface ProxyLink {
   /** The name of the proxy's service. */
   readonly proxy: string;
   readonly addresses: readonly LinkAddress[];
-  /** Why requests go to the name of the service, as a clause. */
+  /** Why the simulated proxy just calls the service by its DNS name, as a clause. */
   readonly byName?: string;
   /** Its labels are on its containers, and the proxy reads those of its own machine. */
   readonly isSeenLocally?: boolean;
   readonly proxyNetworks: readonly string[];
   readonly sharedNetworks: readonly string[];
-  /** Absent if the simulated proxy does not read its labels. */
+  /** What the simulated proxy makes of the service's labels. Absent if it does not read them. */
   readonly labels?: {
     readonly product: ProductName;
     /** Microseconds between two polls. */
     readonly interval: number;
     readonly exposure: WantedExposure;
-    /** That of its first disabled router. */
+    /** The mistake in the first of the service's routers that has one. */
     readonly routerMistake: RouterMistake | undefined;
-    /** Set if no engine that the proxy may ask answers it. */
+    /** Set if every manager refuses the proxy's `api`. `engine` is the first manager's version. */
     readonly refusal: { readonly api: string; readonly engine: string } | undefined;
     /** The networks that the proxy chooses from. */
     readonly candidates: readonly string[];
@@ -97,11 +99,11 @@ export function proxiesOf(all: readonly StackService[]): readonly ProjectProxy[]
     .map((service) => {
       const product = productOf(service);
       if (product === undefined) return { service, unread: 'it is not one of the simulated proxies' };
-      const own = products[product].settings(proxyInputOf(service.spec, service.proxyFiles?.settings));
-      const unreadFolder = unreadFolderOf(service, own);
-      const unread = whyUnread(service, own, all, unreadFolder !== undefined);
-      const entryPoints = [...own.entryPoints, ...guessedEntryPoints(all, own)];
-      const settings = unread === undefined ? own : { ...own, entryPoints, unread };
+      const parsed = products[product].settings(proxyInputOf(service.spec, service.proxyFiles?.settings));
+      const unreadFolder = unreadFolderOf(service, parsed);
+      const unread = whyUnread(service, parsed, all, unreadFolder !== undefined);
+      const entryPoints = [...parsed.entryPoints, ...guessedEntryPoints(all, parsed)];
+      const settings = unread === undefined ? parsed : { ...parsed, entryPoints, unread };
       const definitions = wantedDefinitions(
         products[product],
         settings,
@@ -153,8 +155,8 @@ function versionOf({ image, profile }: StackService): string {
 function apiOf(service: StackService, settings: ProxySettings): string | undefined {
   if (lacksSocket(service, settings)) return 'none';
   const { tags, version: api } = rowOf(service.profile).fixedApi ?? {};
-  const isOwnTag = service.profile.isRebuilt && versionOf(service) === tagOf(service.image);
-  return !isOwnTag && tags?.test(versionOf(service)) ? api : undefined;
+  const isTagOfCustomBuild = service.profile.isRebuilt && versionOf(service) === tagOf(service.image);
+  return !isTagOfCustomBuild && tags?.test(versionOf(service)) ? api : undefined;
 }
 
 function socketProxyOf(
@@ -167,7 +169,7 @@ function socketProxyOf(
   return all.find((each) => each.spec === found)?.name;
 }
 
-/** Whether nothing in its definition can lead to an engine. */
+/** Whether the proxy certainly has no access to the Docker API, through a socket or over the network. */
 function lacksSocket({ spec, profile, hasEnvFile }: StackService, { apiHost }: ProxySettings): boolean {
   const { mounts, env, args } = spec.task.container;
   if (apiHost !== undefined || profile.isRebuilt || hasEnvFile) return false;
@@ -200,16 +202,23 @@ function isLatest({ image, profile }: StackService): boolean {
 /**
  * A mounted folder that may hold the main settings file but was not read, if the flags suffice without it.
  */
-function unreadFolderOf({ spec, profile, proxyFiles }: StackService, own: ProxySettings): string | undefined {
+function unreadFolderOf(
+  { spec, profile, proxyFiles }: StackService,
+  parsed: ProxySettings,
+): string | undefined {
   const { mounts, configs, secrets } = spec.task.container;
   const targets = [...mounts, ...configs, ...secrets].flatMap(({ target }) =>
     rowOf(profile).settingsFile?.test(target) ? target : [],
   );
   const isUnread = proxyFiles === undefined || proxyFiles.unread !== undefined;
-  const hasFlags = own.unread === undefined && !own.ignoresServices;
+  const hasFlags = parsed.unread === undefined && !parsed.ignoresServices;
   return isUnread && hasFlags && !targets.some((each) => /\.\w+$/.test(each)) ? targets[0] : undefined;
 }
 
+/**
+ * Why the proxy's real settings are not known well enough to simulate its routing; undefined if they are.
+ * @param trustsFlags assume that an unread folder has no settings file, so that the flags apply
+ */
 function whyUnread(
   service: StackService,
   settings: ProxySettings,
@@ -276,11 +285,11 @@ function linkTo(
 ): ProxyLink {
   const networksOf = ({ spec }: StackService): readonly string[] =>
     spec.task.networks.map(({ target }) => state.get('network', target)?.spec.name ?? target);
-  const [proxyNetworks, own] = [networksOf(proxy), networksOf(service)];
+  const [proxyNetworks, serviceNetworks] = [networksOf(proxy), networksOf(service)];
   const link = {
     proxy: proxy.name,
     proxyNetworks,
-    sharedNetworks: own.filter((name) => proxyNetworks.includes(name)),
+    sharedNetworks: serviceNetworks.filter((name) => proxyNetworks.includes(name)),
   };
   const exposure = reads && wantedExposure(products[reads.product], reads.settings, service.spec);
   if (reads === undefined || exposure === undefined)
@@ -308,14 +317,21 @@ function linkTo(
     unread,
     isForContainerProvider && 'its provider for containers is not simulated',
     isAccepted(exposure) &&
-      exposure.networks.some((name) => !own.includes(name) && mayBeOwn(name, own, stacks)) &&
+      exposure.networks.some(
+        (name) => !serviceNetworks.includes(name) && mayBeOwn(name, serviceNetworks, stacks),
+      ) &&
       'the real name of the network is not known',
   ].find(Boolean);
   if (byName) return { ...link, addresses, byName, isSeenLocally };
   const ingress = service.spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'ingress')
     ? ['ingress']
     : [];
-  const candidates = candidateNetworks(products[product], exposure, [...ingress, ...own], proxyNetworks);
+  const candidates = candidateNetworks(
+    products[product],
+    exposure,
+    [...ingress, ...serviceNetworks],
+    proxyNetworks,
+  );
   const routerMistake = exposure.routers.map((router) => definitions.resolve(router).mistake).find(Boolean);
   const refusal = refusalOf(api, state);
   return {

@@ -26,19 +26,23 @@ import { serviceInSettings } from './setting-names.ts';
 
 export interface Routing {
   readonly needs: readonly ServiceNeed[];
+  /** The proxy that the service's labels or variables put it behind. */
   readonly link: ProxyLink | undefined;
-  /** Set for a proxy whose labels are simulated. */
+  /** The kind of proxy, if the service is a simulated proxy that routes by labels, such as Traefik. */
   readonly product: ProductName | undefined;
+  /** The kind of proxy, if the service is nginx or Caddy, which route by configuration files. */
   readonly server: ServerName | undefined;
   /** The routes from the service's configuration files. They refer to services by `StackService.name`. */
   readonly routes: readonly FixedRoute[];
   /** The sites whose entry is this service. */
   readonly sites: readonly ProjectSite[];
-  /** As in `ProxyProgram`. */
+  /** The Engine API version that a proxy insists on, or `none` if it has no access to the API. */
   readonly api: string | undefined;
+  /** The DNS names that a proxy looks up only at startup. */
   readonly resolvesOnce: readonly string[];
-  /** As in `ProjectProxy`. */
+  /** The service through which a proxy reaches the Engine API, in place of the local socket. */
   readonly socketProxy: string | undefined;
+  /** A folder that a proxy mounts, and that was not read. A settings file in it would override the flags. */
   readonly unreadFolder: string | undefined;
   /** Why it is unknown where the service sends requests that are not for one of its sites, as a clause. */
   readonly unknown: string | undefined;
@@ -78,6 +82,7 @@ export function routedServices(swarm: Swarm, { settings, stacks }: OpenProject):
         each.service === service &&
         formatWebAddress({ ...each.address, host: anyHost }) === formatWebAddress(address),
     );
+  // Whether the proxy calls the site's service by its DNS name, instead of finding its tasks through labels.
   const isByName = ({ entry, isFixed }: ProjectSite): boolean =>
     isFixed || fromFiles.some((each) => each.entry === entry);
   const remainingSites = distinctSites(inferred).filter((site) => !(isByName(site) && hasUserHost(site)));
@@ -163,7 +168,7 @@ function givenSite(
     return route?.service === service.name && !route.isUnknown
       ? { ...site, isFixed: false, isAlias: true }
       : { ...site, isFixed: true };
-  // An address that labels route already keeps its simulated route.
+  // If labels already route the address to this service, keep that simulated route.
   const labelled = inferred.find(
     ({ address: { host, port, path }, service: owner, isFixed }) =>
       !isFixed &&
@@ -182,10 +187,10 @@ export function routingScript(
 ): ProgramScript {
   const { needs = [], product, server, routes = [], sites = [], api, resolvesOnce = [] } = routing ?? {};
   const required = needs.filter(({ kind }) => kind !== 'optional');
-  const unknown = sites.length === 0 ? [] : addressesOf(all).filter((each) => each.unknown);
+  const unknownAddresses = sites.length === 0 ? [] : addressesOf(all).filter((each) => each.unknown);
   const fullNameOf = (name: string) => all.find((each) => each.name === name)?.fullName ?? name;
   // If the route behind a service is unknown, every route to that service is unknown too.
-  const unknownServices = unknown.flatMap((each) =>
+  const unknownServices = unknownAddresses.flatMap((each) =>
     each.entry === entry && each.unknown?.behind !== entry ? each.service : [],
   );
   const fixed: readonly FixedRoute[] = [
@@ -205,7 +210,7 @@ export function routingScript(
     resolvesOnce,
     presumed: sites
       .map(({ address }) => formatWebAddress(address))
-      .filter((text) => unknown.some(({ address }) => address === text)),
+      .filter((text) => unknownAddresses.some(({ address }) => address === text)),
     route: fixed.map((route) => routeText({ ...route, service: fullNameOf(route.service) })),
   };
 }

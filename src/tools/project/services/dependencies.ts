@@ -12,7 +12,7 @@ import type { ServiceNames } from './names.ts';
 export interface Dependency {
   /** The name of the other service in the stack file. */
   readonly service: string;
-  /** The keys of the stack file that name it, such as `environment`, `DATABASE_URL`. */
+  /** The path of the stack file key that names it, such as `['environment', 'DATABASE_URL']`. */
   readonly cause: readonly string[];
   /** The name by which it is called. */
   readonly host: string;
@@ -47,17 +47,18 @@ export function dependencyFinder(
     for (const host of hostNamesOf(service)) byHost.set(host, [...(byHost.get(host) ?? []), service]);
   }
   return ({ spec }, dependsOn) => {
-    const found = new Map<string, Dependency>();
+    const dependencies = new Map<string, Dependency>();
     for (const { host, cause } of referencesOf(spec, dependsOn)) {
-      const named = byHost.get(host.replace(/^tasks\./, '')) ?? [];
-      const own = named.filter((other) => stackOf(other.spec) === stackOf(spec));
-      const reachable = [...own, ...named].find((other) => shareNetwork(spec, other.spec));
+      const withThatName = byHost.get(host.replace(/^tasks\./, '')) ?? [];
+      const inSameStack = withThatName.filter((other) => stackOf(other.spec) === stackOf(spec));
+      const reachable = [...inSameStack, ...withThatName].find((other) => shareNetwork(spec, other.spec));
       // A short name such as `db` says nothing about a service of another stack that is out of reach.
-      const other = reachable ?? own[0] ?? named.find(({ fullName }) => host.endsWith(fullName));
-      if (other === undefined || other.spec === spec || found.has(other.name)) continue;
+      const other =
+        reachable ?? inSameStack[0] ?? withThatName.find(({ fullName }) => host.endsWith(fullName));
+      if (other === undefined || other.spec === spec || dependencies.has(other.name)) continue;
       const ambiguity =
-        reachable && ambiguityOf(host.replace(/^tasks\./, ''), spec, reachable, named, networks);
-      found.set(other.name, {
+        reachable && ambiguityOf(host.replace(/^tasks\./, ''), spec, reachable, withThatName, networks);
+      dependencies.set(other.name, {
         service: other.name,
         host,
         cause,
@@ -65,7 +66,7 @@ export function dependencyFinder(
         ...(ambiguity && { ambiguity }),
       });
     }
-    return [...found.values()];
+    return [...dependencies.values()];
   };
 }
 
@@ -108,11 +109,13 @@ function ambiguityOf(
   // An alias that several stacks give on purpose spreads the requests over them.
   if (!named.some(({ key }) => key === host)) return undefined;
   const order = ({ spec }: Network): string => `${Number(spec.internal)}${spec.name}`;
-  const own = networks.filter(({ id }) => client.task.networks.some(({ target }) => target === id));
+  const clientNetworks = networks.filter(({ id }) =>
+    client.task.networks.some(({ target }) => target === id),
+  );
   for (const {
     id,
     spec: { name },
-  } of own.toSorted((a, b) => (order(a) < order(b) ? -1 : 1))) {
+  } of clientNetworks.toSorted((a, b) => (order(a) < order(b) ? -1 : 1))) {
     const answering = named.filter(({ spec }) =>
       spec.task.networks.some(({ target, aliases }) => target === id && aliases.includes(host)),
     );

@@ -1,5 +1,6 @@
-// Predicts whether a well-known image exits at startup because of a service's settings. Only what the stack
-// file states counts as evidence.
+// Predicts whether a well-known image exits at startup because of a service's settings (a refusal). Only what
+// the stack file states counts as evidence. The rules are in `profile.build`, the image's entry in the table
+// of well-known images.
 
 import { isMapping, isSequence, type Mapping, printValue } from '../../../simulation/docker/compose/value.ts';
 import {
@@ -52,7 +53,8 @@ export function refusalOf(evidence: RefusalEvidence): Refusal | undefined {
       requires: [],
       unlessDataIn: undefined,
     };
-  if (build === undefined || stated.base !== undefined || command.length > 0) return undefined;
+  const isCustomBuild = stated.base !== undefined;
+  if (build === undefined || isCustomBuild || command.length > 0) return undefined;
   if (!checksSettings(build, args)) return undefined;
   if (hasSettingsFile(evidence.profile, evidence.container)) return undefined;
   const rules = (build.refuses ?? []).filter(({ tags }) => tags?.test(versionOf(image)) ?? true);

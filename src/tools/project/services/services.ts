@@ -1,4 +1,5 @@
-// The deployed services of a stack, with their roles, their storage and the way they are observed.
+// Describes each deployed service of a project (`StackService`): its role, such as `stateless` or `job`, its
+// storage, and how test requests reach it. Also has the predicates on such services.
 
 import { allowedMachinesOf } from '../../../lab/observe/allowed-machines.ts';
 import { desiredTaskCount } from '../../../lab/observe/converged.ts';
@@ -37,6 +38,7 @@ export interface StackService extends InferredRole, ServiceNames {
   readonly spec: ServiceSpec;
   /** As written in the stack file. */
   readonly image: string;
+  /** What is known or assumed about the image, such as its startup time and its data directories. */
   readonly profile: ImageProfile;
   /** The desired number of tasks. */
   readonly replicas: number;
@@ -45,13 +47,13 @@ export interface StackService extends InferredRole, ServiceNames {
   /** How requests reach it. Undefined if it gets none: then only its ready replicas are counted. */
   readonly probe: Probe | undefined;
   readonly usesHostNetwork: boolean;
-  /** Whether the name of one of its networks has the stand-in for an unset variable. */
+  /** Whether the name of one of its networks contains the placeholder for an unset variable. */
   readonly hasGuessedNetwork: boolean;
   /** Its `container_name`, which Swarm ignores. Empty if it has none. */
   readonly containerName: string;
   /** Whether it has variables in a file, which is not read. */
   readonly hasEnvFile: boolean;
-  /** Absent unless it is a proxy whose mounted settings the loader has looked for. */
+  /** For a proxy: what its configuration files say about routing. Absent if the loader looked for none. */
   readonly proxyFiles?: ProxyFiles | undefined;
   /** Why its image exits at its start. */
   readonly refusal: Refusal | undefined;
@@ -61,7 +63,7 @@ export interface StackService extends InferredRole, ServiceNames {
   readonly storage: readonly Storage[];
   /** The services of the stack that it names. */
   readonly dependencies: readonly Dependency[];
-  /** Added later by `routedServices`, because it depends on the other fields of all services. */
+  /** Its routes and needs. `routedServices` adds them later, as they depend on all the other services. */
   readonly routing?: Routing;
   /** The machine of each running task. */
   readonly hosts: readonly string[];

@@ -1,4 +1,5 @@
-// Chooses the candidate fixes for a stack file or a running swarm, and applies them to it.
+// Chooses the candidate fixes for a finding (a problem that the stack check reports), and applies them. The
+// check runs on a swarm generated for the stack files, or on a simulated copy of the user's real swarm.
 
 import { type ClusterRequest, namesOf } from '../../../lab/setup/cluster.ts';
 import type { Size } from '../../project/cluster/machines.ts';
@@ -44,13 +45,13 @@ export function candidatesFor(
  */
 export function withFixesApplied(
   files: readonly StackFile[],
-  { cluster: real, lines = [] }: Pick<CheckSettings, 'cluster' | 'lines'>,
+  { cluster: realSwarm, lines = [] }: Pick<CheckSettings, 'cluster' | 'lines'>,
   machines: ClusterRequest,
   fixes: readonly Fix[],
 ): readonly [readonly StackFile[], { cluster: ClusterRequest; lines: readonly string[] } | Size] {
   const cluster = promoted(machines, fixes);
   const swarm =
-    real === undefined
+    realSwarm === undefined
       ? { managers: cluster.managers, workers: cluster.workers ?? 0 }
       : {
           cluster: labelled(cluster, fixes),
@@ -75,7 +76,7 @@ function fixedTexts(file: StackFile, fixes: readonly Fix[]): readonly string[] {
   );
 }
 
-/** The commands that make the fixes in the simulated copy of a running swarm. */
+/** The commands that make the fixes in the copy of a real swarm, with a machine in place of `NODE`. */
 function fixLines(fixes: readonly Fix[]): readonly string[] {
   return fixes.flatMap((fix) =>
     asCommands(fix).commands.map((line) => line.replace(/ NODE$/, ` ${fix.label?.machine}`)),

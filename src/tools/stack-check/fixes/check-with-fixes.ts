@@ -1,4 +1,6 @@
 // Checks a stack and proposes a fix for each finding. Every proposed fix is verified by another check.
+// A finding is a reported problem. If several services share its cause, it has one occurrence for each of
+// them. Fixes are searched for each occurrence, and then merged.
 
 import { openStack, type StackFile, sourcesOf } from '../../project/load/stack-file.ts';
 import { type CheckSettings, checkStack } from '../check.ts';
@@ -8,32 +10,36 @@ import { asCommands, candidatesFor, fixedFiles, withFixesApplied } from './apply
 import { withFixes } from './find-fixes.ts';
 import { combined, type FindingWithFix, type Fix, type ResultWithFixes } from './fixed-result.ts';
 
-/** @param result of `checkStack` with the same file and settings */
+/** @param result what `checkStack` returned for the same files and settings */
 export async function fixStack(
   stacks: StackFile | readonly StackFile[],
   result: StackResult,
   settings: CheckSettings,
 ): Promise<ResultWithFixes> {
   const files = [stacks].flat();
-  const open = files.map(openStack);
+  const openStacks = files.map(openStack);
   const machines = settings.cluster ?? { managers: result.managers, workers: result.workers };
-  const fixed = await withFixes(result, {
-    candidates: (finding, current) => candidatesFor(finding, current, machines, open),
+  const fixedOccurrences = await withFixes(result, {
+    candidates: (finding, current) => candidatesFor(finding, current, machines, openStacks),
     recheck: (fixes, groups) => {
       const [edited, swarm] = withFixesApplied(files, settings, machines, fixes);
       return checkStack(edited, { ...settings, ...swarm, ...(groups && { groups }) });
     },
   });
   // Without a file, the fixes are docker commands.
-  const shown = new Map(distinctFixes(fixed).map((fix) => [fix, files.length > 0 ? fix : asCommands(fix)]));
-  const [fixedText = '', ...fixedOverrides] = fixedFiles(files, distinctFixes(fixed))
+  const shownFixes = new Map(
+    distinctFixes(fixedOccurrences).map((fix) => [fix, files.length > 0 ? fix : asCommands(fix)]),
+  );
+  const [fixedText = '', ...fixedOverrides] = fixedFiles(files, distinctFixes(fixedOccurrences))
     .flatMap(sourcesOf)
     .map(({ text }) => text);
   return {
     ...result,
     findings: regrouped(
       result,
-      fixed.map((each) => (each.fix ? { ...each, fix: shown.get(each.fix) ?? each.fix } : each)),
+      fixedOccurrences.map((each) =>
+        each.fix ? { ...each, fix: shownFixes.get(each.fix) ?? each.fix } : each,
+      ),
     ),
     fixedText,
     ...(fixedOverrides.length > 0 && { fixedOverrides }),
@@ -45,22 +51,23 @@ function distinctFixes(findings: readonly FindingWithFix[]): readonly Fix[] {
 }
 
 /**
- * Gives each finding the fixes of all of its services.
+ * Gives each finding the fixes of all of its services. `holds` describes the behaviour with the fix, and
+ * `advice` is an unverified suggestion for a service without a fix.
  * @param fixed one for each occurrence of the findings
  */
 function regrouped({ findings }: StackResult, fixed: readonly FindingWithFix[]): readonly FindingWithFix[] {
   const all = occurrences(findings);
   return findings.map((finding) => {
-    const own = occurrences([finding]).flatMap((each) => fixed[all.indexOf(each)] ?? []);
-    const [fix, ...others] = distinctFixes(own);
-    const open = own.filter(({ fix }) => fix === undefined);
-    const { holds, holdsMessage } = own.find((each) => each.holds !== undefined) ?? {};
-    const { advice, adviceMessage } = open.find((each) => each.advice !== undefined) ?? {};
+    const ofFinding = occurrences([finding]).flatMap((each) => fixed[all.indexOf(each)] ?? []);
+    const [fix, ...others] = distinctFixes(ofFinding);
+    const withoutFix = ofFinding.filter(({ fix }) => fix === undefined);
+    const { holds, holdsMessage } = ofFinding.find((each) => each.holds !== undefined) ?? {};
+    const { advice, adviceMessage } = withoutFix.find((each) => each.advice !== undefined) ?? {};
     return {
       ...finding,
       ...(fix && {
         fix: others.length === 0 ? fix : combined(fix, ...others),
-        unfixed: [...new Set(open.map(({ service }) => service))],
+        unfixed: [...new Set(withoutFix.map(({ service }) => service))],
       }),
       ...(holds !== undefined && holdsMessage && { holds, holdsMessage }),
       ...(advice !== undefined && adviceMessage && { advice, adviceMessage }),

@@ -1,5 +1,7 @@
-// Judges every service in every trial. The cells of the table and the findings are two views of those
-// judgements: by trial group, and by cause.
+// Judges every service in every trial. A trial is one failure or operation, such as draining worker1, and its
+// group is its kind. Each judge is a rule that returns a judgement: a violation, a reason why the service was
+// not tested, or undefined if it passed. The result has two views of those judgements: the cells of the table
+// (one for each service and trial group), and the findings (one for each service and cause).
 
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
@@ -52,9 +54,15 @@ const maxLeaderless = 60;
 interface JudgedTrial {
   readonly result: TrialResult;
   readonly judgements: readonly Judgement[];
-  /** Absent if the service was not observed. */
+  /** What the judges were given: the service and its observations. Absent if they did not run. */
   readonly subject?: Subject;
 }
+
+/** Findings that do not by themselves explain why an address fails without a fault. */
+const notExplainingOutage: readonly string[] = ['machine-tied', 'container-name', 'ambiguous-name'];
+
+/** The `service` of the cells and findings that concern the swarm itself. */
+const wholeSwarm = '';
 
 export interface Evaluation {
   readonly cells: readonly Cell[];
@@ -82,15 +90,13 @@ export function evaluate(
     ),
   }));
   const isDeployment = ({ result }: JudgedTrial): boolean => result.trial.group === 'deploy';
+  // If a finding about a service already explains why its addresses fail, they get no finding of their own.
   const explained = new Set(
     judged.flatMap(({ service, trials }) =>
       trials
         .find(isDeployment)
         ?.judgements.some(
-          (each) =>
-            isViolation(each) &&
-            each.concern !== 'data' &&
-            !['machine-tied', 'container-name', 'ambiguous-name'].includes(each.name),
+          (each) => isViolation(each) && each.concern !== 'data' && !notExplainingOutage.includes(each.name),
         )
         ? service.name
         : [],
@@ -106,18 +112,18 @@ export function evaluate(
       ),
     })),
     {
-      name: '',
+      name: wholeSwarm,
       trials: results.map((result): JudgedTrial => ({ result, judgements: judgeSwarm(result, swarm) })),
     },
   ];
   const cells = rows.flatMap(({ name, trials }) =>
     [...groups].map((group) => {
-      const own = trials.filter(({ result }) => result.trial.group === group);
+      const inGroup = trials.filter(({ result }) => result.trial.group === group);
       return cellOf(
         name,
         group,
-        own.flatMap(({ judgements }) => judgements),
-        own.flatMap(({ subject }) => subject ?? []),
+        inGroup.flatMap(({ judgements }) => judgements),
+        inGroup.flatMap(({ subject }) => subject ?? []),
       );
     }),
   );
@@ -128,6 +134,7 @@ export function evaluate(
   };
 }
 
+/** A release updates only the services that answer addresses. It tests whether their proxies keep up. */
 function judgeRelease(
   service: StackService,
   result: TrialResult,
@@ -142,7 +149,7 @@ function judgeRelease(
 function judgeService(
   service: StackService,
   result: TrialResult,
-  { services, failed, starved, session }: SettledSwarm,
+  { services, failed, starved: behindFullIngress, session }: SettledSwarm,
   swarm: Surroundings,
 ): JudgedTrial {
   const { trial, observed } = result;
@@ -156,7 +163,7 @@ function judgeService(
   const trouble = failed.get(service.name);
   if (trouble !== undefined)
     return only(trial.group === 'deploy' ? neverUp(service, trouble, swarm) : blocked(msg('neverUp')));
-  if (starved.has(service.name)) return only(blocked(msg('ingressFull')));
+  if (behindFullIngress.has(service.name)) return only(blocked(msg('ingressFull')));
   const seen = observed.services.get(service.name);
   if (seen === undefined) {
     const isJudged = trial.group === 'deploy' && service.role === 'job';
@@ -254,11 +261,14 @@ function findingsOf(service: string, trials: readonly JudgedTrial[]): readonly F
   for (const { result, judgements } of trials.toSorted((a, b) => isCompound(a) - isCompound(b))) {
     for (const violation of judgements.filter(isViolation)) {
       const key = keyOf(violation);
-      const known = findings.get(key);
-      const found = findingOf(violation, service, result);
-      const isMoreCertain = known?.severity === 'warning' && found.severity === 'error';
-      const best = known === undefined || isMoreCertain ? found : known;
-      const shownIn = [...(known ? [known.messages.when, ...known.messages.also] : []), result.trial.message];
+      const earlier = findings.get(key);
+      const current = findingOf(violation, service, result);
+      const isMoreCertain = earlier?.severity === 'warning' && current.severity === 'error';
+      const best = earlier === undefined || isMoreCertain ? current : earlier;
+      const shownIn = [
+        ...(earlier ? [earlier.messages.when, ...earlier.messages.also] : []),
+        result.trial.message,
+      ];
       const others = new Map(shownIn.map((message) => [inEnglish(message), message]));
       others.delete(best.try);
       findings.set(key, {

@@ -1,4 +1,7 @@
-// Violations of recovery: whether a service runs and responds again after machines fail.
+// Judges whether a service runs and responds again after machines fail. The `Subject` is one service in one
+// trial (a simulated failure or update), and `seen` is what was observed there. `seen.shortfall` is set if
+// the service did not recover by itself. In a violation, `concern` names the broken property (`back`: all
+// replicas run again), `breaks` is the symptom, and `cause` is the path of the stack file key at fault.
 
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { formatDuration, second } from '../../../simulation/model/duration.ts';
@@ -84,7 +87,7 @@ function notRecovered(subject: Subject): Judgement {
   if (shortfall === undefined) return undefined;
   const { name, spec } = service;
   const { ready, pending, obstacle, error } = shortfall;
-  // Fewer replicas are only a note as long as the others serve.
+  // Replicas that cannot be scheduled are only a note in the report, as long as other replicas serve.
   if (pending > 0 && ready > 0) return undefined;
   const symptom = {
     concern: 'back',
@@ -128,7 +131,7 @@ function notRecovered(subject: Subject): Judgement {
       cause: [...policy, 'max_attempts'],
     };
   }
-  // The cause is reported for the service that it needs.
+  // If a database or queue that the service needs has not recovered either, report only that one.
   if (store !== undefined && storesNeededBy(service, all).some((each) => subject.others.get(each)?.shortfall))
     return blocked(msg('needNotBack'));
   return {
@@ -145,12 +148,12 @@ function longOutage(subject: Subject): Violation | undefined {
   if (requests === undefined || trial.group === 'power cut' || trial.group === 'new image') return undefined;
   // Skip a cluster that waits for a lost member: its outage only reflects how long the trial lasted.
   if (service.role === 'quorum member' && seen.shortfall !== undefined) return undefined;
-  const lost = outageOf(subject) ?? 0;
-  if (lost <= outageLimit(subject)) return undefined;
+  const outageSeconds = outageOf(subject) ?? 0;
+  if (outageSeconds <= outageLimit(subject)) return undefined;
   return {
     name: 'loss-silences',
     concern: 'answers',
-    breaks: msg('losesRequests', service.name, lost),
+    breaks: msg('losesRequests', service.name, outageSeconds),
     why: msg('replacedLate'),
     cause: ['deploy', 'restart_policy'],
     measured: requests,

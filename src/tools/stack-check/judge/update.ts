@@ -1,4 +1,7 @@
-// Violations during updates: whether a good image rolls out without an outage, and a bad one is contained.
+// Judges updates: whether a good image rolls out without an outage, and whether a bad image is contained. The
+// `Subject` is one service in one trial (a simulated update), and `seen` is what was observed there.
+// `seen.shortfall` is set if the service did not recover by itself. In a violation, `breaks` is the symptom,
+// and `cause` is the path of the stack file key at fault. A bare `{ reason }` means "not tested".
 
 import { hasHealthCheck, type StackService, startsFirst } from '../../project/services/services.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
@@ -25,7 +28,7 @@ function goodUpdate(subject: Subject): Judgement {
   const { trial, seen, took } = subject;
   if (trial.group !== 'new image' && trial.group !== 'leader lost during an update') return undefined;
   if (seen.update === undefined) return { reason: msg('updateNotStarted') };
-  // What the service does without that machine is judged in the trials that only lose a machine.
+  // Tasks wait because the leader's machine is gone. The trials that only lose a machine judge that.
   if (trial.group !== 'new image' && seen.shortfall !== undefined && seen.shortfall.pending > 0)
     return notApplicable(msg('updateAwaitsMachine'));
   const violation = trial.group === 'new image' ? (incomplete(subject) ?? outage(subject)) : undefined;
@@ -69,20 +72,22 @@ function incomplete(subject: Subject): Violation | undefined {
       };
 }
 
+/** Finds an outage during an update, if the user's files ask for none, as with several replicas. */
 function outage(subject: Subject): Violation | undefined {
   const { service, seen } = subject;
   const { name, needsZeroDowntime } = service;
   const { requests, downtime } = seen;
-  const lost = outageOf(subject) ?? (needsZeroDowntime ? downtime : 0);
-  const reason = lost > 0 && asksForContinuity(service) ? whyLost(subject, lost) : undefined;
+  const outageSeconds = outageOf(subject) ?? (needsZeroDowntime ? downtime : 0);
+  const reason =
+    outageSeconds > 0 && asksForContinuity(service) ? whyLost(subject, outageSeconds) : undefined;
   if (reason === undefined) return undefined;
   return {
     name: 'update-loses',
     concern: 'change',
     ...reason,
-    ...(lost === requests?.lostSeconds
-      ? { breaks: msg('updateLosesRequests', name, lost), measured: requests }
-      : { breaks: msg('downInUpdate', name, service.role === 'quorum member', lost) }),
+    ...(outageSeconds === requests?.lostSeconds
+      ? { breaks: msg('updateLosesRequests', name, outageSeconds), measured: requests }
+      : { breaks: msg('downInUpdate', name, service.role === 'quorum member', outageSeconds) }),
   };
 }
 
@@ -90,7 +95,7 @@ function outage(subject: Subject): Violation | undefined {
  * The setting that causes the outage; undefined if the outage is tolerated. If the startup time is only
  * assumed, it determines the reported length of the outage, but is not compared with a limit.
  */
-function whyLost(subject: Subject, lost: number): Reason | undefined {
+function whyLost(subject: Subject, outageSeconds: number): Reason | undefined {
   const { service } = subject;
   const { respondsAfter, stated } = service.profile;
   // The replicas of a single writer do not stand in for each other, which is a finding of its own.
@@ -98,7 +103,7 @@ function whyLost(subject: Subject, lost: number): Reason | undefined {
     service.role !== 'single writer' || service.needsZeroDowntime ? allStoppedFirst(service) : undefined;
   if (stopped !== undefined) return stopped;
   const isAssumed = stated.respondsAfter === undefined;
-  const isTooLong = lost > outageLimit(subject);
+  const isTooLong = outageSeconds > outageLimit(subject);
   if (isReadyWhenRunning(service))
     return isTooLong && hasHealthCheck(service)
       ? {
@@ -107,7 +112,8 @@ function whyLost(subject: Subject, lost: number): Reason | undefined {
           guesses: startupGuess(service),
         }
       : undefined;
-  if (isAssumed ? mayRestart(service) : !isTooLong) return undefined;
+  const isTolerated = isAssumed ? mayRestart(service) : !isTooLong;
+  if (isTolerated) return undefined;
   const reason = withoutHealthCheck(service, msg('readyTooEarly', isAssumed, respondsAfter));
   return reason && { ...reason, guesses: [...(reason.guesses ?? []), ...startupGuess(service)] };
 }

@@ -33,7 +33,7 @@ export interface TrialOptions {
   readonly groups?: ReadonlySet<TrialGroup>;
   /** Called before each trial. `number` starts at 1. */
   readonly onTrial?: (name: string, number: number, of: number) => void;
-  /** Called after each trial. Blocked trials that run again on a repaired swarm have another `setting`. */
+  /** Called after each trial. `setting` changes if trials run again on a repaired swarm (check.ts). */
   readonly onResult?: (result: TrialResult, setting: TrialSetting) => void;
 }
 
@@ -44,7 +44,8 @@ export interface TrialSetting {
   /** The trials that are known at the start. Their results may add more. */
   readonly planned: readonly Trial[];
   /**
-   * Rewrites the plan of a trial so that the machines lack the host paths that were added only for trials.
+   * For the trials, every machine gets the sources of all bind mounts. This rewrites a trial's plan (its
+   * recorded commands) so that the machines lack those added paths.
    */
   readonly without: (plan: Plan) => Plan;
 }
@@ -117,16 +118,21 @@ export async function runTrials(
   const results = (await sweep.runAll()).filter(({ trial }) => !trial.isPreparation);
   // Evaluate `sometimes` properties only if all trials ran. The search for a fix runs only some groups.
   const { cells, findings } = evaluate(settled, settings.groups ? results : withUnmet(results), swarm);
-  const down = findings.find(({ service }) => failed.has(service));
-  // Imported tasks are where they really are.
-  const isPlaced = services.every(({ fullName }) => cluster.content?.placement?.[fullName]);
-  const criticalManagers = managers < 3 && !isPlaced ? topology.managers : [];
+  const startupFinding = findings.find(({ service }) => failed.has(service));
+  // With fewer than three managers, losing one costs the quorum, so its tasks are not replaced. Chance
+  // decides which tasks those are, unless the placement was imported from a real swarm.
+  const hasRealPlacement = services.every(({ fullName }) => cluster.content?.placement?.[fullName]);
+  const criticalManagers = managers < 3 && !hasRealPlacement ? topology.managers : [];
 
   return {
     managers,
     workers,
+    // The deployment does not count as a trial.
     tried: results.length - 1,
-    comesUp: down === undefined ? { after: took } : { not: `${down.breaks}: ${down.why}`, waited: took },
+    comesUp:
+      startupFinding === undefined
+        ? { after: took }
+        : { not: `${startupFinding.breaks}: ${startupFinding.why}`, waited: took },
     addresses: addressAnswers(services, results, cells, swarm, criticalManagers).map((answer) =>
       withConditions(answer, services, { cells, findings }, swarm),
     ),
@@ -156,7 +162,7 @@ function checkBaseline({ trial, properties }: TrialResult): void {
       );
 }
 
-/** A `sometimes` property that no trial has satisfied counts against the deployment. */
+/** A `sometimes` property must be true in at least one trial. If not, the deployment gets the violation. */
 function withUnmet(results: readonly TrialResult[]): readonly TrialResult[] {
   const { problems } = judge({ runs: results.map(({ run }) => run), isUnderFaults: false }, results);
   const judged = (each: PropertyOutcome): PropertyOutcome =>

@@ -1,5 +1,6 @@
-// Collects what the rules for findings need to know about one service in a trial. Outages and data are judged
-// by the probes of the project's default properties.
+// Observes one service during a trial: one failure or operation of the stack check, made of steps. The rules
+// in ../judge turn the observation into findings. Outages and lost data are measured by the same probes as
+// the project's default properties.
 
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
 import { ConvergenceCache } from '../../../lab/observe/converged.ts';
@@ -29,7 +30,7 @@ import { Gauge } from './gauge.ts';
 
 /** Times are in seconds. */
 export interface ServiceObservation {
-  /** Undefined if the service gets no requests. */
+  /** How the test requests to the service fared. Undefined if it gets none. */
   readonly requests: RequestStats | undefined;
   /** The time without a ready replica or, for quorum members, without a ready majority. */
   readonly downtime: number;
@@ -37,12 +38,14 @@ export interface ServiceObservation {
   readonly backAfter: number | undefined;
   /** The images of the replicas that are ready at the end. */
   readonly readyImages: readonly string[];
+  /** The worst that happened to the service, such as `stays down`. Undefined if it stayed up. */
   readonly harm: Harm | undefined;
   /** The machines on which its containers ran. */
   readonly machines: readonly string[];
   readonly losses: readonly LostData[];
   /** Set if two containers used the same files, and must not. */
   readonly overlap: Overlap | undefined;
+  /** The state of its update at the end. Undefined if no update has started. */
   readonly update: UpdateState | undefined;
   /** The error of the first task that a machine rejected; empty if none was. */
   readonly rejection: string;
@@ -80,9 +83,11 @@ export class ServiceObserver {
   readonly #began: number;
   /** The tasks at the start, whose machines have the data. */
   readonly #initial: readonly RunningContainer[];
+  /** Measures the downtime. */
   readonly #running: Gauge;
   readonly #data: DataProbe | undefined;
   readonly #losses = new Map<string, LostData>();
+  /** The mounts that only one container at a time may use. */
   readonly #exclusive: readonly Storage[];
   readonly #machines = new Set<string>();
   readonly #convergence = new ConvergenceCache();
@@ -116,6 +121,7 @@ export class ServiceObserver {
     this.#exclusive = exclusiveStorage(service);
   }
 
+  /** @param spared the machines that the trial does not affect, or all if it affects every machine */
   sample(spared: readonly string[]): void {
     const running = ContainerTracker.of(this.#swarm).list(this.service.fullName);
     const isStable = isUp(this.#swarm, this.service, this.#convergence);

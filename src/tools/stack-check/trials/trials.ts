@@ -1,4 +1,5 @@
-// The built-in trials: common failures and operations, the cheapest and likeliest first.
+// Defines the built-in trials of the stack check, the cheapest and likeliest first. A trial is one common
+// failure or operation, such as a crash or an update, that runs on a copy of the deployed swarm.
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { PlanLine } from '../../../lab/session/plan/plan.ts';
@@ -23,7 +24,7 @@ export interface Trial {
   readonly touched: readonly string[];
   /** The manager that takes over before the trial begins. Default: the leader stays. */
   readonly leader?: string;
-  /** Steps that move tasks before the trial. Such a trial only supplies outage times to the address table. */
+  /** Steps that move tasks before the trial. Such a trial only supplies the outage times of addresses. */
   readonly arrangement?: Trial['steps'];
   /** It is not judged, and the later trials start from its end. */
   readonly isPreparation?: true;
@@ -34,7 +35,7 @@ export interface Trial {
 }
 
 /**
- * A command line, or faults in the syntax of `playStep`. It runs `after` seconds from the start of its step.
+ * A command line, or faults such as `crash worker1`. It runs `after` seconds from the start of its step.
  */
 export type TrialAction = (Pick<PlanLine, 'on' | 'type'> | { readonly faults: string }) & {
   readonly after?: number;
@@ -116,8 +117,9 @@ function newImage(topology: Topology): Trial {
 }
 
 /**
- * An ordinary deploy, which leaves the proxies and databases alone. Trials begin just after a proxy's poll.
- * The next poll may come at a lucky moment, so the deploy is also tried halfway between two polls.
+ * A release is an ordinary deploy, which leaves the proxies and databases alone. Trials begin just after a
+ * proxy has polled the swarm for tasks. Its next poll may come at a lucky moment, so the release is also
+ * tried halfway between two polls.
  */
 export function releases({ services }: Topology, addresses: readonly ProjectAddress[]): readonly Trial[] {
   const answering = services.filter(
@@ -162,6 +164,7 @@ function drained(machine: string, topology: Topology): Trial {
   };
 }
 
+/** Simulates a planned reboot: drains the machine, and then makes it active again. */
 function rebootOf(machine: string, topology: Topology): Trial['steps'] {
   return ['drain', 'active'].map((availability) => [
     {
@@ -244,25 +247,25 @@ export function storesNeededBy(service: StackService, all: readonly StackService
     .map(({ service: name }) => name);
 }
 
-/** A service may start before the database that it needs, and then exits. */
+/** All machines crash, and boot one by one. A service that starts before its database then exits. */
 function powerCut({ machines, services }: Topology): Trial {
-  const needs = services.flatMap((service) => {
+  const programLines = services.flatMap((service) => {
     const stores = storesNeededBy(service, services);
     const names = services.filter(({ name }) => stores.includes(name)).map(({ fullName }) => fullName);
     return names.length === 0
       ? []
       : programLine(service.fullName, { ...programOf(service, services), needs: names, startsAlone: false });
   });
-  const gap = (boots.last - boots.first) / Math.max(1, machines.length - 1);
+  const bootInterval = (boots.last - boots.first) / Math.max(1, machines.length - 1);
   return {
     ...named(msg('powerCut', boots.last)),
     group: 'power cut',
     steps: [
       [
-        ...needs.map((type) => ({ type })),
+        ...programLines.map((type) => ({ type })),
         {
           faults: machines
-            .map((each, i) => `crash ${each} for ${Math.round(boots.first + i * gap)}s`)
+            .map((each, i) => `crash ${each} for ${Math.round(boots.first + i * bootInterval)}s`)
             .join('; '),
         },
       ],

@@ -1,4 +1,6 @@
-// A trial as a workload: it runs its commands and faults in a copy of the deployed swarm, under light load.
+// Wraps a trial, one failure or operation of the stack check, as a workload that the test runner can execute.
+// It runs the trial's commands and faults in a copy of the deployed swarm, and observes the services and
+// their addresses (URLs and published ports) under light load.
 
 import { Quiescence, quietPeriod } from '../../../lab/observe/quiescence.ts';
 import type { Property } from '../../../lab/properties/conditions/condition.ts';
@@ -32,9 +34,9 @@ export interface TrialBase {
 export interface TrialRecord {
   /** By name. */
   readonly services: ReadonlyMap<string, ServiceObservation>;
-  /** Empty in the trials that the table of addresses does not show. */
+  /** How requests to each address fared. Empty in trials that the report's address table does not show. */
   readonly addresses: readonly AddressObservation[];
-  /** Set if a machine was lost, and the managers marked it down. */
+  /** How long the managers took to mark a lost machine down. Undefined if that did not happen. */
   readonly detection: Detection | undefined;
   /** Seconds without a leader that reaches a majority; Infinity if a step ended without one. */
   readonly leaderless: number;
@@ -101,16 +103,19 @@ async function playSteps(
   const { world } = swarm;
   const began = world.now;
   const names = swarm.machines.map(({ name }) => name);
+  // Clients send from machines that the trial spares, if there are any.
   const spared = touched.length === names.length ? names : names.filter((name) => !touched.includes(name));
   const observers = services.map(
     (service) => new ServiceObserver(swarm, isRelease ? { ...service, probe: undefined } : service, services),
   );
   const byName = new Map(observers.map((each) => [each.service.name, each]));
   const isInTable = isRelease || group === 'deploy' || group === 'machine lost';
-  const visitors = isInTable ? addresses.map((address) => new AddressObserver(swarm, address, services)) : [];
-  const [lost] = group === 'machine lost' ? touched : [];
-  const detection = lost === undefined ? undefined : new DetectionObserver(swarm, lost);
-  const leader = new Gauge(createProbe({ kind: 'has quorum' }, session, 'always'), swarm);
+  const addressObservers = isInTable
+    ? addresses.map((address) => new AddressObserver(swarm, address, services))
+    : [];
+  const [lostMachine] = group === 'machine lost' ? touched : [];
+  const detection = lostMachine === undefined ? undefined : new DetectionObserver(swarm, lostMachine);
+  const quorumGauge = new Gauge(createProbe({ kind: 'has quorum' }, session, 'always'), swarm);
   const updateTimes = /image|update/.test(group) ? services.map(updateTime) : [];
   const timeout =
     stepTimeout +
@@ -119,11 +124,11 @@ async function playSteps(
 
   const observe = async (): Promise<void> => {
     await terminals.advance(world.now + sampleInterval, () => true);
-    leader.sample();
+    quorumGauge.sample();
     detection?.sample();
     for (const observer of observers) observer.sample(spared);
-    for (const visitor of visitors) visitor.sample((name) => byName.get(name)?.isHealthy ?? true);
-    if (!leader.isMet || [...observers, ...visitors].some(({ isHealthy }) => !isHealthy))
+    for (const observer of addressObservers) observer.sample((name) => byName.get(name)?.isHealthy ?? true);
+    if (!quorumGauge.isMet || [...observers, ...addressObservers].some(({ isHealthy }) => !isHealthy))
       unsettledAt = world.now;
     if (group !== 'bad image' || !areUpdatesOver(swarm, services)) updatingAt = world.now;
   };
@@ -143,14 +148,14 @@ async function playSteps(
     unsettledAt = world.now;
     do await observe();
     while ((!isOver(quiescence) || terminals.isBusy) && world.now < deadline);
-    hadLeader &&= leader.isMet;
+    hadLeader &&= quorumGauge.isMet;
     for (const observer of observers) observer.endStep(swarm.state());
   }
   return {
     services: new Map(observers.map((each) => [each.service.name, each.observed(swarm.state())])),
-    addresses: visitors.map(({ observed }) => observed),
+    addresses: addressObservers.map(({ observed }) => observed),
     detection: detection?.observed,
-    leaderless: hadLeader ? leader.outages.total : Number.POSITIVE_INFINITY,
+    leaderless: hadLeader ? quorumGauge.outages.total : Number.POSITIVE_INFINITY,
     took: (world.now - began) / second,
     plan: session.plan,
   };

@@ -1,4 +1,5 @@
-// The files of a dry run: a copy of the project's folder in memory, on an otherwise empty machine.
+// The files of a dry run: a copy of the project's folder in memory, on an otherwise empty machine. A dry run
+// executes one of the project's scripts in the simulated shell, without a swarm, to learn what it deploys.
 
 import { DiskSpace } from '../../../../lab/bash/disk-space.ts';
 import { Device, FileNode, FileTree, Folder } from '../../../../lab/bash/files.ts';
@@ -11,7 +12,7 @@ import { below, folderOf, type ProjectFolder } from '../folder.ts';
 export class FolderCopy {
   /** The absolute path of the copy. Scripts often take the name of a stack from it. */
   readonly root: string;
-  /** The total over all dry runs. */
+  /** How much text all dry runs together have read from project files. */
   charactersRead = 0;
   readonly #folder: ProjectFolder;
   /** The names in each folder. */
@@ -54,18 +55,20 @@ export class FolderCopy {
 
   /**
    * Scripts use the project's path on the user's server, as in `cd /opt/infra/proxy`. If such a path is
-   * missing, its start becomes a link into the copy.
+   * missing, its start becomes a link into the copy: `/opt/infra`, if the project has a folder `proxy`.
    * @param isFolder whether the path may be that of the project itself
    */
   provide(files: FileTree, path: string, isFolder: boolean): void {
     if (files.find(path) !== undefined) return;
     const steps = path.split('/').slice(1);
-    const known = steps.findIndex(
+    // The index of the first step from which the rest of the path exists in the copy.
+    const restIndex = steps.findIndex(
       (_, i) => files.find([this.root, ...steps.slice(i)].join('/')) !== undefined,
     );
-    if (known < 0 && (!isFolder || path.startsWith(`${this.root}/`))) return;
-    const start = ['', ...(known < 0 ? steps : steps.slice(0, known))].join('/');
-    const end = files.find(start) === undefined ? '' : `/${steps[known]}`;
+    if (restIndex < 0 && (!isFolder || path.startsWith(`${this.root}/`))) return;
+    const start = ['', ...(restIndex < 0 ? steps : steps.slice(0, restIndex))].join('/');
+    // If the start exists already, as `/opt` does, put the link one step further down.
+    const end = files.find(start) === undefined ? '' : `/${steps[restIndex]}`;
     files.makeFolder(folderOf(start + end) || '/', true);
     files.link(this.root + end, start + end);
   }

@@ -147,13 +147,14 @@ function contentOf(
   return handlingOf(next, visit, redirects + 1);
 }
 
-/** The handling of a directory whose index is a script, such as `index.php`. Otherwise undefined. */
+/** The handling of a directory whose index is a PHP file, such as `index.php`. Otherwise undefined. */
 export function indexHandlingOf({ scopes, path }: Location, visit: Visit): Handling | undefined {
-  const script = inherited(scopes, 'index')
+  const indexFile = inherited(scopes, 'index')
     .flatMap(({ args }) => args)
     .find((name) => name.endsWith('.php'));
   const server = scopes.slice(scopes.findIndex(({ name }) => name === 'server'));
-  const next = script !== undefined && path.endsWith('/') ? locationAt(server, path + script) : undefined;
+  const next =
+    indexFile !== undefined && path.endsWith('/') ? locationAt(server, path + indexFile) : undefined;
   return next && handlingOf(next, visit, 1);
 }
 
