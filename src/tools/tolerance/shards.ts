@@ -21,7 +21,7 @@ export interface ShardJson extends Shard {
   readonly checksum: string;
 }
 
-interface RunJson extends Pick<RunOutcome, 'run' | 'schedule' | 'failedCommands' | 'notSimulated'> {
+interface RunJson extends Omit<RunOutcome, 'properties' | 'workload'> {
   /** One for each property of the plan. Release 0.4.0 wrote only the verdict, without the `Observation`. */
   readonly verdicts: readonly (RunVerdict & Partial<Observation>)[];
   readonly workloadFailure?: string;
@@ -57,15 +57,12 @@ export function shardJson(
   return { ...content, checksum: hashOf(content) };
 }
 
-function runJson(outcome: RunOutcome, { properties }: SearchPlan): RunJson {
-  const { run, schedule, workload, failedCommands, notSimulated } = outcome;
+function runJson(outcome: RunOutcome, plan: SearchPlan): RunJson {
+  const { properties: _, workload, ...rest } = outcome;
   return {
-    run,
-    ...(schedule !== undefined && { schedule }),
-    verdicts: properties.map(({ text }) => verdictFor(outcome, text)),
+    ...rest,
+    verdicts: plan.properties.map(({ text }) => verdictFor(outcome, text)),
     ...(isFailure(workload) && { workloadFailure: workload.cause }),
-    ...(failedCommands && { failedCommands }),
-    ...(notSimulated && { notSimulated }),
   };
 }
 

@@ -207,6 +207,8 @@ describe('the files beside the stack file', () => {
     ['swarmlab.yml', 'images:\n  a: { stops_in: 1s }\n  b:\n    stops_in: 1s\n    responds_after: soon\n', 5],
     ['swarmlab.yml', `${oneMachine}properties:\n- site responds\n- sight responds\n`, 6],
     ['swarmlab.yml', `${oneMachine}survive:\n- any 3 workers\n`, 5],
+    ['swarmlab.yml', `${oneMachine}survive:\n- isolate\n`, 5],
+    ['swarmlab.yml', `${oneMachine}survive:\n- and\n`, 5],
     ['swarmlab.yml', 'managers: 1\nimages: [\n  a: b: c\n', 3],
     ['live.env', 'A=1\nB="2\n', 2],
   ])('a mistake in %s is annotated there: %j', async (name, text, line) => {

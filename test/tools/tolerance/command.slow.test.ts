@@ -158,6 +158,21 @@ describe('the answer of one process', () => {
     expect((await swarmlab('tolerance merge edited.json')).err).toContain('is not a complete result');
   });
 
+  test('is that of its shards if only a slow overlay join breaks a limit', async () => {
+    write(
+      'slow-join.sh',
+      'lab cluster --managers 1 --workers 2',
+      'docker network create -d overlay net',
+      'docker service create -q --name edge --mode global --network net --constraint node.role==worker app:1',
+      "lab property 'edge.running >= 2 within 20s'",
+    );
+    const slowJoin = 'slow-join.sh --fault daemon-restart --seeds 3..3 --up-to 1 --processes 1';
+    const unsharded = await reportOf(slowJoin);
+    expect(unsharded.minimalFailures).toEqual([['worker1'], ['worker2']]);
+    write('only.json', (await swarmlab(`tolerance ${slowJoin} --shard 1/1 --json`)).out.trimEnd());
+    expect(await reportOf('merge only.json')).toEqual(unsharded);
+  });
+
   test.skipIf(!hasRedis)('is that of a queue', async () => {
     const { address } = await TestRedis.start();
     await startWorker(address);

@@ -1,6 +1,6 @@
 // Names the faults that are still in force on the machines of an explanation, and that its chain has left out.
 
-import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { managersPort, overlayPortOf } from '../../../simulation/cluster/ports.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { isFault, isReverse, recordOf } from '../../../simulation/faults/records.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
@@ -93,7 +93,7 @@ function isInForce(fault: Fault, world: SwarmWorld): boolean {
     case 'partition':
       return fault.groups.some((one) => fault.groups.some((other) => one !== other && hasCut(one, other)));
     case 'firewall':
-      return [managersPort, '7946/tcp', '7946/udp', '4789/udp'].some((port) =>
+      return [managersPort, '7946/tcp', '7946/udp', overlayPortOf(world.stateOf(fault.host))].some((port) =>
         world.isClosed(fault.host, port),
       );
     default:

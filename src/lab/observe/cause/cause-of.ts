@@ -5,6 +5,7 @@
 // "shortfall" is a group of slots with the same kind of gap, and a "surplus" is an extra running container.
 
 import { hangs } from '../../../simulation/agent/network/serve.ts';
+import { overlayPortOf } from '../../../simulation/cluster/ports.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import { unmountedData } from '../../../simulation/model/images/known-images.ts';
@@ -300,8 +301,11 @@ function whyNotServing(scope: ServiceScope, running: readonly Task[]) {
   if (containers.some(({ behaviour }) => behaviour.serves?.loopback)) return 'loopback';
   if (containers.some((container) => hangs(scope.swarm.world.now, container))) return 'hangs';
   if (containers.some(({ behaviour }) => behaviour.serves?.fails?.num)) return 'errors';
-  const isBehindFirewall = (task: Task) =>
-    ['4789/udp', '7946/udp'].some((port) => scope.swarm.world.isClosed(machineOf(scope, task), port));
+  const isBehindFirewall = (task: Task): boolean => {
+    const { world } = scope.swarm;
+    const host = machineOf(scope, task);
+    return [overlayPortOf(world.stateOf(host)), '7946/udp'].some((port) => world.isClosed(host, port));
+  };
   if (running.some(isBehindFirewall)) return 'firewall';
   const hasHostPort = scope.service.spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'host');
   return hasHostPort && running.length < scope.state.list('node').length ? 'host port' : undefined;

@@ -25,12 +25,15 @@ export function withSlowSide(
   runs: readonly PlannedRun[],
   outcomes: ReadonlyMap<string, RunOutcome>,
 ): readonly PlannedRun[] {
-  const raced = runs.filter(({ name }) => {
-    const outcome = outcomes.get(name);
-    if (outcome?.joinRace === undefined) return false;
-    return [outcome.workload, ...outcome.properties].some(({ verdict }) => verdict === 'held');
+  const slowSides = runs.flatMap((run) => {
+    const outcome = outcomes.get(run.name);
+    if (outcome === undefined) return [];
+    const slow = slowSideOf(run);
+    const hasHeld = [outcome.workload, ...outcome.properties].some(({ verdict }) => verdict === 'held');
+    // The shards of 0.7.0 have the outcomes of slow sides, but no `joinRace`.
+    return (outcome.joinRace !== undefined && hasHeld) || outcomes.has(slow.name) ? slow : [];
   });
-  return [...runs, ...raced.map(slowSideOf)];
+  return [...runs, ...slowSides];
 }
 
 function slowSideOf(run: PlannedRun): PlannedRun {

@@ -29,12 +29,12 @@ function trialsIn(line: string, all: readonly Machine[]): readonly Trial[] {
   const words = line.trim().split(/\s+/);
   const [first = '', second = '', third = ''] = words;
   if (first === 'any') return anyOf(Number(second), third, line, all);
-  if (first === 'isolate' || first === 'cut')
+  if ((first === 'isolate' || first === 'cut') && second !== '')
     return words.slice(1).map((name) => cut(checkMachine(name, line, machines)));
   if (first === 'registry' && second === 'down')
     return machines.map((machine) => lost([machine], msg('lostWithoutRegistry', machine), 'registry down; '));
   const listed = words.filter((word) => word !== 'and').map((word) => word.replace(/,$/, ''));
-  if (listed.every((name) => machines.includes(name)))
+  if (listed.length > 0 && listed.every((name) => machines.includes(name)))
     return [lost(listed, msg('lost', list(listed), false))];
   const [label = '', value = second] = first.split('=');
   const labelled = (groupsBy(all, label).get(value) ?? []).map(({ name }) => name);
