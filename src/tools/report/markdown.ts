@@ -22,7 +22,7 @@ export function reportMarkdown(report: Report): string {
 function entryBlocks({ tag, title, rows }: Entry): readonly string[] {
   return [
     `### ${escaped(tag === undefined ? title : `${tag.text}: ${title}`)}`,
-    rows.map((row) => `- ${rowText(row).replaceAll('\n', '\n  ')}`).join('\n'),
+    rows.map((row) => `- ${rowText(row).trimStart().replaceAll('\n', '\n  ')}`).join('\n'),
   ];
 }
 

@@ -77,7 +77,14 @@ describe('a tolerance search', () => {
     expect(text).toMatch(
       /fails with any 2 of manager1, manager2, manager3 .* leader none with a quorum for 1m /,
     );
-    expect(text.match(/swarmlab run /g)).toHaveLength(6);
+    expect(text.match(/swarmlab run /g)).toHaveLength(5);
+    expect(text).not.toContain('no timeline');
+  });
+
+  test('draws the timeline of a command that fails', async () => {
+    const lines = 'set -e\nlab cluster --managers 1 --workers 0\nlab faults begin\ndocker node ls\n';
+    const { text } = await tolerance([file('lists.sh', lines)], { upTo: 1 });
+    expect(text).toContain('lists.sh: line 4 fails');
     expect(text).not.toContain('no timeline');
   });
 

@@ -242,7 +242,7 @@ test('seeds that fail with one cause are one entry', async () => {
     property: ['web.running >= 1 within 30s'],
   };
   const { text } = await run([small, create(pinned)], flags);
-  expect(unwrapped(text)).toMatch(/2 runs, 1 cause .* seeds 1 and 2 /);
+  expect(unwrapped(text)).toMatch(/2 failed runs, 1 cause .* seeds 1 and 2 /);
   expect(text.match(/swarmlab run/g)).toHaveLength(1);
 });
 

@@ -192,7 +192,7 @@ async function printFailures(failed: readonly SeedsOutcome[], flags: RunFlags): 
   const entries: Entry[][] = [];
   for (const cause of causes.slice(0, maxDetailedFailures))
     entries.push([{ ...(await entryOf(cause, flags)), log: () => failuresLog(cause, flags) }]);
-  const headline = `${first.request.file}: ${count(failed.length, 'run')}, ${count(causes.length, 'cause')}`;
+  const headline = `${first.request.file}: ${count(failed.length, 'failed run')}, ${count(causes.length, 'cause')}`;
   const report = { verdict: verdictTags.violated, headline, entries: numbered(entries) };
   printError(`${reportText(report, textOptionsOf(process.stderr, flags))}\n`);
 }

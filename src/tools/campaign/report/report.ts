@@ -114,7 +114,8 @@ function entryOf(found: SeedFailure, similar: Group<Violation> | undefined): Ent
   const { checked, failure, outcome, replay, run, link, reliability } = found;
   const entry = failureEntry(found, replay, checked === undefined ? recordedRows(found) : undefined);
   const details = [
-    ...(similar === undefined ? [] : [...row('found as', violationText(similar)), ...violatedRows(similar)]),
+    ...(similar === undefined ? [] : row('found as', violationText(similar))),
+    ...(similar?.some(({ property }) => property !== failure.property) ? violatedRows(similar) : []),
     ...listRows('seeds', reliability ?? []),
     ...row('note', reliability === undefined && outcome.schedule && 'The faults were not shrunk.'),
     ...codeRow('watch', playCommandLine(replay)),

@@ -24,7 +24,9 @@ export async function rerunChart({ run, isExpected }: FailedRun): Promise<Html> 
     return withoutTimeline(`the run could not be repeated: ${error.message}`);
   }
   const { session } = checked.run;
-  const failure = [checked.broken ?? [], session.properties.failures].flat().find(isExpected);
+  const failure = [checked.broken ?? [], session.properties.failures, checked.workloadFailure ?? []]
+    .flat()
+    .find(isExpected);
   if (timeline === undefined || failure === undefined)
     return withoutTimeline('the run did not fail in the same way again');
   const { verdict = 'violated', at } = failure;

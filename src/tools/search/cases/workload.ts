@@ -71,9 +71,10 @@ export async function workloadSchedules(
     containers: each.containers.filter(({ machine }) => inReach.has(machine)),
   }));
   const aimsAt = (times: readonly number[]): readonly Aim[] =>
-    checkAims(times, { ...timeline, placements }, options);
-  const moments = checkMoments([...assertions.values()], length);
+    aimsAtMoments(times, { ...timeline, placements }, options);
+  const moments = momentsBefore([...assertions.values()], length);
   const isUnusedMoment = (time: number): boolean => !moments.includes(time);
+  // The first time that the workload asserts on a machine or container, or sends a request to a host.
   const firstChecks = [...timeline.firstChecks.values()];
   const ofUpdates = updateAims(placements, options);
   // A workload that does nothing after faults begin has no moments to aim at. The other levels cover it.
@@ -84,7 +85,7 @@ export async function workloadSchedules(
     ...essential,
     ...aimsAt(coveringMoments(length, duration).filter(isUnusedMoment)),
     ...firstChecks.flatMap((check) => neededMachineAims(check, layout, options)),
-    ...aimsAt(checkMoments([firstChecks.map(({ time }) => time)], length).filter(isUnusedMoment)),
+    ...aimsAt(momentsBefore([firstChecks.map(({ time }) => time)], length).filter(isUnusedMoment)),
     // Crash the leader just before each command, because a command needs the leader.
     ...timeline.commands
       .slice(0, maxCommands)
@@ -115,14 +116,14 @@ function neededMachineAims(
     const machines: string[] = [];
     for (const machine of needed)
       if (mayFailTogether(layout, options, [...machines, machine])) machines.push(machine);
-    // Skip a service of which only one host may crash: `checkAims` covers that.
+    // Skip a service of which only one host may crash: `aimsAtMoments` covers that.
     if (machines.length < Math.min(needed.length, 2)) return [];
     return { kind: 'crash', start: Math.max(0, time - leadTime), machines };
   });
 }
 
 /** The moments just before the workload ends and before each assertion. Repeats of an assertion come last. */
-function checkMoments(assertions: readonly (readonly number[])[], length: number): readonly number[] {
+function momentsBefore(assertions: readonly (readonly number[])[], length: number): readonly number[] {
   if (assertions.length === 0 && length < leadTime) return [];
   const moments: number[] = [];
   for (const time of [length, ...assertions.flatMap((times) => times.slice(0, 1)), ...assertions.flat()]) {
@@ -141,8 +142,11 @@ function coveringMoments(length: number, duration: number): readonly number[] {
   return length < leadTime ? [] : Array.from({ length: Math.ceil(length / step) }, (_, i) => i * step);
 }
 
-/** For each moment, enough faults that every service loses one machine of each class on which it runs. */
-function checkAims(
+/**
+ * For each moment, enough faults that every service loses one machine of each class on which it runs. A class
+ * is a set of interchangeable machines (machine-classes.ts).
+ */
+function aimsAtMoments(
   moments: readonly number[],
   { placements, layout, classes }: Timeline,
   options: FaultOptions,
@@ -195,6 +199,7 @@ function updateAims(placements: readonly Placement[], options: FaultOptions): re
   for (const { since, containers } of placements)
     for (const container of containers) {
       const key = `${container.service} ${container.isNew}`;
+      // `isNew` is set only while the container's service is being updated.
       if (container.isNew === undefined || aims.has(key)) continue;
       const kinds = [...(container.isNew ? allowed('kill', 'restart') : []), ...allowed('crash')];
       const single = kinds.map((kind) => aimAt(container, kind, since + monitorTime));

@@ -1,4 +1,5 @@
-// Builds the report of a stack check.
+// Builds the report of a stack check. A finding is an error or a warning. Many warnings rest on an assumption,
+// so the short level lists them under the question that asks about it. The full level lists every finding.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { addressTable } from '../../report/address-table.ts';
@@ -50,15 +51,18 @@ export function stackReport(result: Result, options: ReportOptions, t: Catalogue
   const questions = questionsOf(result, t);
   const asked = askedAmong(questions);
   const unasked = questions.filter((each) => !asked.includes(each));
-  const exitCodes = unasked.filter(({ topic }) => topic === 'exit code').flatMap((each) => each.findings);
+  const aboutExitCodes = unasked
+    .filter(({ topic }) => topic === 'exit code')
+    .flatMap((each) => each.findings);
   const omitted = [...errors.slice(maxErrors), ...unasked.map((each) => each.findings)]
     .flat()
-    .filter((each) => !exitCodes.includes(each));
-  const stopping = [...new Set(exitCodes.flatMap(servicesIn))];
+    .filter((each) => !aboutExitCodes.includes(each));
+  const mayStayStopped = [...new Set(aboutExitCodes.flatMap(servicesIn))];
   const more = (count: number): string => t.seeVerbose(t.andMore(count));
   const downServices = result.cells.filter((cell) => cell.waitsForMachine).map(({ service }) => service);
   const addresses = addressTable({ answers: result.addresses, downServices }, t.oneMachineLost(), t, more);
   const verdict = verdictOf(result);
+  const [, whatWasTried] = headline(result, t);
   const headlines = {
     violated: t.errorsAndQuestions(
       errors.flat().length,
@@ -80,11 +84,14 @@ export function stackReport(result: Result, options: ReportOptions, t: Catalogue
     ],
     notes: [
       ...row(t.label('also'), namesText(omitted, context)),
-      ...row(t.label('warning'), stopping.length > 0 && t.mayStayStopped(t.list(stopping, maxListed))),
+      ...row(
+        t.label('warning'),
+        mayStayStopped.length > 0 && t.mayStayStopped(t.list(mayStayStopped, maxListed)),
+      ),
       ...noteRows(asked, addresses?.notes ?? [], context),
     ],
     footer: footerOf(context),
-    facts: [headline(result, t)[1]],
+    facts: [whatWasTried],
     sections: [
       { heading: t.section('results'), ...resultGrid(result, t) },
       ...sections(result, t).map(
@@ -132,21 +139,21 @@ function noteRows(
 ): readonly Row[] {
   const { facts, findings } = result;
   const caveats = result.caveats.filter((caveat) => !asked.some((question) => isSettledBy(question, caveat)));
-  const some = (label: string, texts: readonly string[]): readonly Row[] =>
+  const truncated = (label: string, texts: readonly string[]): readonly Row[] =>
     listRows(label, atMost(maxListed, texts, t.andMore));
   const untested = unjudged(missingCells(result), t).map(({ what, why }) => t.about(what, why));
   const limits = [
-    // A pass shows all of its conditions.
-    ...(verdictOf(result) === 'violated' ? some : listRows)(
+    // Unless the check has failed, list every condition on which its verdict depends.
+    ...(verdictOf(result) === 'violated' ? truncated : listRows)(
       t.label('only if'),
       caveatTexts(caveats, 'condition'),
     ),
-    ...some(t.label('not tested'), untested),
+    ...truncated(t.label('not tested'), untested),
     ...listRows(t.label('note'), tableNotes),
   ];
   if (findings.length > 0) return limits;
   const outages = facts.filter(({ name }) => lastingOutages.includes(name)).map(({ text }) => text);
-  return [...limits, ...some(t.label('note'), outages)];
+  return [...limits, ...truncated(t.label('note'), outages)];
 }
 
 function footerOf({ result, t, lackingFlags = [] }: Context): readonly string[] {

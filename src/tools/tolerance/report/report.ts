@@ -29,6 +29,7 @@ import { exportHint, playCommandLine } from '../../run/command-line.ts';
 import { caveatCount } from '../../sweep/caveat-text.ts';
 import { verdictOf } from '../answer.ts';
 import { type CauseGroup, causesOf } from '../cause-groups.ts';
+import { workloadProperty } from '../plan.ts';
 import type { Counterexample, FileTolerance, ToleranceReport } from '../result.ts';
 import { certaintyText, scopeText, toleratesText, unitOf } from '../text.ts';
 import { toleranceAddresses } from './addresses.ts';
@@ -74,7 +75,7 @@ function fileReport(file: FileTolerance, context: SearchContext, subject: Subjec
   const withRuns = properties.filter((each) => each.counterexamples.length > 0 || each.slowestRecovery);
   return {
     verdict: tagOf({ ...file, files: [file] }, context),
-    headline: `${file.file}: ${answerText(file)}`,
+    headline: `${file.file}: ${answerText(file)}${complete || causes.length === 0 ? '' : ', and the search is incomplete'}`,
     addresses,
     entries: numbered(causes.map((cause) => causeEntries(cause, { ...context, file, subject }))),
     notes: [
@@ -163,7 +164,9 @@ function entryOf(group: CauseGroup, similar: readonly Row[], context: EntryConte
     rows: [...entry.rows, ...onlyAt('full', codeRow('watch', playCommandLine(replay)))],
     timeline: {
       run: subject && underSchedule(subject, seed, faults),
-      isExpected: ({ property, at }) => property === answer.property && at === example.at,
+      // A failure of the workload is named after its command or assertion.
+      isExpected: ({ property, at }) =>
+        [property, workloadProperty].includes(answer.property) && at === example.at,
     },
     link: link && {
       ...link,

@@ -17,7 +17,6 @@ export function toleranceSections(file: FileTolerance): readonly Section[] {
   const { search, properties, caveats } = file;
   return [
     answers(file),
-    { heading: 'The slowest run that was survived', kind: 'entries', items: slowestRun(properties) },
     listed('Notes', [...notesOf(file), ...remarks(file)]),
     ...caveatSections(caveats),
     listed('Outside this search', limitsOf(search)),
@@ -37,7 +36,7 @@ function propertySection(property: PropertyTolerance, search: SearchScope): Sect
   const items = [
     { title: toleratesText(property, search) + exposure, rows: [] },
     ...causeGroups([property], search).map((group) => setsEntry(group, search)),
-    ...slowestRun([property]),
+    ...slowestRun(property),
   ];
   return { heading: property.property, kind: 'entries', items };
 }
@@ -115,11 +114,10 @@ function slowestOf(properties: readonly PropertyTolerance[]): PropertyTolerance 
   return properties.toSorted((one, other) => timeOf(other) - timeOf(one))[0];
 }
 
-function slowestRun(properties: readonly PropertyTolerance[]): readonly Entry[] {
-  const { property, slowestRecovery } = slowestOf(properties) ?? {};
+function slowestRun({ slowestRecovery }: PropertyTolerance): readonly Entry[] {
   if (slowestRecovery === undefined) return [];
   const { time, set, runs, replay } = slowestRecovery;
-  const title = `${property}: slowest recovery ${secondsText(time)} (${set.join(', ')}) in its ${count(runs, 'run')}`;
+  const title = `slowest recovery ${secondsText(time)} (${set.join(', ')}) in its ${count(runs, 'run')}`;
   return [{ title, rows: codeRow('', replay) }];
 }
 

@@ -74,7 +74,6 @@ export type Label =
   | 'warning'
   | 'tested'
   | 'fix'
-  | 'result'
   | 'but'
   | 'not for'
   | 'advice'
@@ -123,7 +122,7 @@ export const report = {
   observedBy: (probe: keyof typeof probes) => probes[probe],
   probedThrough: (proxy: string) => `probed by name and through ${proxy}`,
 
-  label: (label: Label): string => (label === 'result' ? 'then' : label),
+  label: (label: Label): string => label,
   sameCause: (names: string) => `${names}, with the same cause`,
   becameError: () => 'it has become an error, and swarmlab.yml accepts only the warning',
   when: (trials: readonly string[], others: number) =>

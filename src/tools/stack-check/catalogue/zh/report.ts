@@ -87,7 +87,6 @@ const labels = {
   affects: '影响',
   answers: '回答',
   fix: '修复',
-  result: '修复后',
   but: '代价',
   'not for': '未修复',
   advice: '建议',
