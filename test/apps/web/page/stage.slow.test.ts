@@ -85,7 +85,9 @@ describePage('the stage', 'vite.web.config.ts', (open) => {
 
     await type(page, 'docker service ls');
     await page.getByRole('tab', { name: 'worker3' }).click();
-    await page.locator('.xterm-rows').getByText('^C').waitFor();
+    // The first command of the user stops the requests, which then print their totals.
+    await page.locator('.xterm-rows').getByText('by hello.').first().waitFor();
+    expect(await page.locator('.xterm-rows').textContent()).not.toContain('$ ^C');
   });
 
   test('a failing update tells its versions apart, in its lanes and on the machines', async () => {

@@ -40,9 +40,10 @@ export function followFirstLoad(): void {
     () =>
       userLineCount.value > 0 &&
       !isFirstExperiment.value &&
+      !isIdle(firstLoad.on) &&
       lines.value.findLast(({ machine }) => machine === firstLoad.on)?.line === firstLoad.type,
   );
   effect(() => {
-    if (shouldStopLoad.value && !isIdle(firstLoad.on)) tell({ kind: 'interrupt', machine: firstLoad.on });
+    if (shouldStopLoad.value) tell({ kind: 'interrupt', machine: firstLoad.on });
   });
 }
