@@ -106,7 +106,7 @@ export class Monitor {
     return this.state.metSince;
   }
 
-  /** Whether the recovery from a crash loop is so recent that another crash would continue the outage. */
+  /** Whether a crash loop has only just ended. Another crash would then continue the same outage. */
   get mayRelapse(): boolean {
     const { crashing, metSince } = this.state;
     return crashing !== undefined && metSince !== undefined && this.#world.now - metSince < quietPeriod;
