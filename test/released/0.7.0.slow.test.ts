@@ -69,6 +69,13 @@ test('a saved counterexample runs first, and fails', async () => {
   ]);
 });
 
+test('a merged shard keeps the run in which worker1 joins its overlay network slowly', async () => {
+  const { out } = await swarmlab('tolerance', 'merge', 'slow-join-shard.json', '--json');
+  const shard = JSON.parse(readFileSync(join(released, 'slow-join-shard.json'), 'utf8'));
+  expect(shard.minimalFailures).toEqual([['worker1'], ['worker2']]);
+  expect(JSON.parse(out).minimalFailures).toEqual(shard.minimalFailures);
+});
+
 test('the progress in lessons and exercises is kept', () => {
   cpSync(join(released, 'progress.json'), join(folder, 'swarmlab/progress.json'));
   const lines = inChild(['learn', '--lang', 'en']).stdout.split('\n');
