@@ -9,6 +9,8 @@ const gossipPort = 7946;
 /** The port on which managers listen for each other, for agents and for joining nodes. */
 export const managersPort = `${defaultListenPort}/tcp`;
 
+export const defaultOverlayPort = `${defaultDataPathPort}/udp`;
+
 /**
  * The port at which a message arrives. Empty for a reply, which returns on the connection that its recipient
  * opened, and for messages that a manager pushes on a session's streams.
@@ -44,7 +46,7 @@ export function portOf(body: SwarmTypes['body'], state: SwarmTypes['state'] | un
 /** The port at which a machine receives VXLAN packets. */
 export function overlayPortOf(state: SwarmTypes['state'] | undefined): string {
   const port = state?.role === 'node' ? state.agent?.network.dataPathPort : undefined;
-  return `${port ?? defaultDataPathPort}/udp`;
+  return port === undefined ? defaultOverlayPort : `${port}/udp`;
 }
 
 /**

@@ -1,6 +1,7 @@
 // Injects and repairs the faults of a schedule, one by one. Call these functions between two events, whatever
 // the state of the machines. They take no virtual time.
 
+import { defaultOverlayPort, overlayPortOf } from '../cluster/ports.ts';
 import { registryHost } from '../cluster/shape.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { lastIndex } from '../raft/index.ts';
@@ -15,6 +16,8 @@ export interface TargetedFault {
   readonly targets: readonly string[];
   /** Only for `kill`: the service whose container it hits on each target. Default: that of the first container. */
   readonly service?: string;
+  /** Only for `closed-port`: the swarm's data path port, if it is not the default. `injectFault` sets it. */
+  readonly port?: string;
 }
 
 /** Whether a fault stays in effect until it is repaired. */
@@ -66,9 +69,17 @@ export function injectFault(swarm: Swarm, fault: TargetedFault): TargetedFault |
   const [service] = (sort === 'container' ? fault.targets : []).flatMap(
     (machine) => taskOn(swarm, machine, fault.service)?.serviceAnnotations.name ?? [],
   );
-  const named = service === undefined ? {} : { service: fault.service ?? service };
+  const port = kind === 'closed-port' ? customOverlayPort(swarm) : undefined;
+  const named = { ...(service && { service: fault.service ?? service }), ...(port && { port }) };
   const targets = perform(swarm, injection, { ...fault, ...named });
   return targets.length === 0 ? undefined : { kind, targets, ...named };
+}
+
+/** Looks at all machines, because one that is off or outside the swarm has only the default port. */
+function customOverlayPort({ machines, world }: Swarm): string | undefined {
+  return machines
+    .map(({ name }) => overlayPortOf(world.stateOf(name)))
+    .find((port) => port !== defaultOverlayPort);
 }
 
 /**
@@ -101,8 +112,11 @@ function overlapping(fault: TargetedFault, active: readonly TargetedFault[]): re
   return active.filter((other) => other !== fault && links && faultKindRecords[other.kind].links === links);
 }
 
-function scopeOf({ targets, service }: TargetedFault, machines: readonly string[]): Omit<Scope, 'hosts'> {
-  return { targets, service, others: machines.filter((name) => !targets.includes(name)) };
+function scopeOf(
+  { targets, service, port }: TargetedFault,
+  machines: readonly string[],
+): Omit<Scope, 'hosts'> {
+  return { targets, service, port, others: machines.filter((name) => !targets.includes(name)) };
 }
 
 /** @returns the targets that the step has changed */
@@ -110,7 +124,7 @@ function perform(swarm: Swarm, step: FaultStep, fault: TargetedFault): readonly 
   const machines = swarm.machines.map(({ name }) => name);
   const possible = faultKindRecords[fault.kind].targets === 'registry' ? [registryHost] : machines;
   const targets = fault.targets.filter(
-    (name) => possible.includes(name) && (step.appliesTo?.(swarm, name) ?? true),
+    (name) => possible.includes(name) && (step.appliesTo?.(swarm, name, fault.port) ?? true),
   );
   if (targets.length === 0) return [];
   if (step.effect === undefined) return targets.filter((name) => step.act?.(swarm, name, fault.service));

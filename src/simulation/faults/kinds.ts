@@ -2,6 +2,7 @@
 // reports all read it. A kind is made of the world's own faults (records.ts), whose `lab` lines do the same.
 // inject.ts applies it to a swarm.
 
+import { defaultOverlayPort } from '../cluster/ports.ts';
 import type { Swarm } from '../cluster/swarm.ts';
 import { millisecond, second } from '../model/duration.ts';
 import { normalRatePpm } from '../sim/clock.ts';
@@ -22,6 +23,8 @@ export interface Scope {
   readonly targets: readonly string[];
   /** As in `TargetedFault`. */
   readonly service?: string | undefined;
+  /** As in `TargetedFault`. */
+  readonly port?: string | undefined;
   /** The other machines of the swarm. */
   readonly others: readonly string[];
   /** All hosts: the machines, the registry, load balancers and clients. */
@@ -37,7 +40,7 @@ export interface FaultStep {
   /** For a step that is a command to each target (actions.ts). Returns whether it has done anything. */
   act?(swarm: Swarm, target: string, service: string | undefined): boolean;
   /** Whether the step would change a target in its current state. Default: true. */
-  appliesTo?(swarm: Swarm, machine: string): boolean;
+  appliesTo?(swarm: Swarm, machine: string, port: string | undefined): boolean;
 }
 
 export interface FaultKindRecord {
@@ -162,7 +165,13 @@ function except(hosts: readonly string[], host: string): readonly string[] {
   return hosts.filter((other) => other !== host);
 }
 
-const overlayPort = '4789/udp';
+function overlayPort(kind: 'close' | 'open'): FaultStep {
+  return {
+    ...step(({ targets, port = defaultOverlayPort }) => targets.map((host) => ({ kind, host, port }))),
+    appliesTo: ({ world }, host, port = defaultOverlayPort) =>
+      world.hostOf(host).closed.has(port) === (kind === 'open'),
+  };
+}
 
 const records = {
   crash: {
@@ -325,10 +334,8 @@ const records = {
     targets: 'machine',
     isDefault: false,
     impact: 'degraded network',
-    ...setting(
-      (host) => ({ kind: 'close', host, port: overlayPort }),
-      (host) => ({ kind: 'open', host, port: overlayPort }),
-    ),
+    injection: overlayPort('close'),
+    repair: overlayPort('open'),
   },
   'slow-disk': {
     text: (targets) => `slow disk on ${targets}`,

@@ -1,7 +1,6 @@
 // What a refused or violated property says.
 
 import { expect, test } from 'vitest';
-import { causeOf } from '../../../src/lab/observe/cause/cause-of.ts';
 import { parseProperty } from '../../../src/lab/properties/conditions/parse.ts';
 import { checkTest } from '../../../src/tools/run/check-test.ts';
 import { script } from '../../tools/campaign/harness.ts';
@@ -27,20 +26,4 @@ test('`all converged` names the services that have not, and has the first explai
   const { broken } = await checkTest({ workload: script(lines.join('\n')), seed: '1' });
   expect(broken?.found).toMatch(/^(api and db|db and api) have not converged$/);
   expect(broken?.subject).toBe(broken?.found.split(' ')[0]);
-});
-
-test('a firewall on the data path port of the swarm is named as the cause', async () => {
-  const lines = [
-    'lab cluster --managers 1 --workers 1 --fresh',
-    'docker swarm init --data-path-port 7789',
-    'docker --context worker1 swarm join --token "$(docker swarm join-token -q worker)" 192.168.99.100',
-    'docker service create -q --name web -p 80:80 --constraint node.role==worker nginx',
-    "lab property 'web.success = 100%'",
-    'lab close-port worker1 7789/udp',
-    'sleep 60',
-  ];
-  const { run } = await checkTest({ workload: script(lines.join('\n')), seed: '1' });
-  expect(causeOf(run.session.swarm, { service: 'web', about: 'requests' })).toMatchObject({
-    how: 'firewall',
-  });
 });

@@ -439,10 +439,7 @@ export class FaultInjector {
     );
     const deadline = swarm.world.now + repairTimeout;
     // Leave out the targets that the workload has changed itself since the fault.
-    const left = (): TargetedFault => ({
-      kind: fault.kind,
-      targets: this.ownChanges.unclaimed(fault, position),
-    });
+    const left = (): TargetedFault => ({ ...fault, targets: this.ownChanges.unclaimed(fault, position) });
     if (left().targets.length === 0) return;
     const links = this.ownChanges.linkChanges(fault);
     this.#record(repairLine(left(), this.#machines, this.#active, links), true, fault.kind);

@@ -65,7 +65,7 @@ export class OwnChanges {
    * The targets of a fault whose state the workload has not set since.
    * @param position the length of the journal before the fault
    */
-  unclaimed({ kind, targets }: TargetedFault, position: number): readonly string[] {
+  unclaimed({ kind, targets, port }: TargetedFault, position: number): readonly string[] {
     const { swarm } = this.#session;
     const entries = swarm.world.journal.slice(position).filter(({ at }) => at <= swarm.world.now);
     if (kind === 'drain') return targets.filter((host) => !this.#hasSetAvailability(host, entries));
@@ -73,7 +73,7 @@ export class OwnChanges {
     const { injection, repair } = faultKindRecords[kind];
     const own = this.#faultsIn(entries);
     return targets.filter((host) => {
-      const scope = { targets: [host], others: [], hosts: [] };
+      const scope = { targets: [host], port, others: [], hosts: [] };
       const changes = [injection, repair].flatMap((step) => step?.effect?.(scope) ?? []);
       return !own.some((fault) => changes.some((change) => isSameSetting(fault, change)));
     });
