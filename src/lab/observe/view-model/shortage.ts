@@ -17,7 +17,9 @@ export function shortageOf(cause: ServiceCause, machines: readonly MachineViewMo
     const lost = loss?.kind === 'machine' ? loss.outages.flatMap((outage) => outage.machines) : undefined;
     if (lost === undefined) return { why: 'stranded' };
     const outages = outagesOf(machines.filter(({ name }) => lost.includes(name)));
-    return outages.length > 0 ? { why: 'lost', outages } : { why: 'starting' };
+    if (outages.length > 0) return { why: 'lost', outages };
+    // The machine shows no outage while its engine is still shutting down.
+    return { why: tasks.some(({ status }) => status.state === TaskState.Running) ? 'stopped' : 'starting' };
   }
   if (obstacle.kind === 'health check' && obstacle.isFailing)
     return { why: 'unhealthy', command: obstacle.command };

@@ -164,6 +164,7 @@ const examples: [seed: number, setup: string, steps: Step[]][] = [
   [1, web, [['lab partition manager1,worker1 manager2,manager3,worker2'], ['lab crash manager2']]],
   [1, web, [['docker service update -d --image bad web'], ['systemctl stop docker', 'manager1']]],
   [1, web, [['systemctl stop docker', 'worker1']]],
+  [1, web, [['systemctl stop docker', 'manager3']]],
   [1, web, [['docker pause $(docker ps -q)', 'worker1'], ['lab pause worker2']]],
   [1, 'true', [[`${create} --health-cmd false --health-interval 3s nginx`], ['docker service rm app']]],
   [1, 'true', [[`${create} gone`], ['docker service rm app; lab crash worker1']]],
@@ -188,6 +189,17 @@ const examples: [seed: number, setup: string, steps: Step[]][] = [
   ],
   // A manager that returns with a higher term deposes the leader.
   [876, shop, [['lab partition manager1,manager3 manager2,worker1,worker2'], ['lab mend']]],
+  // A machine that is cut off still runs the containers of a removed service.
+  [
+    5,
+    shop,
+    [
+      ['lab isolate manager1'],
+      ['docker service rm web'],
+      ['docker service update -d --image nginx:2 --update-delay 5s web'],
+      ['docker node update --availability drain worker2'],
+    ],
+  ],
   // A task without networks stays new while the leader changes.
   [
     709,

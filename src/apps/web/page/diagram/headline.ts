@@ -192,7 +192,8 @@ function serviceHeadline(
     return { what: 'down', services: down.map(({ name }) => name), shortage: cause, ...count };
   const withGivenUpTasks = machines.filter((machine) => givenUpOn(machine).length > 0);
   if (withGivenUpTasks.length > 0) {
-    const running = services.reduce((sum, service) => sum + containersOf(service, machines), 0);
+    // Counted by machine, because the service of such a task may have been removed.
+    const running = machines.flatMap(({ tasks }) => tasks).filter(isRunning).length;
     const names = withGivenUpTasks.map(({ name }) => name);
     return {
       what: 'given up',
