@@ -59,6 +59,17 @@ const claims: readonly (readonly [
   [/^web\.\d is gone/, (running) => running.length === 0],
 ];
 
+const scaledDuringUpdate = (order: string, replicas: number): [string, string][] => [
+  [`docker service update -d --force --update-order ${order} web`, 'sleep 0.05'],
+  [`docker service scale -d web=${replicas}`, 'sleep 3'],
+];
+const examples: [steps: [string, string][], hasCheck: boolean][] = [
+  // The slot's newest task is deleted at once, while the task that it was to replace is still stopping.
+  [scaledDuringUpdate('stop-first', 0), false],
+  // The update continues without a status.
+  [scaledDuringUpdate('start-first', 2), true],
+];
+
 test('the first line agrees with the containers that run', async () => {
   let checked = 0;
   await fc.assert(
@@ -87,7 +98,7 @@ test('the first line agrees with the containers that run', async () => {
         }
       },
     ),
-    { numRuns: isFullRun ? 150 : 20 },
+    { numRuns: examples.length + (isFullRun ? 150 : 20), examples },
   );
   expect(checked).toBeGreaterThanOrEqual(20);
 });

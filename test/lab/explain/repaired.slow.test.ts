@@ -110,3 +110,14 @@ test(
   },
   runs * 60_000,
 );
+
+test('an earlier update is no cause merely because `docker kill` needs the ID of its container', async () => {
+  const { session } = await sessionAfter(`lab cluster --managers 3 --workers 4 --seed 502
+  docker service create -q --name web --replicas 3 -p 80:80 --constraint node.role==worker --constraint node.hostname!=worker4 web:1
+  docker service update -q --env-add LOG=debug web; sleep 5
+  lab load manager1:80 --for 14s & sleep 1; lab close-port worker4 4789/udp; sleep 1; lab close-port worker1 9999/tcp
+  sleep 1; ssh worker2 'docker kill $(docker ps -q)'; sleep 4; lab repair; wait; sleep 90`);
+  const text = explanationText(explainIn(RunRecord.of(session.swarm.world), 'request'));
+  expect(text).toContain('docker kill');
+  expect(text).not.toContain('LOG=debug');
+});

@@ -67,13 +67,17 @@ export function inputsBehind(record: RunRecord, harm: Harm): Causes {
     const world = base.fork();
     let rejected = 0;
     world.watch({
+      event: (event) => {
+        if (missesContainer(world, event)) rejected += 1;
+      },
       note: (_host, note) => {
         if (isRejection(note)) rejected += 1;
       },
     });
     world.schedule(stepsWithout(record, steps, omitted));
     try {
-      // An omission shifts the versions of objects, so a known cause may be rejected as out of sequence.
+      // An omission changes the versions of objects and the IDs of containers. A known cause may then be
+      // rejected as out of sequence, or miss its container, which proves nothing about the omitted input.
       return harm.isAbsentIn(world) && (sets.length === 0 || rejected <= rejections);
     } catch (error) {
       // A later input may need an omitted one, as a wipe needs a crash.
@@ -148,6 +152,12 @@ function canHarm(record: RunRecord, { kind, body, seq, cause }: Event): boolean 
 
 function isRejection(note: Note['note']): boolean {
   return note.kind === 'answer' && 'reply' in note && note.reply.method === 'control.failed';
+}
+
+function missesContainer(world: SwarmWorld, event: Event): boolean {
+  if (event.kind !== 'command' || !('taskId' in event.body)) return false;
+  const state = world.stateOf(event.to);
+  return state?.role === 'node' && !state.daemon.containers.has(event.body.taskId);
 }
 
 /** Every change to the registry, such as a push, carries its whole state. So an omitted outage is taken out of each. */

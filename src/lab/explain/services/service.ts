@@ -35,7 +35,7 @@ import { withHindsight } from './hindsight.ts';
 import { explainJob } from './job.ts';
 import { explainPinnedDigest } from './pinned-digest.ts';
 import { sharedMount, surpriseOf } from './surprises.ts';
-import { explainUpdate, isCausedByUpdate } from './update.ts';
+import { explainUpdate, isCausedByUpdate, isUpdating } from './update.ts';
 
 export function explainService(record: RunRecord, service: Service): Diagnosis {
   const diagnosis = explainTasks(record, service);
@@ -359,11 +359,4 @@ function explainDuplicateSlot(
     ifQuiet: msg('untilServiceUpdate'),
     ...(advice !== undefined && { youCan: advice }),
   };
-}
-
-/** Whether an updater is running for the service, even if it has written no status. */
-function isUpdating(record: RunRecord, { id }: Service): boolean {
-  const reactors = record.leader()?.[1].leadership?.reactors;
-  if (reactors === undefined) return false;
-  return reactors.replicated.updates.active.has(id) || reactors.global.updates.active.has(id);
 }

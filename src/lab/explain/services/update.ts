@@ -47,6 +47,13 @@ function updaterOf(record: RunRecord, service: Service): RecordedUpdate | undefi
   return (isRollback ? all.findLast(failed) : undefined) ?? all.at(-1);
 }
 
+/** Whether an updater is running for the service, even if it has written no status. */
+export function isUpdating(record: RunRecord, { id }: Service): boolean {
+  const reactors = record.leader()?.[1].leadership?.reactors;
+  if (reactors === undefined) return false;
+  return reactors.replicated.updates.active.has(id) || reactors.global.updates.active.has(id);
+}
+
 /** Whether any missing task is missing because the last update's task in its slot crashed. */
 export function isCausedByUpdate(record: RunRecord, service: Service, missing: readonly Task[]): boolean {
   const updater = updaterOf(record, service);
@@ -62,12 +69,13 @@ function taskOf(event: Change<'task'>['event']): Task {
 }
 
 /**
- * Returns undefined if no updater was recorded for the service, if it has no update status, or if its tasks have
- * been replaced since an update that went well.
+ * Returns undefined if no updater was recorded for the service, if it has neither an update status nor a running
+ * updater, or if its tasks have been replaced since an update that went well.
  * @param summary the start of the line, which says how many tasks are running
  */
 export function explainUpdate(record: RunRecord, service: Service, summary: Message): Diagnosis | undefined {
-  const state = service.updateStatus?.state;
+  // Any change of the service clears its status, even one that lets the same updater continue.
+  const state = service.updateStatus?.state ?? (isUpdating(record, service) ? 'updating' : undefined);
   const updater = updaterOf(record, service);
   if (updater === undefined || state === undefined) return undefined;
   const progress = progressOf(record, updater);

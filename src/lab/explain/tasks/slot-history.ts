@@ -5,7 +5,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { currentOutage, isContainerRunning } from '../causes/availability.ts';
+import { currentOutage, isContainerRunning, runningContainers } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
 import { linkAt } from '../causes/links.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
@@ -182,7 +182,9 @@ export function explainRemovedSlot(record: RunRecord, task: Task): Diagnosis | u
     );
   if (isReplaced) return undefined;
   const name = record.taskName(task);
-  const gone = changes.at(-1)?.event.action === 'remove' || isTerminal(task.status.state);
+  const hasEnded = changes.at(-1)?.event.action === 'remove' || isTerminal(task.status.state);
+  // The subject names the slot, in which an earlier task may still be stopping.
+  const gone = hasEnded && !runningContainers(record).some((each) => isSameSlot(each.task, task));
   return {
     subject: name,
     line: msg('slotRemoved', name, gone, text, formatTime(decided.at)),
