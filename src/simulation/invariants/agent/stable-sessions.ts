@@ -3,6 +3,8 @@
 // a session that breaks for no reason would otherwise hide the bug that broke it.
 
 import type { AgentState } from '../../agent/state.ts';
+import type { NodeFailure } from '../../cluster/membership/restart.ts';
+import type { NodeMemory } from '../../cluster/types.ts';
 import { second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
 import type { NodeDescription } from '../../model/objects.ts';
@@ -17,6 +19,8 @@ interface Heartbeat {
   readonly at: number;
   readonly agent: AgentState;
   readonly description: NodeDescription;
+  /** The last failure of the swarm node. Each one closes the session, and has a new record. */
+  readonly failure: NodeFailure | undefined;
   readonly route: readonly string[];
   /** The IDs of the heartbeat and of the session call, and how many messages had been sent in the session. */
   readonly id: number;
@@ -29,13 +33,13 @@ export const stableSessions: Invariant = {
   name: 'an agent keeps its session while nothing disturbs it, and gives it up when a message is lost',
   watch(assert, { world }) {
     const disturbances = new Disturbances(world);
-    const agentOn = (host = ''): AgentState | undefined => {
+    const memoryOf = (host = ''): NodeMemory | undefined => {
       const memory = host === '' ? undefined : world.stateOf(host);
-      return memory?.role === 'node' ? memory.agent : undefined;
+      return memory?.role === 'node' ? memory : undefined;
     };
     const runsManager = (host: string): boolean => {
-      const memory = world.stateOf(host);
-      return memory?.role === 'node' && memory.manager !== undefined && !memory.manager.expelled;
+      const manager = memoryOf(host)?.manager;
+      return manager !== undefined && !manager.expelled;
     };
     return {
       fault: (fault) => disturbances.record(fault),
@@ -46,7 +50,7 @@ export const stableSessions: Invariant = {
 
         function checkHeartbeat(nodeId: string, id: number): void {
           const session = dispatcher.nodes.get(nodeId)?.session;
-          const agent = agentOn(session?.route[0]);
+          const { agent, failure } = memoryOf(session?.route[0]) ?? {};
           const last = heartbeats.get(nodeId);
           if (session === undefined || agent === undefined || (last?.agent === agent && id <= last.id))
             return;
@@ -64,6 +68,7 @@ export const stableSessions: Invariant = {
             at: world.now,
             agent,
             description: agent.description,
+            failure,
             route,
             id,
             call,
@@ -92,11 +97,12 @@ export const stableSessions: Invariant = {
             const waiting = last?.agent.session;
             if (waiting?.phase !== 'opening' || waiting.pending.call !== call.id) upsetAt = world.now;
             if (last === undefined || manager.raft.role !== 'leader') return;
-            const { at, agent, description, route } = last;
+            const { at, agent, description, failure, route } = last;
             const hasReason =
               upsetAt > at - aftermath ||
               !disturbances.isCalmSince(at - aftermath, [...route, host]) ||
-              agentOn(route[0]) !== agent ||
+              memoryOf(route[0])?.agent !== agent ||
+              memoryOf(route[0])?.failure !== failure ||
               !equalData(description, call.description) ||
               !route.slice(1).every(runsManager);
             assert(
