@@ -5,6 +5,8 @@
 // tries all remaining seeds.
 
 import { byDescending } from '../../lab/base/order.ts';
+import { rounded } from '../sweep/evidence-text.ts';
+import type { Gap } from '../sweep/gaps.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';
 import type { Case } from './case.ts';
 
@@ -17,13 +19,16 @@ export interface Candidate<C extends Case = Case> {
   readonly isOpen: (property: string) => boolean;
 }
 
+/** Above this share of its limit, no number of seeds shows that a recovery is always in time. */
+const closestShare = 0.9;
+
 /**
  * The looks run in this order. A case gets up to `seeds` seeds if its recovery took more than `limitShare` of
  * the limit, with any seed so far. `budgetShare` is the share of all near-miss runs that may be used by then.
  */
 const looks = [
   { limitShare: 0.6, seeds: 30, budgetShare: 0.6 },
-  { limitShare: 0.9, seeds: Number.POSITIVE_INFINITY, budgetShare: 1 },
+  { limitShare: closestShare, seeds: Number.POSITIVE_INFINITY, budgetShare: 1 },
 ] as const;
 
 /** The most runs that one search spends on near misses. */
@@ -67,6 +72,13 @@ export function closerLooks<C extends Case>(
     spent += chosen.size;
     return [...chosen.values()];
   });
+}
+
+/** The caveat of a property that has held, if its slowest recovery came very close to the limit. */
+export function nearLimitGaps(property: string, within: number, slowest = 0): readonly Gap[] {
+  if (within === 0 || slowest <= closestShare * within) return [];
+  const message = `rarer timing for "${property}": a recovery took ${rounded(slowest)} of the ${rounded(within)} allowed`;
+  return [{ id: 'near-limit', subject: property, message, remedy: 'add a replica, or allow more time' }];
 }
 
 /** The largest ratio of recovery time to limit among the properties that are not broken yet. */

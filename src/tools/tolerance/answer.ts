@@ -8,6 +8,7 @@ import { count } from '../../lab/base/wording.ts';
 import { notSimulatedIn } from '../run/not-simulated.ts';
 import { countAllSets, countMoments, type PlannedRun, runsOf, setsIn } from '../search/cases/named-sets.ts';
 import { withSlowSide } from '../search/cases/slow-side.ts';
+import { nearLimitGaps } from '../search/near-misses.ts';
 import { caveatsMember, caveatsOf } from '../sweep/caveats.ts';
 import type { Verdict } from '../sweep/evidence.ts';
 import { ownCaveats, unexposedAssertions } from '../sweep/gaps.ts';
@@ -81,6 +82,7 @@ export function answerOf(
     ...openObligations(evidence),
     ...unexposedAssertions(made),
     ...ownCaveats(evidence, made),
+    ...properties.flatMap((each) => nearLimitGaps(each.property, each.within, each.slowestRecovery?.time)),
   ];
   // A property that fails for some sets holds for others, so what it assumes still counts.
   const tolerated = evidence.map((each) => ({ ...each, failed: 0 }));

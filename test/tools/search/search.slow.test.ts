@@ -169,6 +169,30 @@ test('a near miss is repeated with the other seeds', async () => {
   expect([await seedsWith('80s'), await seedsWith('3m')]).toEqual([7, 5]);
 });
 
+test('a recovery that takes over 90 % of its limit is a caveat of both searches', async () => {
+  const caveatsWith = async (limit: string) => {
+    const lines = [
+      'lab cluster --managers 1 --workers 2',
+      `${create} web --constraint node.role==worker --restart-delay 200s nginx`,
+      `lab property 'web.running >= 1 within ${limit}'`,
+    ];
+    const flags = { seeds: ['1'], json: true };
+    const outputs = [
+      await campaign(lines, { ...flags, faultKinds: ['crash'], rounds: 1 }),
+      await search(lines, { ...flags, upTo: 1, spare: ['managers'] }),
+    ];
+    return outputs.map(({ code, out }) => [code, out.includes('"id":"near-limit"')]);
+  };
+  expect(await caveatsWith('230s')).toEqual([
+    [0, true],
+    [0, true],
+  ]);
+  expect(await caveatsWith('10m')).toEqual([
+    [0, false],
+    [0, false],
+  ]);
+});
+
 describe("the loss of the script's own machine", () => {
   const update = (property: string) => [
     'lab cluster --managers 3 --workers 0',

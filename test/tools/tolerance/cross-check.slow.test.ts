@@ -1,5 +1,5 @@
 // Two strategies against each other: where a search says "tolerates any 1 machine", no campaign of single crashes
-// finds a violation.
+// finds a violation, unless the search has said that the property is near its limit.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -65,14 +65,17 @@ test('no single crash breaks a layout that tolerates any machine', { timeout: 3_
   const contradictions: string[] = [];
   let tolerated = 0;
   for (const [i, lines] of isFullRun ? all : quick) {
-    if ((await tolerance(write('layout.sh', ...lines), { upTo: 1 })).tolerates < 1) continue;
+    const { tolerates, files } = await tolerance(write('layout.sh', ...lines), { upTo: 1 });
+    if (tolerates < 1) continue;
+    const near =
+      files[0]?.caveats?.filter(({ id }) => id === 'near-limit').map(({ subject }) => subject) ?? [];
     tolerated += 1;
     const subject = { workload: script(lines.join('\n')) };
     for (let seed = 1; seed <= (isFullRun ? 100 : 25); seed++) {
       const { broken, run } = await runUnderFaults(subject, String(seed), oneLastingCrash);
       const faults = scheduleText(run.session.faults.schedule);
       expect(faults).toMatch(/^crash \w+ at \S+ for 3m$/);
-      if (broken !== undefined)
+      if (broken !== undefined && !near.includes(broken.property))
         contradictions.push(`layout ${i}, seed ${seed}, ${faults}: ${broken.property}`);
     }
   }
