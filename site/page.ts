@@ -81,9 +81,8 @@ export function withSource(path: string, text: string, url: string | undefined):
   return text.replace(/^npm ci\b/m, (command) => `git clone ${url} swarmlab && cd swarmlab\n${command}`);
 }
 
-/** Puts the buttons and the README's picture beside its table of uses. */
+/** Puts the buttons below the README's first paragraph. */
 function startPage(readme: string, lang: string, buttons: readonly string[]): string {
-  const picture = /^!\[.*\n/m;
   const settings = [
     'sidebar: false',
     'aside: false',
@@ -91,17 +90,8 @@ function startPage(readme: string, lang: string, buttons: readonly string[]): st
     'pageClass: start',
     'titleTemplate: false',
   ];
-  const body = readme
-    .replace(picture, '')
-    .replace(/(?:^\|.*\n)+/m, (uses) =>
-      [
-        `<p class="actions">${buttons.join('')}</p>`,
-        '<div class="uses">',
-        uses,
-        picture.exec(readme)?.[0],
-        '</div>\n',
-      ].join('\n\n'),
-    );
+  const [title, introduction, ...rest] = readme.split('\n\n');
+  const body = [title, introduction, `<p class="actions">${buttons.join('')}</p>`, ...rest].join('\n\n');
   return `---\n${settings.join('\n')}\n---\n\n<div lang="${lang}">\n\n${body}\n</div>\n`;
 }
 
