@@ -5,7 +5,6 @@
 // tries all remaining seeds.
 
 import { byDescending } from '../../lab/base/order.ts';
-import { rounded } from '../sweep/evidence-text.ts';
 import type { Gap } from '../sweep/gaps.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';
 import type { Case } from './case.ts';
@@ -19,7 +18,7 @@ export interface Candidate<C extends Case = Case> {
   readonly isOpen: (property: string) => boolean;
 }
 
-/** Above this share of its limit, no number of seeds shows that a recovery is always in time. */
+/** A recovery that takes more than this share of its limit gets all further seeds, and a caveat. */
 const closestShare = 0.9;
 
 /**
@@ -77,8 +76,11 @@ export function closerLooks<C extends Case>(
 /** The caveat of a property that has held, if its slowest recovery came very close to the limit. */
 export function nearLimitGaps(property: string, within: number, slowest = 0): readonly Gap[] {
   if (within === 0 || slowest <= closestShare * within) return [];
-  const message = `rarer timing for "${property}": a recovery took ${rounded(slowest)} of the ${rounded(within)} allowed`;
-  return [{ id: 'near-limit', subject: property, message, remedy: 'add a replica, or allow more time' }];
+  const percent = Math.floor((100 * slowest) / within);
+  const message = `rare timings may violate "${property}": a recovery took ${percent} % of the limit`;
+  return [
+    { id: 'near-limit', subject: property, message, remedy: 'shorten the recovery, or allow more time' },
+  ];
 }
 
 /** The largest ratio of recovery time to limit among the properties that are not broken yet. */
