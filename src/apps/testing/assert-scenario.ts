@@ -121,7 +121,7 @@ export async function assertScenario<Result = void>(
   printCaveats(name, result);
 }
 
-/** Adds the report to the script's own error if possible, and to `verdictError` otherwise. */
+/** Adds the report to the thrown error if it is writable and nothing was violated, else to `verdictError`. */
 function errorOf(
   title: string,
   seed: string,
@@ -148,6 +148,7 @@ function errorOf(
 /** Also updates the stack, which has its own copy of the message: some test runners print only the stack. */
 function appendToMessage(error: Error, text: string): Error {
   const { message, stack = '' } = error;
+  // Keep only the `at ...` lines: cut the message, and then the rest of its last line.
   const frames = stack.slice(stack.indexOf(message) + message.length).replace(/^.*/, '');
   Object.defineProperty(error, 'message', { value: message + text, writable: true, configurable: true });
   error.stack = `${error.name}: ${error.message}${frames}`;

@@ -33,7 +33,8 @@ export function faultLines(
       injectionLine(fault, machines),
     ]);
     const hitMachines = faults.flatMap((fault) => (isDrain(fault) ? [] : fault.targets));
-    // A drain needs a stable leader, also after faults on a minority of the managers.
+    // Wait for a leader after the repair if more than a minority of the managers were hit. Up to the last
+    // round with a drain, wait if any manager was hit, because `docker node update` needs a stable leader.
     const toleratedManagers = i <= lastDrain ? 0 : minorityOf(managers.length);
     const awaitsLeader = hitMachines.filter((name) => managers.includes(name)).length > toleratedManagers;
     const drained = faults.filter(isDrain).flatMap(({ targets }) => targets);

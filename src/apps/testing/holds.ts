@@ -144,7 +144,7 @@ class PlanTests {
   #hasPlanFailed = false;
   /**
    * Failure reports, by setup and property. A report already has the smallest counterexample, so it is reused
-   * for the plans that fast-check tries while it shrinks.
+   * for the plans that fast-check tries while it shrinks, if they have their faults as data (`plan.faults`).
    */
   readonly #reports = new Map<string, Error>();
   /** The setups whose saved counterexamples have passed. */
@@ -160,7 +160,7 @@ class PlanTests {
     this.#caveatOptions = withSettings(userOptions, undefined);
   }
 
-  /** Handles a direct call of the predicate. */
+  /** Handles a direct call of the predicate. Only a failed plan has `describe`, which builds its error. */
   async assertOne(plan: TestPlan): Promise<void> {
     this.#progress ??= new TestProgress(undefined);
     const progress = this.#progress;
@@ -173,7 +173,7 @@ class PlanTests {
       throw report;
     }
     const openGaps = await this.#searchOnce(plan, outcome, progress);
-    const alone = judgeRuns([outcome], false);
+    const alone = judgeRuns([outcome], /* isUnderFaults */ false);
     const judgement = { ...alone, notes: [...alone.notes, ...openGaps] };
     const remedy = '\nEach plan must satisfy it, unless they run together: use holds(...).assert(plans).';
     // Drop the warnings about unused `accept` entries, because another plan may need those entries.
@@ -198,13 +198,14 @@ class PlanTests {
     let result = this.#searches.get(system);
     if (result === undefined) {
       const cases: RunOutcome[] = [];
-      const describe = await this.#searchSystem(system, cases, progress, false);
+      const describe = await this.#searchSystem(system, cases, progress, /* isShrinking */ false);
       result = describe === undefined ? cases : await describe();
       this.#searches.set(system, result);
     }
     if (result instanceof Error) throw result;
     const all = [planOutcome, ...result];
-    return [...openObligations(judgeRuns(all, true).properties), ...unexposedAssertions(all)];
+    const { properties } = judgeRuns(all, /* isUnderFaults */ true);
+    return [...openObligations(properties), ...unexposedAssertions(all)];
   }
 
   /**

@@ -67,6 +67,7 @@ export async function subjectOf(plan: TestPlan, expectations: Expectations): Pro
   };
 }
 
+/** Combines the setup with the project: there is none, it runs already, or the setup deploys it. */
 function sourceOf(plan: TestPlan, setup: Workload, signal: AbortSignal | undefined): Source {
   const { project, file, cluster, engine, name, projectSwarm } = plan;
   if (project === undefined) return openSystem(setup, { engine, signal }).source;
@@ -79,6 +80,7 @@ function sourceOf(plan: TestPlan, setup: Workload, signal: AbortSignal | undefin
   return { ...openSystem(prepared, { engine, signal }).source, deployments };
 }
 
+/** The workload before any client: the plan's file, else its scenario, else its command lines. */
 function setupOf(plan: TestPlan, { fill }: WorkloadFiles): Workload {
   const { file, scenario, cluster, machines } = plan;
   if (file === undefined) {

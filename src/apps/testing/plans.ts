@@ -134,7 +134,7 @@ function chosenMachines(
   return Object.keys(chosen).length === 0 ? undefined : chosen;
 }
 
-/** Once the user describes the machines, the project adds no labels or resources to them. */
+/** With `cluster` or `nodes`, the project runs on exactly that swarm. Otherwise it gets at most a size. */
 function projectSwarmOf(
   given: ClusterOptions,
   cluster: ClusterRequest,
@@ -150,7 +150,8 @@ function isOfStackFile({ file }: PlanOptions, { project }: Setup): boolean {
 }
 
 function replayOfLines(replay: LinesReplay, given: PlanOptions, setup: Setup): TestPlan {
-  // The lines of a replay may deploy a stack file, and may end before the setup does.
+  // Only the replay's lines run, so they must agree with the setup. Accept a setup of command lines or a
+  // stack file, if the replay starts with the setup's lines. The replay may end before the setup does.
   const fitsInLines = isOnlyLines(setup) || (isOfStackFile(given, setup) && setup.scenario === undefined);
   if (fitsInLines && setup.lines.every((line, i) => line === (replay.lines[i] ?? line)))
     return planOfReplay(replay);

@@ -40,7 +40,9 @@ export async function shrunk(
 ): Promise<PlanCounterexample> {
   const { faults } = checked.run.session;
   const first = { plan, subject, checked, failure, schedule: faults.schedule };
+  // Do not shrink a run that has timed out, or that has no faults apart from its own command lines.
   if (!faults.hasSource || checked.run.failure?.hasTimedOut) return first;
+  // A plan with a `schedule` comes from the option `replay`, and gets no runs for shrinking.
   const runLimit = plan.schedule === undefined ? maxRuns[isPaced(plan) ? 'paced' : 'other'] : 0;
   let runs = 0;
   const mayContinue = async (): Promise<boolean> => {

@@ -41,8 +41,9 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
     const summary = summaryOf({ outcomes, cases, problems, run });
     const failed = [...outcomes, ...cases].filter(({ passed }) => !passed);
     const isSelfTest = run?.file === undefined;
-    const hasPlans = isSelfTest || failed.some(({ schedule }) => schedule === undefined);
-    const subject = first && !hasPlans && failed.length > 0 ? subjectIn(first) : undefined;
+    // A failed run of the self-test, or of an old release, has no fault schedule: its plan has the faults.
+    const replaysPlans = isSelfTest || failed.some(({ schedule }) => schedule === undefined);
+    const subject = first && !replaysPlans && failed.length > 0 ? openWorkload(first) : undefined;
     const { regressions } = flags;
     const saving =
       regressions !== undefined && run?.file
@@ -58,7 +59,7 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
         html,
         junitFile,
         saving,
-        replayer: hasPlans ? planReplayer(run?.test) : scheduleReplayer(summary, subject),
+        replayer: replaysPlans ? planReplayer(run?.test) : scheduleReplayer(summary, subject),
         ...(isSelfTest && { verbose: true, facts: selfTestFacts(outcomes) }),
       },
     );
@@ -66,7 +67,7 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
 }
 
 /** Opens the workload of the shards. Returns undefined if its file is missing, or has changed since they ran. */
-function subjectIn({ file, test }: RunRecord): Subject | undefined {
+function openWorkload({ file, test }: RunRecord): Subject | undefined {
   if (file === undefined || test === undefined) return undefined;
   try {
     const { spec, files } = readSource(namedFile({ file, test }), test.stack ?? {});

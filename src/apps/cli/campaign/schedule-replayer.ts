@@ -17,12 +17,12 @@ import type { Replayer } from './counterexamples.ts';
 /** @param subject the workload; undefined if its file is not available, as in a merge on another machine */
 export function scheduleReplayer({ run, outcomes }: CampaignSummary, subject: Subject | undefined): Replayer {
   const { file, test } = run ?? {};
-  const search = { ...test?.faults, seeds: [...new Set(outcomes.map(({ seed }) => seed))] };
+  const fixSearch = { ...test?.faults, seeds: [...new Set(outcomes.map(({ seed }) => seed))] };
   const command = ({ seed, schedule: faults = 'none', lostOwnMachine }: SeedOutcome): string | undefined => {
     if (file === undefined || test === undefined) return undefined;
     const { properties: property, invariants, stack } = test;
-    // The campaign excuses a command that fails because its own machine is lost. `swarmlab run` would stop
-    // there.
+    // Add `--keep-going` if a command failed because its own machine was lost. The campaign excuses that
+    // failure, but `swarmlab run` would stop there.
     const keepGoing = lostOwnMachine !== undefined;
     return runCommandLine(namedFile({ file, test }), {
       ...stack,
@@ -55,8 +55,9 @@ export function scheduleReplayer({ run, outcomes }: CampaignSummary, subject: Su
         ...(lostOwnMachine !== undefined && { lostOwnMachine }),
       };
       const log = (): string => scheduleReport(found, command(outcome) ?? replay);
+      // With 0 events the budget is not used up, so this only asks whether a signal has ended the shrinking.
       const diagnosed =
-        (await mayContinue(0)) && (await diagnose(subject, found.checked, found.failure, search));
+        (await mayContinue(0)) && (await diagnose(subject, found.checked, found.failure, fixSearch));
       return { ...(diagnosed || found), outcome, replay, log, reliability: found.reliability };
     },
   };

@@ -41,9 +41,10 @@ export async function runSeeds(
   const requested = [...new Set(flags.seeds)];
   const seeds = seedsOfShard(requested, shard);
   // A shard without seeds gets no cases either, because a merge would not notice if that shard were missing.
-  const of = time === undefined ? Math.min(shard.of, requested.length) : shard.of;
-  const plan = subject && shard.number <= of ? await planCases(subject, requested, spec.faults) : emptyPlan;
-  const search = new CaseSearch(plan, { ...shard, of });
+  const caseShards = time === undefined ? Math.min(shard.of, requested.length) : shard.of;
+  const casePlan =
+    subject && shard.number <= caseShards ? await planCases(subject, requested, spec.faults) : emptyPlan;
+  const search = new CaseSearch(casePlan, { ...shard, of: caseShards });
   const stop = createStopControl();
   const randomSeeds = (): Iterable<string> => {
     if (time === undefined) return seeds;
@@ -61,7 +62,7 @@ export async function runSeeds(
   const {
     outcomes: all,
     wall,
-    ...missing
+    ...sweep
   } = await runSweep(campaignStrategy(runner, search, randomSeeds, saved), {
     ...flags,
     jobs: {
@@ -80,6 +81,7 @@ export async function runSeeds(
             json !== true && `${done} of at most ${saved.length + search.size} runs before the random seeds`,
         };
       }
+      // The cases have run first. If one with this seed has failed, it replaces a random run that passed.
       const line = withFailedCase(outcome, search.counted(caseOutcomes));
       if (json === true) print(outcomeLine({ ...line, campaign: record.campaign }));
       tally.add(line);
@@ -87,13 +89,13 @@ export async function runSeeds(
     },
   }).finally(stop.end);
   const outcomes = all.filter((each) => each.case === undefined);
-  const problems = [...missing.problems];
+  const problems = [...sweep.problems];
   const name = shardName(shard);
   if (time === undefined && saved.length + seeds.length === 0)
     problems.push(`${name} has no seeds, so nothing was tested: use at most ${requested.length} shards`);
   const run: RunRecord = {
     ...record,
-    ...(plan.bound && { search: plan.bound }),
+    ...(casePlan.bound && { search: casePlan.bound }),
     ...(saved.length > 0 && { saved }),
     ...(time === undefined && { requested: seedSetOf(requested) }),
     shard,

@@ -91,9 +91,9 @@ interface Original {
 /** The name of standard input in reports. */
 const standardInput = 'stdin';
 
-/** A stack or a swarm. */
-interface Subject {
-  /** The stack files. */
+/** What is checked: stacks, or without any, the services of the real swarm in `settings.cluster`. */
+interface CheckInput {
+  /** The bytes of the stack files, from which `--fixed` and `--diff` start. */
   readonly originals: readonly Original[];
   readonly stacks: readonly StackFile[];
   readonly settings: Pick<CheckSettings, 'cluster' | 'skipped'>;
@@ -169,7 +169,7 @@ async function runCheck(
   path: string,
   files: readonly string[],
   flags: StackFlags,
-  read: (progress: TrialProgress) => Subject | Promise<Subject>,
+  read: (progress: TrialProgress) => CheckInput | Promise<CheckInput>,
 ): Promise<number> {
   const { show, play, playground, json, markdown, fixed, diff, writeBaseline } = flags;
   const hasReport = (show ?? play) === undefined && writeBaseline !== true;
@@ -183,30 +183,29 @@ async function runCheck(
     const fixedFile = fixed === undefined ? undefined : new OutputFile('--fixed', fixed, outputKinds.stack);
     const baseline =
       writeBaseline && new OutputFile('--write-baseline', settingsPath(path), outputKinds.settings);
-    const subject = await read(progress);
-    if (fixedFile !== undefined)
-      for (const { bytes } of subject.originals) refuseOtherStack(fixedFile, bytes);
-    const settings = { ...settingsFor(path, flags), ...subject.settings };
-    const result = await checkStack(subject.stacks, { ...settings, onTrial: progress.start('Checking') });
+    const input = await read(progress);
+    if (fixedFile !== undefined) for (const { bytes } of input.originals) refuseOtherStack(fixedFile, bytes);
+    const settings = { ...settingsFor(path, flags), ...input.settings };
+    const result = await checkStack(input.stacks, { ...settings, onTrial: progress.start('Checking') });
     progress.end();
     warnAboutUnusedSettings(settings, result);
     if (play !== undefined) return await (await import('./playground.ts')).playFinding(result, play, flags);
     if (show !== undefined) await showFinding(result, show, painter(process.stdout), print);
     else if (baseline)
-      await saveBaseline(baseline, result, (accept) => checkStack(subject.stacks, { ...settings, accept }));
+      await saveBaseline(baseline, result, (accept) => checkStack(input.stacks, { ...settings, accept }));
     if (!hasReport) return exitCodes.passed;
     const options = { file: path, args: repeatedArgs(files, flags) };
     const layout = textOptionsOf(process.stdout, flags);
     // The search for fixes takes long, so the default report prints its verdict and table first.
-    const hasHead = json !== true && markdown !== true && flags.verbose !== true;
-    if (hasHead) print(reportHead(stackReport(result, options), layout));
-    const withFixes = await fixStack(subject.stacks, result, {
+    const printsHeadFirst = json !== true && markdown !== true && flags.verbose !== true;
+    if (printsHeadFirst) print(reportHead(stackReport(result, options), layout));
+    const withFixes = await fixStack(input.stacks, result, {
       ...settings,
       onTrial: progress.startSearch(result),
     });
     progress.end();
     const texts = [withFixes.fixedText, ...(withFixes.fixedOverrides ?? [])];
-    const edits = subject.originals.map((original, i) => ({
+    const edits = input.originals.map((original, i) => ({
       original,
       edited: encodeLike(original.bytes, texts[i] ?? ''),
     }));
@@ -221,7 +220,9 @@ async function runCheck(
     if (json === true) print(reportJson(withFixes));
     else {
       const text =
-        markdown === true ? reportMarkdown(report) : (hasHead ? reportBody : reportText)(report, layout);
+        markdown === true
+          ? reportMarkdown(report)
+          : (printsHeadFirst ? reportBody : reportText)(report, layout);
       print([text, ...linkParagraphs(report)].join('\n'));
     }
     ci?.write(withFixes, settings);
@@ -239,10 +240,10 @@ async function runCheck(
     progress.end();
     if (!(thrown instanceof ScenarioFailure)) throw thrown;
     const error = thrown instanceof UnfitSetting ? attributed(thrown, path, flags) : thrown;
-    const isPlaced = error instanceof StackRejection;
-    const message = isPlaced || files.length === 0 ? error.message : `${path}: ${error.message}`;
+    const hasFilePosition = error instanceof StackRejection;
+    const message = hasFilePosition || files.length === 0 ? error.message : `${path}: ${error.message}`;
     printError(message.split('\n').map(printable).join('\n'));
-    if (json === true && hasReport) print(errorJson(message, isPlaced ? error.place : {}));
+    if (json === true && hasReport) print(errorJson(message, hasFilePosition ? error.place : {}));
     ci?.writeError(message, error);
     await html?.writeError(message);
     return error instanceof UsageError ? exitCodes.usage : exitCodes.failed;

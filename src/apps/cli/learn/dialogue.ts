@@ -1,4 +1,7 @@
 // The dialogue of `swarmlab learn`: shows a lesson step by step, and handles the lesson commands.
+// A section is a step or a what-if branch. Its phase is `working` until its goal is reached, and ends as
+// `done`, or as `differs` if the learner's own commands gave a question another outcome. A "task" is a step
+// that the learner solves alone, and `nextBlock` holds the next commands that the lesson suggests.
 
 import type { Console } from '../../../lab/shell/console.ts';
 import { formatDuration, second } from '../../../simulation/model/duration.ts';
@@ -45,7 +48,7 @@ export class LessonDialogue {
   /** The lesson or a what-if branch has ended. */
   #isFreePlay = false;
   /** The learner has left an item of the final test for the next. */
-  #isOver = false;
+  #isTestItemOver = false;
 
   constructor(options: DialogueOptions) {
     const { lesson, seed, console, words } = options;
@@ -80,7 +83,7 @@ export class LessonDialogue {
     if (step > 0 && !isTest) this.#print.message(this.#words.resumed(step + 1), 'dim');
     await this.#shell.open({ step });
     await this.#startSection();
-    for (onChange(this.#player); !this.#isOver; onChange(this.#player)) {
+    for (onChange(this.#player); !this.#isTestItemOver; onChange(this.#player)) {
       const answer = await this.#shell.ask();
       if (answer.kind === 'dropped') continue;
       const line = answer.kind === 'line' ? answer.text.normalize('NFKC').trim() : 'exit';
@@ -141,13 +144,14 @@ export class LessonDialogue {
     const player = this.#player;
     if (player.state.phase === 'differs') return this.#goTo(player.state.position);
     if (player.state.phase === 'done') {
-      if (this.#options.isTest) this.#isOver = true;
+      if (this.#options.isTest) this.#isTestItemOver = true;
       else if (player.next()) await this.#startSection();
       else if (!this.#isFreePlay) this.#finish();
       return;
     }
     if (this.#options.isTest && player.isAsking) return this.#suggest();
     player.answer('skipped');
+    // Run the suggested commands, unless the learner's own will reach the goal after a wait.
     if (player.nextBlock !== undefined && !player.isOnItsWay()) {
       await this.#shell.runNext();
       if (await this.#endIfReached()) return;
@@ -166,6 +170,7 @@ export class LessonDialogue {
     else this.#explain();
   }
 
+  /** A typed number answers the open question or, in free play, picks a what-if branch. */
   async #choose(index: number): Promise<void> {
     const player = this.#player;
     const whatIfs = whatIfsOf(this.#options.lesson);

@@ -1,4 +1,4 @@
-// Reads the file of `swarmlab run` as the programs to run. Only a script, a plan or a stack file loads the shell.
+// Reads the file of `swarmlab run` as "programs": here, the scripts, plans, stacks or scenarios to run.
 
 import { basename } from 'node:path';
 import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
@@ -45,13 +45,14 @@ const onlyScripts = 'only a script takes --cluster: this file has its own swarm'
 export async function programsIn(file: string | undefined, flags: RunFlags): Promise<readonly Runnable[]> {
   const { property: properties = [], swarm, project, envFile, cluster } = flags;
   const name = basename(file ?? swarm ?? '');
-  const isPlain =
+  const isFileAlone =
     file !== undefined &&
     (swarm ?? project ?? flags.name ?? envFile ?? flags.standIn ?? flags.arg ?? flags.fresh) === undefined;
-  if (!isPlain || fileKindOf(file) !== 'scenario' || !/\.[cm]?[jt]sx?$/.test(name))
+  // A JavaScript or TypeScript scenario without those flags is read here, which avoids loading the shell.
+  if (!isFileAlone || fileKindOf(file) !== 'scenario' || !/\.[cm]?[jt]sx?$/.test(name))
     return [await programOf(file, name, flags)];
   if (cluster !== undefined) throw new UsageError(onlyScripts);
-  return scenariosIn(file, true).map(({ title, workload }, i, { length }) => ({
+  return scenariosIn(file, /* watchdog */ true).map(({ title, workload }, i, { length }) => ({
     name: length === 1 ? name : `${name} ${i + 1}/${length}`,
     title,
     test: () => ({ workload: onEngine(workload(), flags.engine), properties }),
@@ -76,9 +77,9 @@ async function programOf(file: string | undefined, name: string, flags: RunFlags
     throw new UsageError(
       'an exported script takes neither --arg nor --env-file: set the values in the script',
     );
-  const { subject, deployments } = openSource(spec, files, true);
+  const { subject, deployments } = openSource(spec, files, /* watchdog */ true);
   const test = subject(properties);
-  // Without faults, the lines of a recording can be tried with another seed.
+  // Without `--faults`, drop the fixed seed of a recording, so that its lines can run with another seed.
   const { seed: _, ...withAnySeed } = test.workload;
   const workload =
     faults === undefined && read && fileKindOf(read.file) === 'plan' ? withAnySeed : test.workload;

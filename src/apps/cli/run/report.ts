@@ -45,9 +45,12 @@ export async function failureReport(
 async function causesOf(program: Runnable, checked: CheckedRun): Promise<readonly Entry[]> {
   const { properties, faults } = checked.run.session;
   const failures = [...properties.failures];
-  const own = checked.workloadFailure;
-  const isStuck = own?.location !== undefined && causeOfFailure(checked, own) !== undefined;
-  if (own !== undefined && (faults.hasInjected || isStuck)) failures.push(own);
+  // A failed command or assertion gets an entry only after a fault, or if the swarm shows a cause for it.
+  const { workloadFailure } = checked;
+  const hasCauseInSwarm =
+    workloadFailure?.location !== undefined && causeOfFailure(checked, workloadFailure) !== undefined;
+  if (workloadFailure !== undefined && (faults.hasInjected || hasCauseInSwarm))
+    failures.push(workloadFailure);
   const found = failures.flatMap((failure) => (failure.verdict === 'not tested' ? [] : { failure, checked }));
   const entries: Entry[] = [];
   for (const alike of groupsOf(found, causeKey)) {

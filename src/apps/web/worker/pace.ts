@@ -19,13 +19,13 @@ export class Pace {
   /** Wall-clock time in milliseconds. */
   readonly #clock: () => number;
   /** The wall-clock time at which the slow motion for an election ends. */
-  #slowUntil = 0;
+  #electionShownUntil = 0;
   /** The number of elections seen, so that each is slowed down only once. */
-  #campaigns = 0;
+  #electionsSeen = 0;
   /** The number of losses seen, and the wall-clock time at which the slow motion for a loss ends. */
   #losses = { seen: 0, shownUntil: 0 };
   /** The number of violations seen, so that each pauses only once. */
-  #violations = 0;
+  #violationsSeen = 0;
   /** Virtual time that is due but has not run yet: a fraction of a microsecond. */
   #remainder = 0;
 
@@ -35,7 +35,7 @@ export class Pace {
 
   /** The chosen speed, or less during slow motion. */
   get slowedSpeed(): number {
-    return this.#clock() < Math.max(this.#slowUntil, this.#losses.shownUntil)
+    return this.#clock() < Math.max(this.#electionShownUntil, this.#losses.shownUntil)
       ? Math.min(slowMotion, this.speed)
       : this.speed;
   }
@@ -51,15 +51,15 @@ export class Pace {
   /** Switches to another branch. Its past elections and violations cause no slow motion or pause. */
   switchTo({ timeline, properties }: Run): void {
     this.#remainder = 0;
-    this.#campaigns = timeline.campaigns;
+    this.#electionsSeen = timeline.campaigns;
     this.#losses = { seen: timeline.losses, shownUntil: 0 };
-    this.#violations = properties.violations;
+    this.#violationsSeen = properties.violations;
   }
 
   /** Pauses if a property has just been violated. @returns whether it did */
   detectViolation({ properties: { violations } }: Run): boolean {
-    if (violations === this.#violations) return false;
-    this.#violations = violations;
+    if (violations === this.#violationsSeen) return false;
+    this.#violationsSeen = violations;
     this.speed = 0;
     return true;
   }
@@ -73,16 +73,16 @@ export class Pace {
   }
 
   endSlowMotion(): void {
-    this.#slowUntil = 0;
+    this.#electionShownUntil = 0;
   }
 
   /** Starts slow motion if an election has just started and the page shows it. @returns whether it did */
   detectElection({ campaigns, isLed: hasLeader }: Timeline, showsRaft: boolean): boolean {
-    const isNew = campaigns > this.#campaigns;
-    this.#campaigns = campaigns;
+    const isNew = campaigns > this.#electionsSeen;
+    this.#electionsSeen = campaigns;
     if (hasLeader) this.endSlowMotion();
     if (!isNew || !showsRaft || !this.slowsElections || this.speed <= slowMotion) return false;
-    this.#slowUntil = this.#clock() + maxSlowMotion;
+    this.#electionShownUntil = this.#clock() + maxSlowMotion;
     this.#remainder = 0;
     return true;
   }

@@ -1,5 +1,8 @@
 // The playground's web worker: handles the page's messages, advances the shown branch (one of several
 // alternative runs), and sends frames to draw. The caller owns the clock and calls `turn` repeatedly.
+//
+// `branches.run.now` is the present of the shown branch. `branches.now` is the shown moment, and can be
+// earlier while `branches.past` is set. A run with `served` mirrors `swarmlab serve`, which sets its pace.
 
 import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
 import type { UpdateViewModel } from '../../../lab/observe/view-model/update-view.ts';
@@ -126,7 +129,8 @@ export class Playground {
         await this.#type(message);
         break;
       case 'interrupt':
-        if (this.#branches.past === undefined) this.#branches.run.type(message.machine, '^C', false);
+        if (this.#branches.past === undefined)
+          this.#branches.run.type(message.machine, '^C', /* clicked */ false);
         break;
       case 'speed':
         this.#pace.endSlowMotion();
@@ -391,6 +395,7 @@ export class Playground {
       [requested, ...others].find((name) => run.terminals.promptOf(name) !== undefined) ?? requested;
     if (machine !== requested) this.#post({ kind: 'typed', machine });
     const prompt = run.terminals.promptOf(machine);
+    // In the present, answer at once only if time (nearly) stands still and the terminal is at a `$ ` prompt.
     const mayQuery = !isPresent || (this.#actualSpeed < querySpeed && prompt?.endsWith('$ ') === true);
     const output = mayQuery ? query(run, machine, text) : undefined;
     const lesson = isPresent ? this.#shownLesson : undefined;

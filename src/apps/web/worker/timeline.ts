@@ -1,5 +1,6 @@
 // Records the events of a run for the page's timeline and story (its event log): commands, faults, elections,
 // and changes of services and nodes. The entries are data, which the page turns into text.
+// `#swarm` is the whole simulation. Its managers can form several swarms (`raftGroups`), each with a store.
 
 import { PlainContainerChanges } from '../../../lab/observe/plain-containers.ts';
 import { specChangeOf } from '../../../lab/observe/raft/entry-command.ts';
@@ -281,7 +282,8 @@ export class Timeline implements Watcher<SwarmTypes> {
     const nodeCountAt = (machine: string) => this.#swarm.managerOf(machine)?.store.tables.node.size ?? 0;
     const current = this.isLed ? this.#terms.at(-1)?.leader : undefined;
     const isOtherSwarm = raftGroups(this.#swarm).some(({ leader }) => leader === current && leader !== host);
-    // Of several swarms, the timeline shows the terms of the largest.
+    // Start a new term, unless the current one belongs to another swarm with at least as many nodes. A switch
+    // between swarms ends the term without a `no-leader` entry, because that leader still leads.
     if (current === undefined || !isOtherSwarm || nodeCountAt(host) > nodeCountAt(current)) {
       if (isOtherSwarm) this.#endTerm();
       else this.#depose();
@@ -293,6 +295,7 @@ export class Timeline implements Watcher<SwarmTypes> {
   #checkQuorum(): void {
     this.#needsQuorumCheck = false;
     const groups = raftGroups(this.#swarm);
+    // If no manager runs at all, the quorum counts as lost only if a former leader's machine is down.
     const isLost =
       groups.length === 0
         ? this.#terms.some(({ leader }) => !this.#swarm.world.isUp(leader))
@@ -377,7 +380,7 @@ export class Timeline implements Watcher<SwarmTypes> {
     const manager = this.#swarm.managerOf(host);
     if (event.action !== 'update' || event.before.status.state === state || manager === undefined) return;
     const store = reader(manager.store);
-    if (state === TaskState.Running) this.#started(store, task);
+    if (state === TaskState.Running) this.#recordMove(store, task);
     if (state !== TaskState.Failed && state !== TaskState.Rejected) return;
     if (this.#now - (this.#lastFailureAt.get(task.serviceId) ?? Number.NEGATIVE_INFINITY) < failureInterval)
       return;
@@ -385,8 +388,8 @@ export class Timeline implements Watcher<SwarmTypes> {
     this.#record({ what: 'task-failed', task: cardName(task), machine: hostOf(store, task), error: err });
   }
 
-  /** Records a task that replaces one on a node that is down or drained. */
-  #started(state: Reader, task: Task): void {
+  /** Records a task that replaces one on a node that is down or drained. Global tasks (slot 0) never move. */
+  #recordMove(state: Reader, task: Task): void {
     if (task.slot === 0) return;
     const [previous] = state
       .tasksOfSlot(task.serviceId, task.slot)
@@ -422,7 +425,7 @@ export class Timeline implements Watcher<SwarmTypes> {
       const state = states.find((each) => each.get('service', id) !== undefined);
       const service = state?.get('service', id);
       if (state === undefined || service === undefined) {
-        this.#updateSpans(id, false, false);
+        this.#updateSpans(id, /* isBusy */ false, /* isMissing */ false);
         continue;
       }
       const tasks = state.tasksOfService(id);
@@ -433,13 +436,13 @@ export class Timeline implements Watcher<SwarmTypes> {
         this.#record({ what: 'pending', service: service.spec.name });
       }
       const reported = tasks.filter(isReportedRunning);
-      // While thousands of tasks start one by one, it is enough to know that some are missing.
+      // Count containers only once enough tasks are reported, to save work while thousands of tasks start.
       const running = reported.length < wanted ? reported.length : this.#countRunning(service, reported);
       const update = service.updateStatus?.state;
       const isUpdating = update === 'updating' || update === 'rollback_started';
       const isComplete = running >= wanted;
       const wasComplete = this.#complete.has(id);
-      // A global service wants no task until its first one is created.
+      // Require `wanted > 0`, or a new global service would be complete before its first task is created.
       if (isComplete && !isUpdating && wanted > 0) {
         this.#complete.add(id);
         if (!wasComplete) {

@@ -1,5 +1,6 @@
 // Draws the messages in flight between managers. In slow motion a message is drawn at its real position. At
 // 1x it would be too fast to see, so its flight is stretched. Above 10x each link shows a count.
+// A `Flight` is one message, with the virtual times `sent` and `due` (its arrival; undefined if it is lost).
 
 import { effect, signal } from '@preact/signals';
 import type { JSX } from 'preact';
@@ -172,6 +173,8 @@ function dotsOf(flights: readonly ShownFlight[], { managers, messages }: SwarmVi
     const { flight, begins } = each;
     const isLost = flight.due === undefined || dead.includes(flight.to);
     const isSlow = begins === undefined;
+    // Skip a flight that `listed` covers. A flight at its real position counts as covered if it has a label
+    // (only Raft messages do) and is not lost. A stretched flight is covered only if it is in `pending`.
     const isListed = isSlow
       ? !isLost && !unlabelledKinds.has(flight.kind)
       : pending.some((one) => isSame(each, one));
@@ -202,6 +205,7 @@ export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Eleme
     shape.places[swarm.managers.findIndex((manager) => manager.name === name)];
   const middle = shape.places.reduce((sum, { x }) => sum + x, 0) / shape.places.length;
   const dots = dotsOf(flights, swarm);
+  // Reduced motion shows counts instead of dots, except for numbered dots while time is paused.
   if ((prefersReducedMotion.value && !(isNumbered && speed.value === 0)) || dots.length === 0)
     return <Counted placeOf={placeOf} flights={flights} radius={shape.radius} />;
   return (
@@ -210,7 +214,7 @@ export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Eleme
         const [from, to] = [placeOf(flight.from), placeOf(flight.to)];
         if (from === undefined || to === undefined || progress < 0 || progress > 1) return null;
         const hasNumber = isNumbered && number !== undefined;
-        // Messages that leave a manager together would hide each other at its edge.
+        // Keep numbered dots between 30% and 85% of the way: at a manager's edge they would hide each other.
         const drawnProgress = isNumbered && isSlow ? 0.3 + 0.55 * progress : progress;
         const start = between(from, to, shape.radius, 0);
         const { x, y } = between(from, to, shape.radius, isLost ? drawnProgress * 0.75 : drawnProgress);

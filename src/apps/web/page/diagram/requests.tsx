@@ -147,6 +147,7 @@ function withLeg(
   at: number,
 ): ReadonlyMap<string, Trip> {
   const trip = all.get(leg.request) ?? [];
+  // Start no new trip for a timeout, which has no path to draw, or if too many trips are drawn.
   if (trip.length === 0 && (leg.kind === 'silence' || all.size >= (isLost(leg) ? mostLost : mostDrawn))) {
     return all;
   }
@@ -154,7 +155,7 @@ function withLeg(
   // Outside the swarm, a response returns to where its request came from.
   const to = leg.to.machine === '' && start !== undefined ? start : leg.to;
   const last = trip.at(-1);
-  // It was already shown as lost.
+  // Ignore the timeout of a request that is already shown as lost.
   if (leg.kind === 'silence' && last !== undefined && isLost(last.leg)) return all;
   const after = last?.begins === undefined ? at : Math.max(at, last.begins + durationOf(last.leg));
   return new Map(all).set(leg.request, [
@@ -194,6 +195,8 @@ function isOver(trip: Trip, instant: Instant): boolean {
   if (last === undefined) return true;
   const ended = endedFor(last, instant);
   if (ended < 0 || last.leg.kind === 'heartbeat') return ended >= 0;
+  // A lost request stays for `lostEndDuration`. An error response that has yet to reach the client waits for
+  // its next hop instead, like any other request, for at most `longestRest`.
   if (isLost(last.leg) && (returnsToClient(trip, last.leg) || last.leg.kind !== 'failure')) return ended > 1;
   return returnsToClient(trip, last.leg) || instant.now - last.leg.sent > longestRest;
 }

@@ -2,6 +2,7 @@
 // reached, `showing` while the commands that show its result run, and then `done`. A question ends as
 // `differs` if the learner's own commands (a "detour") gave another outcome than the suggested ones.
 // A "task" is a step that the learner solves alone, such as the "repair" in a troubleshooting exercise.
+// `isDriving`: the lesson runs the clock. `isBusy`: a command is running. `isTest`: this is the final test.
 
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
@@ -46,7 +47,7 @@ export function Step(step: StepProps): JSX.Element {
   useEffect(() => {
     const box = text.current;
     const find = (selector: string) => [...(box?.querySelectorAll(selector) ?? [])].at(-1);
-    // On a phone, the last choices of a question would be out of sight.
+    // On a phone, scroll to the choices of a question, because the last of them would be out of sight.
     const choices = phone.value && isAsking(step) ? find('.choices') : undefined;
     const next = state.commandsRun > 0 ? find('button.typed') : choices;
     const scrollsToUnmet = view.unmet !== undefined && hintsShown === seenHints.current;
@@ -175,7 +176,7 @@ function mainAction(step: StepProps): readonly [label: string, action?: () => vo
   if (isDriving) return [isBusy ? w.running : w.waiting];
   const block = nextBlockOf(step);
   if (block === undefined || isBusy) return [waitLabel(step), () => act({ do: 'wait' })];
-  // A double click on "Next step" must not skip the prediction.
+  // Only focus the choices of an open question, so that a double click on "Next step" does not skip it.
   if (isAsking(step))
     return [w.choose, () => document.querySelector<HTMLElement>('.choices button')?.focus()];
   return [w.runCommands(block.commands.length), () => act({ do: 'run' })];

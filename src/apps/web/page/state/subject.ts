@@ -30,6 +30,7 @@ const none: readonly Subject[] = [];
 
 /** The subjects that the lesson step or the replay names, whether or not they are drawn. */
 export const namedSubjects = computed((): readonly Subject[] => {
+  // `beside` is set while two branches are compared.
   if (beside.value !== undefined) return none;
   if (replayFocus.value !== undefined) return replayFocus.value.subjects;
   // A large swarm's view model lacks details that some subjects of lessons need. Replays do not need them.
@@ -67,7 +68,8 @@ function withCauseFirst(named: readonly Subject[]): readonly Subject[] {
 
 /**
  * The services to focus on outside lessons: the service of a property that was violated since the last
- * command, or else the services that were changed last. Empty if that would be all services.
+ * command, or else the services that were changed last. Empty if that would be all services, and with many
+ * machines or several swarms.
  */
 export const followedServices = computed((): readonly string[] => {
   const { timelineEvents, properties } = marks.value;
@@ -94,7 +96,7 @@ const electingSwarm = computed(() => {
   );
 });
 
-/** The index of the swarm that the subjects belong to. */
+/** The index of the subjects' swarm: 0 under a caption, else that of the Raft view, update or election. */
 export const subjectSwarm = computed((): number => {
   const isUpdated = ({ id }: { readonly id: string }): boolean => id === shownUpdate.value?.serviceId;
   const updated = swarmsOf(swarm.value).findIndex(({ services }) => services.some(isUpdated));

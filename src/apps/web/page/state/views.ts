@@ -66,8 +66,9 @@ export const shownUpdate = computed((): UpdateViewModel | undefined => {
   const trial = shownTrial.value;
   const candidates = updates.value.filter(({ service, from }) => isUpdateInFocus(trial, service, from));
   if (namedView.value === 'update') return candidates[0];
-  const isOtherNamed = stepView.value !== undefined || (urlView !== undefined && !hasLaterUpdate.value);
-  if (isOtherNamed && trial === undefined) return undefined;
+  // Another view that the step or the URL names keeps updates closed, except in the replay of a trial.
+  const isOtherViewNamed = stepView.value !== undefined || (urlView !== undefined && !hasLaterUpdate.value);
+  if (isOtherViewNamed && trial === undefined) return undefined;
   const changed = lastChangedServices(marks.value.timelineEvents, now.value);
   return candidates.find(({ service, transitions, to }) => {
     const state = changed.includes(service) ? transitions.at(-1)?.to : undefined;

@@ -50,6 +50,7 @@ function cornersOf({ places: keys, crossing, isCutShort, isStray }: Route, host:
     const [place, last, wire] = [places.get(key), corners.at(-1), places.get(wireKey)];
     const edge = places.get(hostKey(currentHost));
     if (place === undefined || wire === undefined || edge === undefined) return undefined;
+    // Follow the wire to the other machine, or only halfway if the packet is lost on the link (`isCutShort`).
     if (crossing !== undefined && key === hostKey(crossing[1])) {
       currentHost = crossing[1];
       const x = isCutShort ? (edge.x + place.x) / 2 : place.x;
@@ -61,6 +62,7 @@ function cornersOf({ places: keys, crossing, isCutShort, isStray }: Route, host:
       if (isCutShort) break;
     } else if (last !== undefined) corners.push({ x: edge.x, y: last.y }, { x: edge.x, y: place.y });
     corners.push(place);
+    // A stray packet is for an address that no machine has. Its line goes up to the wire and ends there.
     if (isStray)
       corners.push(
         { x: edge.x, y: place.y },
@@ -105,6 +107,7 @@ interface LinesProps {
 export function Lines({ all, present, ahead }: LinesProps): JSX.Element {
   const highlight = present.map(({ corners }) => pathOf(corners)).join('');
   const last = present.at(-1);
+  // Arrowheads end the last highlighted line and each `accept` step so far. A failure gets a cross instead.
   const arrivals = all.filter(
     (line) =>
       line.step.kind !== 'failure' &&

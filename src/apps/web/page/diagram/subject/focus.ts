@@ -11,7 +11,7 @@ import type { Subject, SubjectKind } from '../../../../../tools/lessons/subject.
 import { isTaskOf } from '../../../../../tools/lessons/subject-state.ts';
 import { hasEnded } from '../task-card.tsx';
 
-/** Up to this many machines, a service's scene also draws the machines on which the service does not run. */
+/** Up to this many machines, a scene draws them all, unless its main subject is a volume or the quorum. */
 const fewMachines = 5;
 
 /** A scene draws no more machines than this. */
@@ -61,7 +61,7 @@ export function machinesAbout(
   const concerned = reduced.filter(
     ({ name, role, truth, tasks, volumes }) =>
       namesOf(subjects, 'node').includes(name) ||
-      // A manager that has left still counts for the quorum.
+      // Include machines without a role, because a manager that has left still counts for the quorum.
       (isAboutQuorum && role !== 'worker') ||
       truth !== 'on' ||
       tasks.length > 0 ||
@@ -90,7 +90,7 @@ function reducedMachine(
   services: readonly ServiceViewModel[],
 ): MachineViewModel {
   const { ports: _ports, networks: _networks, images, volumes = [], containers, ...rest } = machine;
-  // The tasks of a service that is removed may still run.
+  // Also take the names from the subjects: a removed service is not in `services`, but its tasks may run.
   const owners = [...serviceNamesIn(subjects), ...services.map(({ name }) => name)];
   const isNamed = namesOf(subjects, 'node').includes(machine.name);
   const hasAllTasks = owners.length === 0 && subjects[0]?.kind === 'node';

@@ -4,6 +4,8 @@
 // When a lesson step or a replay names the subjects, the scene is "captioned": it has a one-line summary of
 // the subjects, and omits everything else. Otherwise each swarm also shows its managers and services, with
 // their menus, above its drawing.
+//
+// A `SubjectState` is a subject's data at the shown moment, of kind `missing` if the subject does not exist.
 
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
@@ -222,7 +224,11 @@ function Part({ state, isAlone }: PartProps): JSX.Element | null {
   }
 }
 
-/** Whether to draw the machines. They also fill the scene while the main subject does not exist yet. */
+/**
+ * Whether to draw the machines. Without a caption, only Raft messages or an update replace them. With one,
+ * they are drawn for subjects that appear on machines, and in place of an update that has nothing to draw or
+ * of a missing main subject. A missing log entry is the exception, because `Part` draws the log for it.
+ */
 function needsMachines(states: readonly SubjectState[]): boolean {
   if (!isCaptioned.value) return !states.some((state) => state.kind === 'message' || updateOf(state));
   return states.some((state, i) => {
