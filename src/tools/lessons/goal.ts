@@ -34,9 +34,7 @@ export const lookAhead = 2 * minute;
 const repairDuration = 30 * second;
 /** The time between two evaluations in the future. */
 const sampleInterval = 3 * second;
-/**
- * The time between two evaluations after the tasks were killed. A task needs its restart delay and a start.
- */
+/** The time between two evaluations after the tasks were killed, which need time to restart. */
 const restartInterval = 10 * second;
 
 export class Goal {
@@ -65,13 +63,12 @@ export class Goal {
     return this.#failureNow() ?? damageFailure ?? this.#failureLater() ?? this.#failureOfFinalChecks(first);
   }
 
-  /**
-   * Like `failure`, but fills an empty `found` with the input of `grep -q` or `test`, which fail silently.
-   */
+  /** Like `failure`, but fills an empty `found` with the input of a silent `grep -q` or `test`. */
   describedFailure(): FailedCondition | undefined {
     const failure = this.failure();
     if (failure === undefined || failure.found !== '') return failure;
     const { text } = failure.expected;
+    // Extracts COMMAND from `test "$(COMMAND)" = 3`, or from `COMMAND | grep -q x` with an optional `!`.
     const [, source] = /"\$\((.+?)\)"/.exec(text) ?? /^!?(.+)\s\|\s/.exec(text) ?? [];
     return source === undefined
       ? failure
@@ -112,6 +109,7 @@ export class Goal {
     return false;
   }
 
+  /** With a safeguard, advances the copy by up to `repairDuration`, and returns the first failure. */
   #failureLater(): FailedCondition | undefined {
     const sandbox = this.#sandbox;
     const end = sandbox.now + (this.#safeguard === undefined ? 0 : repairDuration);

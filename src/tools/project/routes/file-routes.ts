@@ -29,7 +29,7 @@ export interface FileRouting {
   readonly unknown: string | undefined;
 }
 
-/** A route of a file, with the services that its hosts stand for. */
+/** A route of a file, with the services behind its backend `hosts`. Clients ask for `address.host`. */
 interface Upstream extends FileRoute {
   /** The position among the proxy's routes, from 1. The lowest that matches applies. */
   readonly order: number;
@@ -55,8 +55,9 @@ export function fileRoutingOf(proxy: StackService, all: readonly StackService[])
     files.unread ??
     (unresolvedHost &&
       `${notAServiceText(unresolvedHost)}, and nginx exits at a name that does not resolve`) ??
-    (routes.length === 0 ? whyBuiltIn(proxy, all) : undefined);
+    (routes.length === 0 ? whyRoutesMayBeMissing(proxy, all) : undefined);
   const upstreams = routes.map((route, index) => upstreamOf(route, index + 1, proxy, all));
+  // With a `refusal`, the proxy certainly exits at an error in its files, so `unread` does not apply.
   const { published, sites } = publishedRoutes(upstreams, proxy, files.refusal ? undefined : unread);
   const neededUpstreams = sites.length === 0 ? upstreams : defaultUpstream(upstreams);
   // Each group is one dependency: any of its services can answer.
@@ -89,7 +90,7 @@ export function fileRoutingOf(proxy: StackService, all: readonly StackService[])
           .map(
             (each) =>
               each.unknown ??
-              whyNotPassed(each) ??
+              whyNotPlainCall(each) ??
               (sites.length === 0 ? whyStale(each, resolvesOnce) : undefined),
           )
           .find(Boolean)),
@@ -104,7 +105,7 @@ function notAServiceText(host: string): string {
  * A request that is not for a site is simulated as a plain call to the proxy's dependencies. Returns why that
  * may be wrong for this route: it has a doubt, or answers with a fixed status instead of calling its hosts.
  */
-function whyNotPassed({ hosts, doubt, status }: Upstream): string | undefined {
+function whyNotPlainCall({ hosts, doubt, status }: Upstream): string | undefined {
   if (hosts.length === 0) return status === undefined ? doubt : undefined;
   return doubt ?? (status === undefined ? undefined : `it answers with status ${status}`);
 }
@@ -113,15 +114,15 @@ function whyNotPassed({ hosts, doubt, status }: Upstream): string | undefined {
  * Returns a reason if the proxy may have routes that no file shows, as a custom image may. Such routes matter
  * only if the proxy shares a network with a service that it could call.
  */
-function whyBuiltIn(
+function whyRoutesMayBeMissing(
   { image, profile, spec }: StackService,
   all: readonly StackService[],
 ): string | undefined {
   const isBuilt = profile.isRebuilt || profile.stated.base !== undefined;
   const isCustomServer = isBuilt && (profile.kind === 'nginx' || profile.kind === 'caddy');
-  const mayPass = isCustomServer || isGateway(image) || spec.task.container.args.includes('reverse-proxy');
+  const mayForward = isCustomServer || isGateway(image) || spec.task.container.args.includes('reverse-proxy');
   const hasNeighbour = all.some((other) => other.spec !== spec && shareNetwork(spec, other.spec));
-  return mayPass && hasNeighbour ? 'its routes are in no file of the project' : undefined;
+  return mayForward && hasNeighbour ? 'its routes are in no file of the project' : undefined;
 }
 
 /** Returns a reason if the proxy keeps the task IPs from its startup, which is simulated only for sites. */
@@ -258,8 +259,11 @@ function publishedRoutes(
 }
 
 /**
- * Whether a report lists the route as a site. These are mainly the routes to upstream hosts, except a pattern
- * that repeats another route's upstream, and the root of each site that does more than redirect or refuse.
+ * Whether a report lists the route as a site. A route with upstream hosts is listed, unless it is a pattern
+ * and a plain route or an earlier pattern of its host and port has the same upstreams. A route without
+ * upstream hosts is never listed if it has a fixed status or a pattern. Otherwise it is listed:
+ * - as the prefix `/`, if its host has a backend or a name, or if it has a doubt and no other site exists;
+ * - as any other path, if it has a doubt.
  */
 function isWorthListing(upstream: Upstream, all: readonly Upstream[]): boolean {
   const { address, hosts, status, pattern, isExact, doubt, order } = upstream;

@@ -36,7 +36,7 @@ export function needsOf(
     ]),
   );
   const byName = new Map(all.map((service) => [service.name, service]));
-  // Of two services that name each other, the one that gets requests is the client.
+  // Start with the services that get outside requests, so that in a cycle they keep their needs.
   const getsRequests = ({ probe }: StackService): number =>
     Number(probe !== undefined && probe.kind !== 'dependency');
   for (const service of all.toSorted((one, other) => getsRequests(other) - getsRequests(one))) {
@@ -90,7 +90,8 @@ function inferredNeeds(
       isOptional: isOptional(service, other, cause),
     };
   });
-  // Servers of one image in one variable are alternatives.
+  // Each group becomes one need: the members of a cluster, or the servers of one image that share a `cause`,
+  // which is the key that names them, such as `['environment', 'DB_HOSTS']`.
   const groups = groupsOf(named, ({ other, cause, members }) =>
     members.length > 0 ? members : [cause, untagged(other.image)],
   );
@@ -105,7 +106,7 @@ function inferredNeeds(
   });
 }
 
-/** The key of the first settings of a service that may name a host, and are not read. */
+/** The first of `env_file`, `secrets` and `configs` that the service has. Their content is not read. */
 function unreadSettingsOf({ hasEnvFile, spec }: StackService): string | undefined {
   const { secrets, configs } = spec.task.container;
   return hasEnvFile
@@ -126,6 +127,7 @@ function unnamedStores(
   service: StackService,
   all: readonly StackService[],
 ): readonly Omit<Dependency, 'host'>[] {
+  // An empty `profile.data` marks an image that is known to be stateless. An unknown image has undefined.
   const isApplication = (each: StackService): boolean =>
     isLongRunning(each) &&
     each.role !== 'proxy' &&

@@ -2,6 +2,7 @@
 // works out the addresses that each service gets from them.
 // `products` has the proxies that are simulated. `rowOf` returns what the table of well-known images says
 // about an image. The exposure of a service is what its labels ask a proxy for, such as routers and networks.
+// `profile.isRebuilt` marks an image with a well-known name from another publisher.
 
 import {
   addressesOfRouter,
@@ -145,13 +146,14 @@ export function looksLikeProxy(
     );
 }
 
-/** The tag of a custom build is not the version of the proxy. */
+/** The tag of the image or, if only its Dockerfile's base image is the known proxy, the tag of that base. */
 function versionOf({ image, profile }: StackService): string {
   return tagOf(
     [image, profile.stated.base].find((each) => each && profileOf(each).kind === profile.kind) ?? '',
   );
 }
 
+/** See `ProjectProxy.api`. Some releases have a fixed version, but another publisher's tag is not trusted. */
 function apiOf(service: StackService, settings: ProxySettings): string | undefined {
   if (lacksSocket(service, settings)) return 'none';
   const { tags, version: api } = rowOf(service.profile).fixedApi ?? {};
@@ -193,7 +195,7 @@ function productOf(service: StackService): ProductName | undefined {
   return [byTag, ...rows.map(([, name]) => name)].find(fits) ?? byTag;
 }
 
-/** A deploy pulls the newest release, whichever one the file was written for. */
+/** Whether a deploy pulls the newest official release, whichever release the file was written for. */
 function isLatest({ image, profile }: StackService): boolean {
   const isOfficial = profileOf(image).kind === profile.kind && !profile.isRebuilt;
   return isOfficial && !image.includes('@') && ['', 'latest'].includes(tagOf(image));
@@ -201,6 +203,7 @@ function isLatest({ image, profile }: StackService): boolean {
 
 /**
  * A mounted folder that may hold the main settings file but was not read, if the flags suffice without it.
+ * Undefined if a settings mount has an extension, such as `.yml`, and so is a file.
  */
 function unreadFolderOf(
   { spec, profile, proxyFiles }: StackService,
@@ -231,6 +234,7 @@ function whyUnread(
   if (proxyFiles?.unread !== undefined && !trustsFlags) return proxyFiles.unread;
   if (!trustsFlags && hasSettingsFile(profile, spec.task.container) && proxyFiles === undefined)
     return 'its settings are in a file';
+  // No known option makes it read service labels, but the image or the `env_file` may have that option.
   if (ignoresServices && unread === undefined && (profile.isRebuilt || hasEnvFile))
     return 'its settings may be in a file';
   const isApiKnown =
@@ -308,7 +312,8 @@ function linkTo(
     })),
   );
   const isForContainerProvider = exposure.isOnContainers && settings.hasContainerProvider === true;
-  // That provider also sees containers outside the swarm, and is not simulated, so nothing shows a mistake.
+  // If the labels have mistakes (`corrections`), return no addresses: the container provider also sees
+  // containers outside the swarm, and is not simulated, so no run could confirm a mistake.
   if (isForContainerProvider && exposure.corrections.length > 0) return { ...link, addresses: [] };
   const isSeenLocally =
     unread === undefined &&
@@ -360,9 +365,7 @@ function mayBeOwn(name: string, own: readonly string[], stacks: readonly OpenSta
   );
 }
 
-/**
- * For a proxy that is not simulated: the addresses in a service's labels or variables, like `VIRTUAL_HOST`.
- */
+/** For an unsimulated proxy: the addresses in a service's labels or variables, like `VIRTUAL_HOST`. */
 function plainAddresses(proxy: StackService, { spec }: StackService): ProxyLink['addresses'] {
   const { hosts, paths, unless } = rowOf(proxy.profile).routes ?? {};
   const ports = tcpPortsOf(proxy.spec);

@@ -53,6 +53,7 @@ export function refusalOf(evidence: RefusalEvidence): Refusal | undefined {
       requires: [],
       unlessDataIn: undefined,
     };
+  // The rules describe the original entrypoint, which a Dockerfile or `entrypoint:` (`command`) may replace.
   const isCustomBuild = stated.base !== undefined;
   if (build === undefined || isCustomBuild || command.length > 0) return undefined;
   if (!checksSettings(build, args)) return undefined;
@@ -77,13 +78,14 @@ function missingVariable({
   hasEnvFile,
 }: RefusalEvidence): Refusal | undefined {
   if (build === undefined || hasEnvFile) return undefined;
-  // A variable that the file names may get its value only when the stack is deployed.
+  // Count every listed variable as set, because it may get its value only when the stack is deployed.
   const env = container.env.map((variable) => `${variable.split('=')[0]}=set`);
   const requires = missingVariables(build, container.args, env);
   const unlessDataIn = storage.find(({ holdsData }) => holdsData && !build.requiresAlways)?.name;
   return requires.length === 0 ? undefined : { reason: 'missing', refuses: [], requires, unlessDataIn };
 }
 
+/** A rule is broken if the service certainly has one of its `settings`, and lacks its variable `unless`. */
 function brokenRule(rule: RefusalRule, evidence: RefusalEvidence): Refusal | undefined {
   const { reason, unless, isOnlyWithoutData } = rule;
   const {
@@ -104,6 +106,7 @@ function brokenRule(rule: RefusalRule, evidence: RefusalEvidence): Refusal | und
     .filter((setting) => hasSetting(certain, setting))
     .filter((setting) => reason !== 'also in a file' || hasSetting(certain, `${setting}_FILE`));
   if (refuses.length === 0) return undefined;
+  // Existing data may let the image start, but not if it is in a mount that the rule rejects.
   const data = storage.find(
     ({ holdsData, target }) => holdsData && !refuses.some((path) => isIn(target, path)),
   );

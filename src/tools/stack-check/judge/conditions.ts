@@ -2,6 +2,8 @@
 // guess is a fact that the user's files leave open, such as whether api uses db. The cell shows the worse
 // case together with the guess: `down with the db=true machine (db), if api uses db`. The trials have usually
 // simulated that worse case. `untestedRisk` covers the guesses for which they simulate the better one.
+// `faults` is the result for a lost machine: `up`, `down` (no recovery), `broken` (fails without a fault),
+// `unknown` or `not tested`. A hop is the service at which requests fail.
 
 import { dataStops, indispensable } from '../../project/routes/addresses.ts';
 import type { AddressAnswer, Availability, Breakage, CellCondition } from '../../project/routes/answers.ts';
@@ -22,16 +24,14 @@ export function withConditions(
   const risk = measured.faults.state === 'up' ? untestedRisk(measured, services, swarm) : undefined;
   const answer: AddressAnswer = risk ? { ...measured, faults: { state: 'down', at: [risk.at] } } : measured;
   const { faults, deploy, dataLost = [], route, unreadFolder } = answer;
-  /**
-   * A condition for each failing service. Empty if any fails for certain, as the cell is then certain too.
-   */
-  const guessesFor = (
+  /** A condition for each failing service. Empty if any fails for certain: the cell is then certain too. */
+  const conditionsFor = (
     names: readonly string[],
     explains: (finding: Finding) => boolean,
   ): readonly Message[] => {
     const messages = names.map((name) => {
       const causes = findings.filter((finding) => finding.service === name && explains(finding));
-      // A constraint is a certain cause: a pinned service is down with its machine, needless pin or not.
+      // A finding is certain if it has no guess, or blames a constraint, which the stack file states.
       const isCertain = causes.some(
         ({ guesses, cause }) => guesses.length === 0 || cause.includes('constraints'),
       );
@@ -39,6 +39,7 @@ export function withConditions(
     });
     return messages.includes(undefined) ? [] : messages.flatMap((message) => message ?? []);
   };
+  /** A condition such as "api uses db", if every need for this database or queue is only a guess. */
   const guessedNeed = (store: string): Message | undefined => {
     const users = route.filter(({ needs }) => needs.some((need) => need.services.includes(store)));
     const isGuessed = users.every(({ needs }) =>
@@ -51,23 +52,23 @@ export function withConditions(
     ({ service, name, concern }: Finding) =>
       concern !== 'data' &&
       cells.some((cell) => cell.service === service && cell.group === group && cell.findings.includes(name));
-  const isUp = faults.state === 'up' && unreadFolder !== undefined;
+  const isUpByAssumption = faults.state === 'up' && unreadFolder !== undefined;
   const byColumn: readonly (readonly [CellCondition['column'], readonly Message[]])[] = [
     [
       'faults',
       risk
         ? [risk.message]
-        : guessesFor(hopsOf(faults), isOutageIn(faults.state === 'broken' ? 'deploy' : 'machine lost')),
+        : conditionsFor(hopsOf(faults), isOutageIn(faults.state === 'broken' ? 'deploy' : 'machine lost')),
     ],
-    ['faults', isUp ? [msg('noMainFileIn', unreadFolder)] : []],
+    ['faults', isUpByAssumption ? [msg('noMainFileIn', unreadFolder)] : []],
     [
       'deploy',
-      guessesFor(
+      conditionsFor(
         deploy?.state === 'up' && deploy.failsFor > 0 ? [answer.service] : [],
         (finding) => finding.concern === 'change' && isOutageIn('new image')(finding),
       ),
     ],
-    ['data', guessesFor(dataLost, ({ concern }) => concern === 'data')],
+    ['data', conditionsFor(dataLost, ({ concern }) => concern === 'data')],
   ];
   const conditions = byColumn.flatMap(([column, [message]]) =>
     message ? { column, message, text: inEnglish(message) } : [],

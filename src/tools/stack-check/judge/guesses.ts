@@ -1,6 +1,8 @@
 // The guesses behind findings. A guess is a fact that the check assumes because the user's files leave it
 // open, and comes with the swarmlab.yml setting that corrects it. Each function returns an empty list if the
 // files state the fact. A finding with a guess is a warning, and a finding without one is an error.
+// `profile.stated` has the facts about an image that are not guessed. `swarm.isReal` marks a copy of the
+// user's swarm, whose machines need no guesses.
 
 import type { NoNode } from '../../../lab/observe/cause/cause.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
@@ -25,6 +27,7 @@ import type { Deployed, Subject } from './violation.ts';
 
 type Placed = Pick<Subject, 'service' | 'swarm'>;
 
+/** `message` says what is assumed. Setting `value` at the key path `at` in swarmlab.yml says otherwise. */
 function guess(
   isGuessed: boolean,
   message: Message,
@@ -71,13 +74,18 @@ export function cleanExitGuess(service: StackService): readonly Guess[] {
   return guess(service.profile.stated.stopCode === undefined, text, imageKey(service, 'stop_code'), 143);
 }
 
-/** A program that stops slowly may serve meanwhile. @param interval between two polls, in microseconds */
+/**
+ * Guesses that a stopping task no longer serves. Empty with `stops_in: ignores`, or if the task certainly
+ * ends within one poll interval.
+ * @param interval between two polls of the proxy, in microseconds
+ */
 export function stopsServingGuess(service: StackService, interval: number): readonly Guess[] {
   const { stopsIn } = service.profile.stated;
   const { stopGracePeriod = 10 * second } = service.spec.task.container;
-  const mayLast = stopsIn === undefined || (stopsIn !== 'ignores' && parseDuration(stopsIn) >= interval);
+  const mayStopSlowly =
+    stopsIn === undefined || (stopsIn !== 'ignores' && parseDuration(stopsIn) >= interval);
   const text = msg('stopsServing', service.name);
-  return guess(mayLast && stopGracePeriod >= interval, text, imageKey(service, 'stops_in'), 'ignores');
+  return guess(mayStopSlowly && stopGracePeriod >= interval, text, imageKey(service, 'stops_in'), 'ignores');
 }
 
 export function earlyExitGuess(service: StackService, store: string): readonly Guess[] {
@@ -152,7 +160,7 @@ export function severalMachinesGuesses(subject: Deployed): readonly Guess[] {
   return guesses.length > 0 ? guesses : secondMachineGuesses(subject);
 }
 
-/** Several stacks are one real system, which may have one machine. A single stack must suit any swarm. */
+/** Guesses a second machine only for several stacks that fit on one. A single stack must suit any swarm. */
 function secondMachineGuesses({ all, swarm }: Deployed): readonly Guess[] {
   if (stackCount(all) < 2 || !isOneMachine(smallestSwarm(all, swarm.settings))) return [];
   return [...managersGuess(swarm, all.filter(isOnManagers)), ...workersGuess(swarm)];
@@ -245,7 +253,7 @@ function fitsOneMachine({ service, swarm }: Placed): boolean {
 }
 
 function moreMachinesGuess({ service, swarm }: Placed): readonly Guess[] {
-  // More machines do not help a task that belongs to one.
+  // More machines do not help a global service, or a service that is pinned to its local data.
   if (
     service.spec.mode.kind === 'global' ||
     service.storage.some(({ scope, holdsData }) => scope === 'local' && holdsData && isPinned(service))
@@ -269,7 +277,7 @@ function machineSizeGuesses({ service, swarm }: Placed, finding: FindingName): r
   const { settings, machineSize: { cpus = 0, memory = 0 } = {} } = swarm;
   const { nanoCpus, memoryBytes } = service.spec.task.reservations;
   const text = msg('machinesNoLarger');
-  // No setting has the generic resources of a machine.
+  // The task reserves only generic resources. swarmlab.yml has no setting for them, so offer `accept:`.
   if (nanoCpus + memoryBytes === 0) return acceptedGuess(service, finding, text, 'our machines have room');
   return [
     ...guess(nanoCpus > 0 && settings.cpus === undefined, text, ['cpus'], 2 * cpus),

@@ -37,9 +37,7 @@ function goodUpdate(subject: Subject): Judgement {
   return { reason: msg('updateInProgress', took) };
 }
 
-/**
- * Finds an update that has stopped or is stuck. It is only slow if no task waits for a node or an address.
- */
+/** Finds a stopped update, or one whose task waits for a node or an address. Any other is only slow. */
 function incomplete(subject: Subject): Violation | undefined {
   const { service, seen } = subject;
   const { update, shortfall, rejection } = seen;
@@ -79,7 +77,7 @@ function outage(subject: Subject): Violation | undefined {
   const { requests, downtime } = seen;
   const outageSeconds = outageOf(subject) ?? (needsZeroDowntime ? downtime : 0);
   const reason =
-    outageSeconds > 0 && asksForContinuity(service) ? whyLost(subject, outageSeconds) : undefined;
+    outageSeconds > 0 && asksForContinuity(service) ? outageReason(subject, outageSeconds) : undefined;
   if (reason === undefined) return undefined;
   return {
     name: 'update-loses',
@@ -95,15 +93,17 @@ function outage(subject: Subject): Violation | undefined {
  * The setting that causes the outage; undefined if the outage is tolerated. If the startup time is only
  * assumed, it determines the reported length of the outage, but is not compared with a limit.
  */
-function whyLost(subject: Subject, outageSeconds: number): Reason | undefined {
+function outageReason(subject: Subject, outageSeconds: number): Reason | undefined {
   const { service } = subject;
   const { respondsAfter, stated } = service.profile;
-  // The replicas of a single writer do not stand in for each other, which is a finding of its own.
+  // Blame the update order or parallelism first. Skip that for a single writer, unless the user demands zero
+  // downtime: its replicas do not stand in for each other, which is a finding of its own.
   const stopped =
     service.role !== 'single writer' || service.needsZeroDowntime ? allStoppedFirst(service) : undefined;
   if (stopped !== undefined) return stopped;
-  const isAssumed = stated.respondsAfter === undefined;
+  const isStartupAssumed = stated.respondsAfter === undefined;
   const isTooLong = outageSeconds > outageLimit(subject);
+  // With a health check or an immediate startup, a task can answer as soon as it counts as running.
   if (isReadyWhenRunning(service))
     return isTooLong && hasHealthCheck(service)
       ? {
@@ -112,15 +112,14 @@ function whyLost(subject: Subject, outageSeconds: number): Reason | undefined {
           guesses: startupGuess(service),
         }
       : undefined;
-  const isTolerated = isAssumed ? mayRestart(service) : !isTooLong;
+  // Otherwise it gets requests too early. `mayRestart`: the service is allowed the outage of one restart.
+  const isTolerated = isStartupAssumed ? mayRestart(service) : !isTooLong;
   if (isTolerated) return undefined;
-  const reason = withoutHealthCheck(service, msg('readyTooEarly', isAssumed, respondsAfter));
+  const reason = withoutHealthCheck(service, msg('readyTooEarly', isStartupAssumed, respondsAfter));
   return reason && { ...reason, guesses: [...(reason.guesses ?? []), ...startupGuess(service)] };
 }
 
-/**
- * Returns a reason if an update stops all old replicas before a new one starts. No health check helps then.
- */
+/** Returns a reason if an update stops all old replicas first. A `parallelism` of 0 means all at once. */
 export function allStoppedFirst(service: StackService): Reason | undefined {
   const { spec, replicas } = service;
   const { parallelism = 1 } = spec.update ?? {};
@@ -151,7 +150,7 @@ function badUpdate(subject: Subject): Judgement {
     return (seen.shortfall?.pending ?? 0) > 0
       ? blocked(msg('updateAwaitsRoom'))
       : { reason: msg('updateNotFinished') };
-  // The report notes how long such a service would be down.
+  // Report no finding. A note in the report says how long the service would be down.
   if (isBadReleaseTolerated(service)) return undefined;
   const isRolledBack = update.startsWith('rollback');
   // Without a health check, a replica in a crash loop gets its share of the requests each time it starts.

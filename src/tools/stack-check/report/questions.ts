@@ -1,6 +1,8 @@
 // Builds the questions that a stack check asks the user. The check guesses what the files do not say, such as
 // the number of machines. If a result depends on a guess, the report asks about that guess, and offers the
 // settings of `swarmlab.yml` that answer the question.
+// A guess comes with a warning or a caveat (a limit on what the result proves). A warning's guess has a
+// `correction`, the setting that contradicts it. A caveat has an `answer`, the likeliest settings.
 
 import type { Group } from '../../../lab/base/groups.ts';
 import type { Size } from '../../project/cluster/machines.ts';
@@ -83,18 +85,18 @@ export function questionsOf<F extends Finding>(
     const allowsOneMachine = caveats.some(
       ({ id, answer = [] }) => id === 'swarm-size' && isOneMachine(sizeWith(answer, result)),
     );
-    const resting = result.findings.filter(
+    const dependent = result.findings.filter(
       (finding) => keysOf(finding).includes(key) || (allowsOneMachine && needsSecondMachine(finding)),
     );
-    if (resting.length === 0 && !caveats.some((each) => decidesVerdict(each, result))) return [];
-    const guesses = occurrences<Finding>(resting)
+    if (dependent.length === 0 && !caveats.some((each) => decidesVerdict(each, result))) return [];
+    const guesses = occurrences<Finding>(dependent)
       .flatMap((finding) => finding.guesses)
       .filter((guess) => keyOf(guess) === key);
     const wording = wordings.get(key) ?? otherQuestion;
     return {
-      ...wording({ guesses, findings: resting, caveats, result }, t),
+      ...wording({ guesses, findings: dependent, caveats, result }, t),
       findings,
-      affected: resting.filter((finding) => !findings.includes(finding)),
+      affected: dependent.filter((finding) => !findings.includes(finding)),
       caveats,
     };
   });
@@ -107,7 +109,7 @@ export function isSettledBy({ caveats, topic, answers }: Question, caveat: Stack
   return answers[0].changes.some(({ at }) => isIn(caveat.subject ?? '', at[1] ?? ''));
 }
 
-/** Guesses with one key are one question. */
+/** The question that a guess belongs to: a key of `swarmQuestions`, or one such as `images healthcheck`. */
 function keyOf({ correction: { at, value }, message }: Guess): string {
   const [setting = '', , key = ''] = at;
   if (setting === 'managers' || setting === 'workers') return 'swarm-size';
@@ -148,15 +150,18 @@ function decidesVerdict(
   const { addresses, services } = result;
   if (accepted !== undefined) return false;
   if (kind === 'condition') return true;
+  // An address with `oneLabelled` survived the trials, and is down only if a single machine has the label.
   const surviving = addresses.filter(
     ({ faults, conditions = [] }) =>
       ['up', 'unknown'].includes(faults.state) ||
       conditions.some(({ message }) => message.id === 'oneLabelled'),
   );
-  // The size matters for several stacks, which describe a real system. A single file may be deployed
-  // anywhere.
+  // Ask about the size if several stacks, which describe a real system, have an address. A single stack may
+  // be deployed anywhere, so ask only if an address depends on a second manager.
   if (id === 'swarm-size')
     return (stackCount(services) > 1 && addresses.length > 0) || needSecondManager(answer, result).length > 0;
+  // Ask about a label (`subject`) only if several machines are assumed to have it, and a surviving address
+  // needs a service that requires it.
   if (id !== 'node-label' || answer.every(({ value }) => value === 1)) return false;
   const labelled = services.filter((service) => labelsOf(service).includes(subject));
   return surviving.some(({ route }) => route.some((stop) => labelled.some(({ name }) => name === stop.name)));
@@ -185,14 +190,14 @@ function correctionsOf({ guesses }: Basis): readonly Change[] {
   return distinct(guesses.map(({ correction }) => correction));
 }
 
-function answersOf({ caveats }: Basis): readonly Change[] {
+function caveatSettingsOf({ caveats }: Basis): readonly Change[] {
   return caveats.flatMap(({ answer = [] }) => answer);
 }
 
 /** The first answer is the smallest swarm that the files allow, or one with the room that a warning lacks. */
 function machinesQuestion(basis: Basis, t: Catalogue): Wording {
   const { managers, workers } = basis.result;
-  const smallest = answersOf(basis);
+  const smallest = caveatSettingsOf(basis);
   const assumed = (change: Change): number => (change.at[0] === 'managers' ? managers : workers);
   const larger = correctionsOf(basis).filter((change) => Number(change.value) > assumed(change));
   const answer = (changes: readonly Change[]): Answer => {
@@ -203,10 +208,10 @@ function machinesQuestion(basis: Basis, t: Catalogue): Wording {
   const first = answer(larger.length > 0 ? distinct([...asAssumed, ...larger]) : smallest);
   const several = smallest.map((change) => ({ ...change, value: severalMachines }));
   const second = answer(isOneMachine(basis.result) ? several : asAssumed);
-  const resting = needSecondManager(smallest, basis.result);
+  const dependent = needSecondManager(smallest, basis.result);
   const text = t.sentences([
     t.howManyMachines(t.machines(managers, workers)),
-    ...(resting.length === 0 ? [] : [t.downWithOnlyManager(t.list(resting, 2))]),
+    ...(dependent.length === 0 ? [] : [t.downWithOnlyManager(t.list(dependent, 2))]),
   ]);
   return {
     topic: 'machines',
@@ -218,7 +223,7 @@ function machinesQuestion(basis: Basis, t: Catalogue): Wording {
 
 function filesQuestion(basis: Basis, t: Catalogue): Wording {
   const choices = basis.caveats.map(({ text }) => text);
-  const assumed = distinct(answersOf(basis));
+  const assumed = distinct(caveatSettingsOf(basis));
   const others = basis.caveats
     .flatMap(({ alternatives = [] }) => alternatives)
     .slice(0, maxAlternativeFiles)
@@ -237,17 +242,17 @@ function filesQuestion(basis: Basis, t: Catalogue): Wording {
 
 function sizeQuestion(basis: Basis, t: Catalogue): Wording {
   const { cpus = 0, memory = 0 } = basis.result.machineSize ?? {};
-  const changes = distinct([...answersOf(basis), ...correctionsOf(basis)]);
+  const changes = distinct([...caveatSettingsOf(basis), ...correctionsOf(basis)]);
   return {
     topic: 'machine size',
     text: t.howLargeMachines(cpus, memory),
     answers: [{ label: t.ownValues(), changes }],
-    assumed: answersOf(basis),
+    assumed: caveatSettingsOf(basis),
   };
 }
 
 function labelsQuestion(basis: Basis, t: Catalogue): Wording {
-  const assumed = answersOf(basis);
+  const assumed = caveatSettingsOf(basis);
   const counts = assumed.map(({ at, value }) => t.labelled(Number(value), at[1] ?? ''));
   const [only] = basis.caveats.length === 1 ? basis.caveats : [];
   return {
@@ -275,7 +280,7 @@ function localPathsQuestion({ findings, result }: Basis, t: Catalogue): Wording 
 }
 
 function sharedPathsQuestion(basis: Basis, t: Catalogue): Wording {
-  const names = [...answersOf(basis), ...correctionsOf(basis)].map(({ at }) => at[1] ?? '');
+  const names = [...caveatSettingsOf(basis), ...correctionsOf(basis)].map(({ at }) => at[1] ?? '');
   const local = basis.result.services
     .flatMap(({ storage }) => storage)
     .filter(({ scope }) => scope === 'local');

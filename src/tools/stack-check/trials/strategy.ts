@@ -45,7 +45,7 @@ export class EveryTrial implements Strategy<TrialResult> {
   readonly #restarts: Trial[] = [];
   readonly laterRuns = [
     () => this.#lossesAfterReboots(),
-    ...Array.from({ length: furtherRestarts }, () => () => this.#named(this.#restarts.splice(0))),
+    ...Array.from({ length: furtherRestarts }, () => () => this.#register(this.#restarts.splice(0))),
   ];
 
   constructor(plan: TrialPlan) {
@@ -54,7 +54,10 @@ export class EveryTrial implements Strategy<TrialResult> {
 
   runs(): Iterable<string> {
     const { trials, topology, triesReboots } = this.#plan;
-    return this.#named([...trials, ...(triesReboots && this.#spread.length > 0 ? [rebooted(topology)] : [])]);
+    return this.#register([
+      ...trials,
+      ...(triesReboots && this.#spreadServices.length > 0 ? [rebooted(topology)] : []),
+    ]);
   }
 
   async run(name: string): Promise<TrialResult> {
@@ -64,14 +67,11 @@ export class EveryTrial implements Strategy<TrialResult> {
     onTrial(trial);
     let observed: TrialRecord | undefined;
     const from = this.#bases.get(trial) ?? base;
-    const workload = trialWorkload(
-      trial,
-      from,
-      from === base && !trial.isPreparation && !trial.arrangement ? properties : [],
-      (record) => {
-        observed = record;
-      },
-    );
+    // Skip the user's properties in follow-up trials, the rolling reboots, and trials that first move tasks.
+    const checksProperties = from === base && !trial.isPreparation && !trial.arrangement;
+    const workload = trialWorkload(trial, from, checksProperties ? properties : [], (record) => {
+      observed = record;
+    });
     const checked = await checkSubject(
       { workload, keepsGoing: true },
       { seed: base.session.beginning.seed },
@@ -84,7 +84,8 @@ export class EveryTrial implements Strategy<TrialResult> {
   }
 
   /**
-   * Queues another engine restart wherever a surviving service has ended up, as in an upgrade of all engines.
+   * Queues another engine restart for the services that ran on the restarted machine and recovered (no
+   * `shortfall`), although a race can leave them stopped. It hits the machines where they run now.
    */
   #restartAgain(trial: Trial, observed: TrialRecord, session: Session): void {
     const { base, topology } = this.#plan;
@@ -117,7 +118,7 @@ export class EveryTrial implements Strategy<TrialResult> {
     }
   }
 
-  #named(trials: readonly Trial[]): readonly string[] {
+  #register(trials: readonly Trial[]): readonly string[] {
     return trials.map((trial) => {
       const name = `${this.#trials.size + 1}: ${trial.name}`;
       this.#trials.set(name, trial);
@@ -126,24 +127,24 @@ export class EveryTrial implements Strategy<TrialResult> {
   }
 
   /** The services whose replicas share their requests on several machines. */
-  get #spread(): readonly StackService[] {
+  get #spreadServices(): readonly StackService[] {
     return this.#plan.base.services.filter(
       ({ spec, hosts, probe }) =>
         spec.mode.kind === 'replicated' && probe !== undefined && new Set(hosts).size > 1,
     );
   }
 
-  /** Adds a crash trial for each machine that holds all replicas of a `#spread` service after the reboots. */
+  /** Adds a crash trial for each machine that holds all replicas of a spread service after the reboots. */
   #lossesAfterReboots(): readonly string[] {
     const { base } = this.#plan;
     if (this.#rebooted === undefined) return [];
     const running = ContainerTracker.of(this.#rebooted.swarm);
-    const together = this.#spread.flatMap(({ fullName }) => {
+    const together = this.#spreadServices.flatMap(({ fullName }) => {
       const hosts = new Set(running.list(fullName).map(({ machine }) => machine));
       return hosts.size === 1 ? [...hosts] : [];
     });
     const losses = [...new Set(together)].map((machine) => lostAfterwards(machine));
     for (const loss of losses) this.#bases.set(loss, { ...base, session: this.#rebooted });
-    return this.#named(losses);
+    return this.#register(losses);
   }
 }

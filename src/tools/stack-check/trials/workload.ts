@@ -55,7 +55,7 @@ const maxUpdateTime = 1800 * second;
 /** The time for the host paths added for the trials to reach the disks, so that they survive a power cut. */
 const syncTime = 50 * millisecond;
 
-/** For a task to stop and another to be scheduled, or for a proxy to poll. */
+/** The wait after a step of `arrangement`, for a task to be replaced or for a proxy to poll. */
 const moveTime = 20 * second;
 
 /** How long a bad image is observed after its update has ended. */
@@ -105,12 +105,13 @@ async function playSteps(
   const names = swarm.machines.map(({ name }) => name);
   // Clients send from machines that the trial spares, if there are any.
   const spared = touched.length === names.length ? names : names.filter((name) => !touched.includes(name));
+  // A release judges only addresses, so remove each `probe`, which sends requests to a single service.
   const observers = services.map(
     (service) => new ServiceObserver(swarm, isRelease ? { ...service, probe: undefined } : service, services),
   );
   const byName = new Map(observers.map((each) => [each.service.name, each]));
-  const isInTable = isRelease || group === 'deploy' || group === 'machine lost';
-  const addressObservers = isInTable
+  const isInAddressTable = isRelease || group === 'deploy' || group === 'machine lost';
+  const addressObservers = isInAddressTable
     ? addresses.map((address) => new AddressObserver(swarm, address, services))
     : [];
   const [lostMachine] = group === 'machine lost' ? touched : [];
@@ -120,7 +121,7 @@ async function playSteps(
   const timeout =
     stepTimeout +
     Math.max(0, ...services.map(startupTime), ...updateTimes.filter((time) => time <= maxUpdateTime));
-  let [unsettledAt, updatingAt, hadLeader] = [began, began, true];
+  let [lastUnhealthyAt, lastUpdatingAt, hadLeader] = [began, began, true];
 
   const observe = async (): Promise<void> => {
     await terminals.advance(world.now + sampleInterval, () => true);
@@ -129,11 +130,15 @@ async function playSteps(
     for (const observer of observers) observer.sample(spared);
     for (const observer of addressObservers) observer.sample((name) => byName.get(name)?.isHealthy ?? true);
     if (!quorumGauge.isMet || [...observers, ...addressObservers].some(({ isHealthy }) => !isHealthy))
-      unsettledAt = world.now;
-    if (group !== 'bad image' || !areUpdatesOver(swarm, services)) updatingAt = world.now;
+      lastUnhealthyAt = world.now;
+    if (group !== 'bad image' || !areUpdatesOver(swarm, services)) lastUpdatingAt = world.now;
   };
+  // A step is over if nothing changes any more, if all has been healthy for `settleTime`, or `badImageTime`
+  // after the updates to a bad image have ended. In other trials, `lastUpdatingAt` is always the present.
   const isOver = (quiescence: Quiescence): boolean =>
-    quiescence.isReached() || world.now - unsettledAt > settleTime || world.now - updatingAt > badImageTime;
+    quiescence.isReached() ||
+    world.now - lastUnhealthyAt > settleTime ||
+    world.now - lastUpdatingAt > badImageTime;
 
   for (const step of steps) {
     const start = world.now;
@@ -145,7 +150,7 @@ async function playSteps(
     while (group === 'power cut' && session.faults.isRunning) await observe();
     const quiescence = new Quiescence(swarm);
     const deadline = world.now + timeout;
-    unsettledAt = world.now;
+    lastUnhealthyAt = world.now;
     do await observe();
     while ((!isOver(quiescence) || terminals.isBusy) && world.now < deadline);
     hadLeader &&= quorumGauge.isMet;

@@ -18,7 +18,7 @@ export interface Branch {
   readonly handling: Handling;
 }
 
-/** A directive with its matcher resolved. */
+/** A directive with its matcher resolved into `conditions`, such as `[['path', '/a/*']]`. */
 interface Step {
   readonly directive: Directive;
   readonly args: readonly string[];
@@ -60,8 +60,9 @@ function stepsAfter(step: Step, later: readonly Step[]): readonly Step[] {
   const { directive, group, conditions } = step;
   const rest = later.filter((each) => group === undefined || each.group !== group);
   const [next] = later;
-  // Caddy merges adjacent steps with equal matchers, so the next step may run although it is excluded or no
-  // longer matches. If so, insert an `invoke` step, which is not modelled and marks the route as unknown.
+  // Caddy merges adjacent steps with equal matchers. So `next` may run although it is a sibling `handle`, or
+  // although `handle_path` has stripped the prefix that it matches. In these two cases, insert an `invoke`
+  // step, which is not modelled and marks the route as unknown.
   const mayMerge = next !== undefined && equalData(next.conditions, conditions);
   if (!mayMerge || group === undefined || (next.group !== group && directive.name === 'handle')) return rest;
   return [
@@ -101,7 +102,10 @@ function stepsOf(parent: Directive, outer: readonly Directive[]): readonly Step[
   return sorted;
 }
 
-/** (caddy: caddyconfig/httpcaddyfile/directives.go, `sortRoutes`) */
+/**
+ * Sorts by `handlerOrder`, then the longer path first if both steps have exactly one, or else a step with a
+ * matcher first (caddy: caddyconfig/httpcaddyfile/directives.go, `sortRoutes`).
+ */
 function comesBefore(one: Step, other: Step): boolean {
   const rankOf = ({ directive }: Step) =>
     handlerOrder.indexOf(directive.name.replace('handle_path', 'handle'));

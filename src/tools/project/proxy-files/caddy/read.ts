@@ -14,6 +14,7 @@ import { countsByContext } from './table.ts';
 import { validateBlock } from './validate.ts';
 
 export function readCaddyfile({ texts, env, argv, isOfficial }: ReaderInput): Reading {
+  // Fills in `{$NAME}` and `{$NAME:default}`.
   const withEnv = (text: string | undefined) =>
     text?.replace(/\{\$(\w+)(?::([^}]*))?\}/g, (whole, name, fallback) => env.get(name) ?? fallback ?? whole);
   const reader = new DirectiveReader(
@@ -74,6 +75,7 @@ function redirectTo(address: WebAddress): FileRoute {
   return { address: plain, hosts: [], status: 308, redirectsTo: address.port, isHidden: true };
 }
 
+/** Replaces `{args[0]}` or `{args.0}`, and so on, with the arguments of an `import`. */
 function withArguments(directives: readonly Directive[], values: readonly string[]): Directive[] {
   const filled = (word: string): string =>
     word.replace(/\{args(?:\.(\d+)|\[(\d+)\])\}/g, (whole, old, index) => values[old ?? index] ?? whole);
@@ -85,9 +87,7 @@ function withArguments(directives: readonly Directive[], values: readonly string
   }));
 }
 
-/**
- * A Caddyfile with one site may omit the braces. Moves the directives of such a file into the site's block.
- */
+/** A Caddyfile with one site may omit the braces. Moves its directives into the site's block. */
 function withBraces(blocks: readonly Directive[]): readonly Directive[] {
   const [first, ...rest] = blocks;
   return first?.hasBlock === false ? [{ ...first, block: rest }] : blocks;
@@ -104,6 +104,7 @@ function addressesOf(
     else if (countsByContext.get('site')?.has(site.name)) reader.refuse('misplaced', site);
     const words = [site.name, ...site.args].map((word) => word.replace(/,$/, ''));
     return words.flatMap((word) => {
+      // Add the wildcard host: `http://:8080` becomes `http://*:8080`, and `:443` becomes `https://*`.
       const address = siteOf(word.replace(/^https?:\/\/(?=:|$)/, '$&*').replace(/^:443$/, 'https://*'));
       if (address?.path !== '/') reader.skip(site);
       if (address === undefined) return [];

@@ -2,6 +2,8 @@
 // that gives a result decides: the "script" (`if`, `rewrite` and `return`), the access rules, and the content
 // (`try_files`, `proxy_pass` and the like, or a static file). A directive whose effect cannot be predicted
 // sets `doubt` on the result.
+// A location's `scopes` are its own block and the blocks around it, up to `http`. The result has the upstream
+// `hosts`, a fixed `status` if nginx answers itself, or neither for a static file.
 
 import { parseDuration } from '../../../../simulation/model/duration.ts';
 import { type Directive, named, upstreamHost } from '../directives.ts';
@@ -16,7 +18,7 @@ export interface Visit {
   readonly isTls: boolean;
 }
 
-const maxRedirects = 3;
+const maxInternalRedirects = 3;
 
 export function handlingOf(location: Location, visit: Visit, redirects = 0): Handling {
   const { scopes, isVague } = location;
@@ -29,8 +31,8 @@ export function handlingOf(location: Location, visit: Visit, redirects = 0): Han
   const unmodelled = scopes.flatMap(({ name: context, block }) =>
     block.filter(({ name }) => directiveForms.get(name)?.get(context)?.isModelled === false),
   );
-  const errorPages =
-    handling.hosts.length > 0 && handling.status === undefined ? [] : inherited(scopes, 'error_page');
+  const isForwarded = handling.hosts.length > 0 && handling.status === undefined;
+  const errorPages = isForwarded ? [] : inherited(scopes, 'error_page');
   const firstDoubt = [
     doubt,
     ...unmodelled,
@@ -61,7 +63,8 @@ function runScript(script: readonly Directive[], visit: Visit): ScriptOutcome {
     const { name, args, block } = directive;
     if (name === 'return') return { result: returnHandling(directive), doubt };
     if (name === 'rewrite') {
-      // Only a final `rewrite … break` is harmless: it keeps the location, and skips no later directive.
+      // Only a final `rewrite … break` to a path is harmless: it keeps the location, and skips no later
+      // directive. A rewrite to a URL is a redirect.
       const isLast = !script.slice(index + 1).some((each) => /^(?:return|rewrite|set|if)$/.test(each.name));
       if (args[2] !== 'break' || !isLast || /^(?:https?:|\$scheme)/.test(args[1] ?? '')) doubt ??= directive;
     }
@@ -75,7 +78,7 @@ function runScript(script: readonly Directive[], visit: Visit): ScriptOutcome {
   return { doubt };
 }
 
-/** Evaluates an `if` condition. Undefined if it depends on more than the method, the scheme and the host. */
+/** Evaluates a condition like `($scheme = http)`. Undefined unless it tests the method, scheme or host. */
 function evaluate(condition: string, { host, isTls }: Visit): boolean | undefined {
   const [, variable = '', operator, text = ''] = /^\( ?\$(\w+) (!?[=~]\*?) (\S+?) ?\)$/.exec(condition) ?? [];
   const values = new Map([
@@ -87,6 +90,7 @@ function evaluate(condition: string, { host, isTls }: Visit): boolean | undefine
   if (value === undefined || operator === undefined) return undefined;
   const isNegated = operator.startsWith('!');
   if (operator.endsWith('=')) return text.includes('$') ? undefined : (value === text) !== isNegated;
+  // The only supported regular expression is a list of methods, such as `^(GET|HEAD)$`.
   const alternatives = /^\^?\(?([A-Z|]+)\)?\$?$/.exec(text)?.[1]?.split('|');
   return variable === 'request_method'
     ? alternatives && alternatives.includes(value) !== isNegated
@@ -108,9 +112,7 @@ function accessOf(scopes: readonly Directive[]): Handling | undefined {
   return first?.name === 'deny' && first.args[0] === 'all' ? { hosts: [], status: 403 } : undefined;
 }
 
-/**
- * Access rules that depend on the client's address, and a `proxy_next_upstream` that does not retry errors.
- */
+/** Access rules that depend on the client's address, and a `proxy_next_upstream` without `error`. */
 function restrictionsOf(scopes: readonly Directive[]): readonly Directive[] {
   const rules = inherited(scopes, 'allow', 'deny');
   const dependsOnClient = rules[0]?.args[0] !== 'all' && rules.some(({ name }) => name === 'deny');
@@ -139,11 +141,13 @@ function contentOf(
       ? { ...handling, doubt: notUnderstood(tryFiles) }
       : handling;
   }
+  // Reduce `/index.php?$args` or `/index.php$uri` to `/index.php`. Follow it only if no variable is left.
   const target = fallback.replace(/(?:\?|\$is_args).*/, '').replace(/\$(?:request_)?uri$/, '');
   const next = /^[@/][^$]*$/.test(target) ? locationAt(server, target) : undefined;
   // A fallback page in the same location, such as `/index.html`, is served as a static file.
   if (next?.scopes[0] === scopes[0] && pass === undefined && target.startsWith(path)) return { hosts: [] };
-  if (next === undefined || redirects >= maxRedirects) return { hosts: [], doubt: notUnderstood(tryFiles) };
+  if (next === undefined || redirects >= maxInternalRedirects)
+    return { hosts: [], doubt: notUnderstood(tryFiles) };
   return handlingOf(next, visit, redirects + 1);
 }
 
@@ -169,7 +173,8 @@ function passHandling(pass: Directive, scopes: readonly Directive[], script: rea
   if (host === undefined || !hasScheme) return { hosts: [], doubt: notUnderstood(pass) };
   const group = named(scopes.at(-1)?.block ?? [], 'upstream').find(({ args }) => args[0] === host);
   const hasResolver = inherited(scopes, 'resolver').length > 0;
-  // With a variable anywhere in the target, nginx asks its resolver for each request.
+  // With a variable in the target, nginx resolves the host for each request, and answers 502 if it has no
+  // `resolver`. An `upstream` block, an IP address and `localhost` are exempt.
   if (target.includes('$') && group === undefined && !hasResolver && !/^(?:localhost|[\d.]+)$/.test(host))
     return { hosts: [host], status: 502 };
   const hosts = group === undefined ? [host] : serversOf(group).map((each) => each ?? '');

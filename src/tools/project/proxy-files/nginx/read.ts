@@ -41,9 +41,9 @@ export function readNginx(
   if (file === undefined) return unread;
   const top = reader.expand(file, 'include', ([path = '', ...rest]) => {
     const absolute = path.startsWith('/') ? path : `/etc/nginx/${path}`;
-    const isEmpty =
+    const mayBeMissing =
       stockFile.test(path) || (isOfficial ? path.includes('*') : path.endsWith('/conf.d/*.conf'));
-    return rest.length > 0 ? undefined : (reader.files(absolute) ?? (isEmpty ? [] : undefined));
+    return rest.length > 0 ? undefined : (reader.files(absolute) ?? (mayBeMissing ? [] : undefined));
   });
   validate(top, reader);
   const [http] = named(top, 'http');
@@ -87,6 +87,7 @@ function listenersOf(server: Directive, http: Directive, reader: DirectiveReader
   const ports = new Set<string>();
   return listens.flatMap((listen) => {
     const [address = '', ...options] = listen.args;
+    // Matches `80`, `*:80`, `0.0.0.0:80` and `[::]:80`.
     const [, ip, port] = /^(?:(\[::\]|\*|0\.0\.0\.0):)?(\d+)$/.exec(address) ?? [];
     const isTls = options.includes('ssl');
     const isKnown = options.every((each) => listenOption.test(each) && each !== 'ipv6only=off');
@@ -105,9 +106,7 @@ function listenersOf(server: Directive, http: Directive, reader: DirectiveReader
 
 interface Site extends Listener {
   readonly host: string;
-  /**
-   * The server does not name this host, and gets it only as the default of its port or through a wildcard.
-   */
+  /** The server does not name this host, and gets it as the default of its port or through a wildcard. */
   readonly isFallback: boolean;
 }
 
@@ -117,28 +116,29 @@ function sitesOf(listeners: readonly Listener[], reader: DirectiveReader): reado
     named(block, 'server_name').flatMap((directive) =>
       directive.args.flatMap((word) => {
         const name = word.toLowerCase();
+        // A regular expression (`~…`) or a trailing wildcard (`www.*`) makes the routes unknown.
         if (/^~|\.\*$/.test(name)) reader.skip(directive);
+        // Keep `a.com`, `*.a.com` and `.a.com`, which means both. Drop `localhost` and names such as `_`.
         if (!/^(?:\*?\.)?[a-z\d][\w.-]*$/.test(name) || name === 'localhost') return [];
         return name.startsWith('.') ? [name.slice(1), `*${name}`] : name;
       }),
     );
   const sites = listeners.flatMap((listener) => {
     const onPort = listeners.filter(({ port }) => port === listener.port);
-    const [first = onPort[0], second] = onPort.filter(({ isDefault }) => isDefault);
+    const [portDefault = onPort[0], second] = onPort.filter(({ isDefault }) => isDefault);
     if (second !== undefined) reader.refuse('duplicate', { ...second.server, name: 'default_server' });
     const names = namesOf(listener.server);
     // One server with `ssl` turns it on for the whole port.
     const common = { ...listener, isTls: onPort.some(({ isTls }) => isTls), isFallback: false };
-    const fallback = listener === first ? [{ ...common, host: anyHost, isFallback: names.length > 0 }] : [];
+    const fallback =
+      listener === portDefault ? [{ ...common, host: anyHost, isFallback: names.length > 0 }] : [];
     return [...names.map((host) => ({ ...common, host })), ...fallback];
   });
   const rank = ({ host }: Site): number => (host.startsWith(anyHost) ? host.length : 2 ** 16);
   return sites.toSorted((a, b) => rank(b) - rank(a)).flatMap(withTestedHosts);
 }
 
-/**
- * Splits a site off a wildcard for each host that an `if` compares with `$host`, as its routes may differ.
- */
+/** Adds a site before a wildcard for each host that an `if` compares with `$host`: its routes may differ. */
 function withTestedHosts(site: Site): readonly Site[] {
   const tested = named(descendants(site.server.block), 'if').flatMap(
     ({ args }) => /\$host !?= ([\w.-]+)/.exec(args.join(' '))?.[1] ?? [],

@@ -34,15 +34,15 @@ function checkBlock(block: readonly Directive[], context: string, reader: Direct
       const fits = values
         ? args.length === 1 && values.test(args[0] ?? '')
         : fitsCount(form.args, args.length);
+      // A `location` or `upstream` may repeat, but not with the same path or name (`key !== name`).
       const key = name === 'location' || name === 'upstream' ? identityOf(directive) : name;
       if (!fits || hasBlock !== form.hasBlock || hasWrongValue(directive))
         reader.refuse('arguments', directive);
       else if (seen.has(key) && (!form.mayRepeat || key !== name)) reader.refuse('duplicate', directive);
-      // Without its semicolon, a directive with a list of arguments swallows the next one.
-      if (
-        /[-+]/.test(form.args) &&
-        args.some((word) => directiveForms.has(word) && !/^(?:gzip|break|http2)$/.test(word))
-      )
+      // Without its semicolon, a directive with a list of arguments swallows the next directive. So distrust
+      // an argument that names a directive, except for three names that are also valid arguments.
+      const takesList = /[-+]/.test(form.args);
+      if (takesList && args.some((word) => directiveForms.has(word) && !/^(?:gzip|break|http2)$/.test(word)))
         reader.skip(directive);
       seen.add(key);
       if (name === 'location') checkLocation(directive, reader);
@@ -74,7 +74,8 @@ function hasWrongValue({ name, args }: Directive): boolean {
 
 function checkLocation(location: Directive, reader: DirectiveReader): void {
   const { kind, text } = selectorOf(location);
-  // nginx rejects a `proxy_pass` with a path in such a location, which has no prefix to replace.
+  // nginx rejects a `proxy_pass` with a path (`http://app/v1`) in a location that has no prefix to replace. A
+  // target with a variable or a Unix socket is not reported.
   const hasNoPrefix = kind === 'pattern' || kind === 'name';
   for (const pass of named(location.block, 'proxy_pass'))
     if (
@@ -88,13 +89,14 @@ function checkLocation(location: Directive, reader: DirectiveReader): void {
     const isOutside = nested.kind !== 'pattern' && !nested.text.startsWith(text);
     if (kind === 'exact' || kind === 'name' || isOutside) reader.refuse('misplaced', inner);
   }
-  const [, second] = location.block.filter(({ name }) => passDirective.test(name));
+  const [, secondPass] = location.block.filter(({ name }) => passDirective.test(name));
   const [, otherRoot] = location.block.filter(({ name }) => name === 'root' || name === 'alias');
-  for (const each of [second, otherRoot]) if (each !== undefined) reader.skip(each);
+  for (const each of [secondPass, otherRoot]) if (each !== undefined) reader.skip(each);
 }
 
 /**
  * For directives that use a zone or log format: the directive that defines it, and how its argument starts.
+ * `limit_req zone=api` needs a `limit_req_zone` with `zone=api:…`. An empty start needs no definition.
  */
 const references: Readonly<Record<string, readonly [definer: string, name: (args: string) => string]>> = {
   limit_req: ['limit_req_zone', (args) => `${/zone=\S+/.exec(args)?.[0]}:`],
@@ -123,6 +125,7 @@ function checkReferences(top: readonly Directive[], reader: DirectiveReader): vo
 }
 
 function variablesDefinedBy({ name, args }: Directive): readonly string[] {
+  // A named group, `(?<id>…)` or `(?P<id>…)`, defines `$id`.
   const captured = Array.from(
     [name, ...args].join(' ').matchAll(/\(\?P?<(\w+)>/g),
     ([, group = '']) => group,
