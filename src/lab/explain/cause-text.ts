@@ -149,15 +149,15 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
   const [first = ''] = names;
   const who = names.length > 3 ? quantity(names.length, 'task') : list(names);
   const n = names.length;
-  const lost = loss && lossClause(loss, first);
+  const whyLost = loss && lossClause(loss, first);
   const obstacleFirst = (clause: Message, ...details: Message[]): Parts => [
     clause,
-    ...(lost && loss.kind !== 'update' ? [msg('earlier', lost)] : []),
+    ...(whyLost && loss.kind !== 'update' ? [msg('earlier', whyLost)] : []),
     ...details,
   ];
   const lossFirst = (clause: Message, ...details: Message[]): Parts =>
-    loss && lost
-      ? [lost, ...lossDetails(loss, cause), ...(loss.times > 1 ? [] : [msg('now', clause)]), ...details]
+    loss && whyLost
+      ? [whyLost, ...lossDetails(loss, cause), ...(loss.times > 1 ? [] : [msg('now', clause)]), ...details]
       : [clause, ...details];
   switch (obstacle.kind) {
     case 'no node':
@@ -183,6 +183,7 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
       return lossFirst(msg('notReplacedYet', who));
     case 'restart delay': {
       const clause = msg('about', who, msg('tasksAwaitDelay', n, formatDuration(obstacle.time)));
+      // Lead with a delay above the default, unless the slot's tasks keep ending in the same way.
       return obstacle.time > defaultRestartDelay && (loss?.times ?? 1) < 2
         ? obstacleFirst(clause)
         : lossFirst(clause);
@@ -199,6 +200,7 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
         obstacle.isFailing && loss?.kind !== 'update',
       );
       if (loss?.kind === 'update') return [clause, ...updateDetails(cause)];
+      // A failing check is the whole cause. Lead with a pending check, unless the loss has repeated.
       return obstacle.isFailing
         ? [clause]
         : (loss?.times ?? 1) > 1

@@ -93,9 +93,10 @@ class RouteWalk {
     if (node === undefined) return this.#throughLoadBalancer(host, request);
 
     const { agent } = node;
+    // If an overlay's subnet contains the sender's address, the response is routed into it and lost (R-N20).
     const hidesSender = (attachment: string | undefined): boolean =>
       isShadowed(node, { client: sender.addr, route: [from] }, attachment);
-    const container = findByHostPort(agent, port, 'tcp', false);
+    const container = findByHostPort(agent, port, 'tcp', /* isLocalClient */ false);
     if (container !== undefined) {
       const isHidden = container.networks.some(({ addresses }) => hidesSender(addresses[0]));
       return isHidden ? undefined : this.#serve(node, container, request);
@@ -156,8 +157,9 @@ class RouteWalk {
   #serve(node: Node, container: Container, request: Request): Forecast | undefined {
     const { serves, needs, proxy } = container.behaviour;
     const now = readClock(this.#world.hostOf(node.host).clock, this.#world.now);
-    const refusal = refusalReason(now, container, '', true);
+    const refusal = refusalReason(now, container, /* client */ '', /* isPortOpen */ true);
     if (container.stopping !== undefined || hangs(now + maxDuration, container)) return undefined;
+    // Give no forecast if the answer changes during the request, as when the program finishes starting.
     if (refusal !== refusalReason(now + maxDuration, container, '', true)) return undefined;
     if (refusal !== undefined) return { kind: 'refused' };
     if ((serves?.fails?.num ?? 0) > 0 || request.depth >= maxCallDepth) return undefined;
@@ -193,6 +195,7 @@ class RouteWalk {
     return mayRetry ? undefined : callResult(proxy, backend.service, forecast);
   }
 
+  /** Forecasts a dependency, of which `atLeast` members must answer. A timeout outranks other failures. */
   #callNeed(node: Node, container: Container, need: Need, request: Request): Forecast | undefined {
     let { atLeast: missing = 1 } = need;
     if (missing === 0) return { kind: 'served' };

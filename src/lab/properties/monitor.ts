@@ -124,7 +124,7 @@ export class Monitor {
 
   #updateDeadline(): void {
     const { metSince, outage, extendedLimit: limit = this.result.within } = this.state;
-    // A service has to start before it can stay up, so `always` has no outage before it is first met or a fault comes.
+    // The limit applies only in an outage. An `always` property has no outage while its service starts up.
     const isLimited = this.isActive && metSince === undefined && outage !== undefined;
     this.#deadline = isLimited ? outage.from + limit + this.#grace : Number.POSITIVE_INFINITY;
     this.onChange();
@@ -238,6 +238,7 @@ export class Monitor {
         if (isAvailable && !value) this.#noteTruePart();
         this.#setMet(value !== (this.result.operator === 'never'));
         const { isStatedLate, wasMet, outage } = this.state;
+        // A property that was stated late gets no start-up time, so its first false value begins an outage.
         if (isStatedLate && isAvailable && !wasMet && outage === undefined) this.#beginOutage();
       }
     } catch (error) {
@@ -265,7 +266,7 @@ export class Monitor {
 
   #setMet(isMet: boolean): void {
     const metSince = this.state.metSince;
-    if (isMet === (metSince !== undefined)) return;
+    if (isMet === (metSince !== undefined)) return; // No change.
     const { now } = this.#world;
     const { operator } = this.result;
     this.state.metSince = isMet ? now : undefined;
@@ -277,7 +278,7 @@ export class Monitor {
       this.#updateDeadline();
       if (operator === 'sometimes') this.stop();
     } else if (operator === 'eventually') {
-      delete this.state.outage?.to;
+      delete this.state.outage?.to; // Reopen the outage, so that the limit still counts from `start`.
       this.#updateDeadline();
       if (now > this.deadline) this.#extendLimit();
       if (now > this.deadline)
@@ -308,7 +309,7 @@ export class Monitor {
     this.state.outage = beginOutage(this.result, now);
     this.state.extendedLimit = undefined;
     this.#updateDeadline();
-    if (this.deadline === now) this.#violate(now);
+    if (this.deadline === now) this.#violate(now); // The limit is 0.
   }
 
   #found(): string {

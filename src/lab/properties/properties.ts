@@ -99,6 +99,7 @@ const defaultWithin: Partial<Record<Condition['kind'], number>> = {
 const defaultEventually = 5 * minute;
 
 export class Properties {
+  /** The session, not a machine. */
   readonly #host: PropertyHost;
   #stated: StatedProperty[] = [];
   /** The texts of the closed properties that held. */
@@ -187,7 +188,7 @@ export class Properties {
 
   /** Adds an `eventually` property for every world. It is withdrawn as soon as another is stated. */
   addDefault(property: Property): void {
-    this.add(property, true);
+    this.add(property, /* isPersistent */ true);
     this.#defaultResult = this.#stated.at(-1)?.monitor.result;
   }
 
@@ -204,6 +205,7 @@ export class Properties {
     const service = condition && serviceOf(condition);
     const within = limitOf(property);
     const budget = condition?.kind === 'success' && { errorBudget: errorBudgetOf(condition) };
+    // Only the default limit of `has quorum` may be extended (`extendsTo`), never a limit set by the user.
     const waitsForElection = condition?.kind === 'has quorum' && property.within === undefined && within > 0;
     const result = {
       text,
@@ -311,7 +313,7 @@ export class Properties {
   #watch(): Wakeups {
     const { swarm, fibers } = this.#host;
     const wakeups = new Wakeups(swarm.world);
-    // A watcher, because a command such as `lab crash` changes the world without resuming any fiber.
+    // Sample from a watcher, because a command such as `lab crash` changes the world but resumes no fiber.
     swarm.watch({ handled: () => this.#wakeups?.sample() });
     this.exposures.watch();
     fibers.start(this.#timer(wakeups));
@@ -331,6 +333,7 @@ export class Properties {
     const open = new Set(
       candidates.filter((each) => property === undefined || isSame(each.property, property)),
     );
+    // A missing property is no error if `isMonitored` may have filtered it out.
     if (open.size === 0 && this.isMonitored === undefined) {
       const stated = candidates.map((each) => JSON.stringify(each.property.text)).join(', ');
       throw new ScenarioFailure(
@@ -437,7 +440,7 @@ export class Properties {
     const { world } = this.#host.swarm;
     const startups = new Startups(this.#host);
     let tick = 0;
-    // An object with a getter is slow to create, so there is only one.
+    // Yield the same object each time, because an object with a getter is slow to create.
     const wait = {
       until: () => false,
       // Deadlines move with every event.
@@ -515,9 +518,9 @@ function defaultWithinOf(operator: Operator, condition: Condition | undefined): 
   if (operator === 'never' || operator === 'sometimes') return 0;
   const limit = condition && defaultWithin[condition.kind];
   if (operator === 'always') return limit ?? 0;
-  // The limit of `responds` is for a replica that takes over. After a repair, tasks may have to start first.
+  // Skip the short limit of `responds`, which is for a failover: after a repair, tasks may have to start.
   if (condition?.kind === 'responds') return defaultEventually;
-  // The failures from before the repair have to leave the window first.
+  // Add the window of `success`, because the failures from before the repair have to leave it first.
   return limit ?? defaultEventually + (condition?.kind === 'success' ? condition.window : 0);
 }
 

@@ -33,25 +33,25 @@ interface Hint {
 
 const maxListed = 8;
 
-/** The first hint that matches is used. */
+/** The first hint whose patterns all match is used: `line` tests the command, and `error` its stderr. */
 const hints: readonly Hint[] = [
   {
-    line: /(?:^|[\s=:/@"'])<[^\s<>()][^<>]*>/,
+    line: /(?:^|[\s=:/@"'])<[^\s<>()][^<>]*>/, // `docker swarm join --token <token>`
     error: /^bash: .*(?:syntax error|No such file)/m,
     text: (t) => t.placeholder,
   },
   {
-    line: /^\s*(?:\$|\[?\w+@[\w.-]+[ :][^$#]*[$#])\s/,
+    line: /^\s*(?:\$|\[?\w+@[\w.-]+[ :][^$#]*[$#])\s/, // `$ docker ps` or `root@host:~# docker ps`
     error: /^bash: /m,
     text: (t) => t.promptSign,
   },
   {
-    line: /\\ +(?:#|$)/m,
+    line: /\\ +(?:#|$)/m, // `--name web \ # a comment`
     error: /./,
     text: (t) => t.textAfterBackslash,
   },
   {
-    line: /^\s*-/,
+    line: /^\s*-/, // `--replicas 3` on a line of its own
     error: /^bash: /m,
     text: (t) => t.flagsAlone,
   },
@@ -107,7 +107,7 @@ const hints: readonly Hint[] = [
     text: (t) => t.noDaemonJson,
   },
   {
-    line: /(?:>|\b(?:tee|vim?|nano)\b).*\/etc\/hosts\b/,
+    line: /(?:>|\b(?:tee|vim?|nano)\b).*\/etc\/hosts\b/, // `echo ... >> /etc/hosts` or `vi /etc/hosts`
     text: (t) => t.noHostsFile,
   },
   {
@@ -120,7 +120,7 @@ const hints: readonly Hint[] = [
   },
   {
     line: /\bservice\s+update\b.*--image\b/,
-    error: /^$/,
+    error: /^$/, // The command printed no error.
     isOnce: true,
     text: (t) => t.everyImageExists,
   },

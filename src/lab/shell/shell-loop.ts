@@ -63,7 +63,7 @@ export interface ShellOptions {
   readonly language?: Language;
 }
 
-/** A line that the console is reading. */
+/** A line that the console is reading. Its `prompt` is empty if a program reads it, and not the shell. */
 interface Reading {
   readonly prompt: string;
   readonly answered: Promise<void>;
@@ -176,7 +176,7 @@ export class InteractiveShell {
   async #drive(main: Process): Promise<void> {
     let [turns, startedAt] = [0, this.#wall.now()];
     while (main.status === undefined) {
-      // The reader may have ended or timed out while time ran.
+      // Stop reading if the command that asked for the line has ended or timed out in the meantime.
       if (this.#reading !== undefined && this.#reading.prompt !== this.#keyboard.prompt) this.#withdraw();
       if (this.#system.processes.advance()) {
         turns += 1;
@@ -306,7 +306,7 @@ export class InteractiveShell {
     let graceEnd: number | undefined;
     while (!this.#isReady) {
       const { fibers, swarm } = this.#session;
-      // A new Ctrl-C is recorded before any command can react to it.
+      // Do not advance time while a new Ctrl-C is undelivered: it must be recorded before a command reacts.
       if (graceEnd !== undefined || !this.#interrupt.isPressed) {
         const startedAt = this.#wall.now();
         const due =
@@ -331,8 +331,9 @@ export class InteractiveShell {
         this.#deliverInterrupt();
         graceEnd = now + gracePeriod;
       }
-      // A command that passes Ctrl-C on to a container keeps running.
+      // Do not kill a command that has reacted, or has cleared Ctrl-C to pass it on to a container.
       if (this.#isReady || !this.#interrupt.isPressed) return;
+      // Kill the command after the grace period, or at once if no running program handles Ctrl-C.
       if (now >= graceEnd || this.#interrupt.watchers === 0) {
         main.kill('INT');
         this.#interrupt.isPressed = false;

@@ -53,10 +53,10 @@ function* create(call: ToolCall, file: string): Fiber<void> {
   const members: TarMember[] = [];
   for (const operand of operands) {
     const root = absolute(operand, base);
-    const node = call.attempt(`${operand}: Cannot stat`, () => nodeAt(shell, root, false));
+    const node = call.attempt(`${operand}: Cannot stat`, () => nodeAt(shell, root, /* follow */ false));
     if (node === undefined) continue;
-    const [removed = ''] = /^(?:\.\.\/|\/)*/.exec(operand) ?? [];
-    if (removed !== '') call.errors.print(`tar: Removing leading \`${removed}' from member names\n`);
+    const [prefix = ''] = /^(?:\.\.\/|\/)*/.exec(operand) ?? []; // Such as `/` or `../../`.
+    if (prefix !== '') call.errors.print(`tar: Removing leading \`${prefix}' from member names\n`);
     const nameOf = ({ path, node: { kind } }: Entry): string => {
       const name = path === root ? operand : joinPath(operand, path.slice(joinPath(root, '').length));
       return kind === 'folder' ? joinPath(name, '') : name;
@@ -67,7 +67,7 @@ function* create(call: ToolCall, file: string): Fiber<void> {
       (each) => !isExcluded(call, nameOf(each)),
     )) {
       if (isExcluded(call, nameOf(entry)) || entry.path === shell.path(file)) continue;
-      members.push(memberOf(nameOf(entry).slice(removed.length) || './', entry.node));
+      members.push(memberOf(nameOf(entry).slice(prefix.length) || './', entry.node));
       if (options.has('v')) (file === '-' ? call.errors : call.output).print(`${nameOf(entry)}\n`);
     }
   }
@@ -91,7 +91,7 @@ function extract(call: ToolCall, name: string, node: Node): void {
   if (parts.includes('..')) throw new ToolFailure(`${name}: Member name contains '..'`);
   if (parts.length === 0) return;
   const path = absolute(parts.join('/'), baseOf(call));
-  files.makeFolder(node.kind === 'folder' ? path : directoryName(path), true);
+  files.makeFolder(node.kind === 'folder' ? path : directoryName(path), /* parents */ true);
   files.reserve(node.kind === 'file' ? node.loadedLength : 0);
   if (node.kind !== 'folder') files.put(path, node);
 }

@@ -13,7 +13,7 @@ import { xargs } from './xargs.ts';
 /** `bash -ec COMMAND`, `bash FILE`, or `bash -s` with a script on standard input. */
 export function shellProgram(name: string): ShellProgram {
   return function* ({ args, env, input, errors, shell }) {
-    const short: string[] = [];
+    const otherLetters: string[] = [];
     const options: string[] = [];
     const rest = [...args];
     for (let word = rest[0] ?? ''; /^[-+]./.test(word); word = rest[0] ?? '') {
@@ -24,18 +24,19 @@ export function shellProgram(name: string): ShellProgram {
         continue;
       }
       for (const letter of word.slice(1)) {
+        // `-e` and `-o pipefail` enable shell options, and `+e` is ignored. `-c` and `-s` are handled below.
         const option = letter === 'o' || letter === 'O' ? rest.shift() : optionLetters.get(letter);
-        if (option === undefined) short.push(letter);
+        if (option === undefined) otherLetters.push(letter);
         else if (word.startsWith('-')) options.push(option);
       }
     }
     const start = { env, options };
-    if (short.includes('c')) {
-      const [text = '', own = name, ...positional] = rest;
-      return yield* runScript(shell, text, { ...start, name: own, positional });
+    if (otherLetters.includes('c')) {
+      const [text = '', scriptName = name, ...positional] = rest;
+      return yield* runScript(shell, text, { ...start, name: scriptName, positional });
     }
     const [file, ...positional] = rest;
-    if (file === undefined || short.includes('s')) {
+    if (file === undefined || otherLetters.includes('s')) {
       return yield* runScript(shell, yield* input.all(), { ...start, name, positional: rest });
     }
     try {
@@ -57,7 +58,7 @@ function* runWith(shell: Shell, env: ReadonlyMap<string, string>, words: readonl
   inner.caller = shell;
   inner.handledDepth = shell.handledDepth;
   inner.descriptors = shell.descriptors.copy();
-  return yield* runShellToExit(inner, () => runWords(inner, words, true));
+  return yield* runShellToExit(inner, () => runWords(inner, words, /* skipFunctions */ true));
 }
 
 const envOptions = 'i,ignore-environment u,unset= 0,null';
@@ -101,7 +102,7 @@ const sudo = tool('sudo', { options: sudoOptions, stopAtOperand: true }, functio
 /** A program that only runs its command, because what it changes (priority, buffering ...) is not simulated. */
 function transparentLauncher(name: string, syntax: ToolSyntax): Tool {
   return tool(name, { errorStatus: 125, operands: [1], stopAtOperand: true, ...syntax }, function* (call) {
-    call.status = yield* runWords(call.shell, call.operands, true);
+    call.status = yield* runWords(call.shell, call.operands, /* skipFunctions */ true);
   });
 }
 
@@ -125,7 +126,7 @@ export const launcherPrograms: readonly (readonly [string, ShellProgram])[] = [
   ...['bash', 'sh', 'dash'].map((name) => [name, shellProgram(name)] as const),
   ...builtins.map((name): readonly [string, ShellProgram] => [
     name,
-    ({ shell, args }) => runWords(shell, [name, ...args], true),
+    ({ shell, args }) => runWords(shell, [name, ...args], /* skipFunctions */ true),
   ]),
   env,
   sudo,

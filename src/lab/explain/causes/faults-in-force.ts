@@ -1,4 +1,5 @@
-// Names the faults that are still in force on the machines of an explanation, and that its chain has left out.
+// Adds to an explanation the faults that are still in force on its machines, and that its chain of causes has
+// left out. The `focus` is the object that the user asked about, such as a service or the leader.
 
 import { managersPort, overlayPortOf } from '../../../simulation/cluster/ports.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -11,15 +12,15 @@ import { hasQuorumLeader } from '../raft/election.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { rootLink } from './links.ts';
 
-/** @param focus undefined for something in the past, which later faults have not caused */
+/** @param focus undefined for a subject in the past. Faults after the end of the chain are then left out. */
 export function withFaultsInForce(
   record: RunRecord,
   focus: Focus | undefined,
   diagnosis: Diagnosis,
 ): Diagnosis {
-  const isInTime = ({ at, seq }: Event) =>
+  const isBeforeChainEnds = ({ at, seq }: Event) =>
     diagnosis.chain.some((link) => at < link.at || (at === link.at && !record.isBefore(link.event, seq)));
-  const all = faultsInForce(record).filter((event) => focus !== undefined || isInTime(event));
+  const all = faultsInForce(record).filter((event) => focus !== undefined || isBeforeChainEnds(event));
   if (all.length === 0) return diagnosis;
   const hosts = machinesOf(record, focus, diagnosis);
   const faults = all
@@ -31,7 +32,10 @@ export function withFaultsInForce(
   return faults.length === 0 ? diagnosis : { ...diagnosis, faults };
 }
 
-/** Those of the subject, those that the summary or the chain names or that act in it, and the managers that it waits for. */
+/**
+ * The machines whose faults matter: the hosts of the focus, the machines in the summary and the chain, all
+ * candidates for an unplaced task, and the managers if the focus is the leader or waits for a quorum.
+ */
 function machinesOf(
   record: RunRecord,
   focus: Focus | undefined,
@@ -50,7 +54,7 @@ function machinesOf(
   ]);
 }
 
-/** Also those that are off. */
+/** The machines whose node has the manager role, including machines that are off. */
 function managersOf(record: RunRecord): readonly string[] {
   const roles = new Map<string, string | undefined>();
   for (const { event } of record.changesOf('node'))
@@ -58,7 +62,7 @@ function managersOf(record: RunRecord): readonly string[] {
   return [...roles].flatMap(([id, role]) => (role === 'manager' ? record.nodeName(id) : []));
 }
 
-/** Oldest first. Of several that set the same thing, only the last counts. */
+/** Oldest first. If several faults set one `resource`, such as a clock, only the last fault counts. */
 function faultsInForce(record: RunRecord): readonly Event[] {
   const latest = new Map<string, { readonly event: Event; readonly fault: Fault }>();
   let previous: Fault | undefined;
@@ -69,7 +73,7 @@ function faultsInForce(record: RunRecord): readonly Event[] {
       recordOf(fault).repair?.(fault) ?? [];
     if (fault.kind === 'heal')
       for (const key of latest.keys()) if (key.startsWith('cuts')) latest.delete(key);
-    // Cuts add up.
+    // Give each cut its own key, because a cut does not replace earlier cuts.
     const key = resource === 'cuts' ? `cuts/${event.seq}` : resource;
     if (record.hits.has(event.seq) && !isReverse(fault, previous)) latest.set(key, { event, fault });
     previous = fault;

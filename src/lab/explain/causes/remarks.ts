@@ -64,8 +64,8 @@ function isAbout(record: RunRecord, subject: string, event: Event): boolean {
   const { words = [], remarks = [] } = record.senderOf(event) ?? {};
   if (words[0] !== 'docker' || words.slice(1, 3).some((word) => readingCommands.has(word))) return false;
   return [
-    '',
-    ...words.slice(2).flatMap((word) => word.split(/[=,]/)),
+    '', // Every such command concerns the whole swarm.
+    ...words.slice(2).flatMap((word) => word.split(/[=,]/)), // `web=3` names web.
     ...remarks.flatMap((remark) => ('network' in remark ? remark.network : [])),
     ...(words[1] === 'swarm' ? [event.to] : []),
     ...(call && 'serviceId' in call ? [record.nameOf('service', call.serviceId)] : []),

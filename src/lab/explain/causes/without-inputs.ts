@@ -1,5 +1,7 @@
-// Finds the faults and commands that caused something which the chain of events does not reach, such as a lost
-// packet: the run is replayed without them, and each is put back until the harm returns.
+// Finds the faults and commands ("inputs") that caused a harm which the chain of events does not reach, such
+// as a lost packet. The run is replayed without the candidate inputs, which are then put back one at a time.
+// An input is a cause if the harm returns with it. For example, if a request fails only when worker1 and
+// worker2 have both crashed, omitting either crash prevents the harm: the result is two sets of one crash.
 
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { isFault, isReverse } from '../../../simulation/faults/records.ts';
@@ -9,7 +11,7 @@ import type { Event, Note, RunRecord } from '../record.ts';
 
 /** Something bad that has happened. */
 export interface Harm {
-  /** When the trial's own inputs begin. */
+  /** The virtual time of the first input that `isAbsentIn` adds, such as a test request. */
   readonly start: number;
   /** The sequence numbers of inputs that other evidence points to. */
   readonly suspects: ReadonlySet<number>;
@@ -31,10 +33,10 @@ export interface Causes {
 const maxCandidates = 12;
 /** This many of the latest inputs are tried, whatever they are. */
 const alwaysTried = 6;
-/** Of the replays for one set of causes, estimated from the run itself. */
+/** The budget of replayed events for finding one set of causes. All sets together get about twice that. */
 const maxEvents = 300_000;
 
-/** Faults that hit no machine in a campaign's counts. */
+/** Faults that can do harm although `RunRecord.hits` lists no machine for them. */
 const uncountedFaults: readonly Event['body']['kind'][] = ['leave-device', 'drop', 'delay'];
 const harmfulCalls: readonly string[] = ['service.update', 'service.remove', 'node.update', 'node.remove'];
 const harmfulCommands: readonly Event['body']['kind'][] = [
@@ -59,10 +61,10 @@ export function inputsBehind(record: RunRecord, harm: Harm): Causes {
   const start = Math.min(first.at, harm.start);
   const base = record.worldBefore(start);
   const steps = record.world.journal.filter(({ at }) => at >= start);
-  const rejections = record.notes.filter(({ at, note }) => at >= start && isRejection(note)).length;
+  const originalRejections = record.notes.filter(({ at, note }) => at >= start && isRejection(note)).length;
   const sets: (readonly Event[])[] = [];
-  let spent = 0;
-  const helps = (omitted: readonly Event[]): boolean => {
+  let replayedEvents = 0;
+  const preventsHarm = (omitted: readonly Event[]): boolean => {
     if (omitted.length === 0) return false;
     const world = base.fork();
     let rejected = 0;
@@ -78,41 +80,42 @@ export function inputsBehind(record: RunRecord, harm: Harm): Causes {
     try {
       // An omission changes the versions of objects and the IDs of containers. A known cause may then be
       // rejected as out of sequence, or miss its container, which proves nothing about the omitted input.
-      return harm.isAbsentIn(world) && (sets.length === 0 || rejected <= rejections);
+      return harm.isAbsentIn(world) && (sets.length === 0 || rejected <= originalRejections);
     } catch (error) {
       // A later input may need an omitted one, as a wipe needs a crash.
       if (error instanceof WorldError) return false;
       throw error;
     } finally {
-      spent += world.handled - base.handled;
+      replayedEvents += world.handled - base.handled;
     }
   };
   // Any routine command may have decided a placement, so only likely inputs count as further causes.
   let left = candidates;
-  while (left.length > 0 && spent <= 2 * maxEvents) {
-    const needed = smallestSet(left, helps);
+  while (left.length > 0 && replayedEvents <= 2 * maxEvents) {
+    const needed = smallestSet(left, preventsHarm);
     if (needed.length > 0) sets.push(withoutReverses(needed));
     left = needed.length === 0 ? [] : left.filter((event) => isLikely(event) && !needed.includes(event));
   }
   return { sets, possible: possible.length, untried: possible.length - candidates.length + left.length };
 }
 
-/** Empty if it does not help to omit them all. */
+/** A minimal set of inputs whose omission prevents the harm. Empty if none is found. */
 function smallestSet(
   candidates: readonly Event[],
-  helps: (omitted: readonly Event[]) => boolean,
+  preventsHarm: (omitted: readonly Event[]) => boolean,
 ): readonly Event[] {
-  // A command may also be what makes the good outcome possible.
+  // If omitting all candidates fails, omit only the faults: the good outcome may need one of the commands.
   const faults = candidates.filter(({ kind }) => kind === 'fault');
   const tiers = faults.length < candidates.length ? [candidates, faults] : [candidates];
-  let needed = tiers.find(helps) ?? [];
+  let needed = tiers.find(preventsHarm) ?? [];
   for (const event of needed) {
     const others = needed.filter((other) => other !== event);
-    if (helps(others)) needed = others;
+    if (preventsHarm(others)) needed = others;
   }
   return needed;
 }
 
+/** Drops the second of the two faults with which one command changes a link in both directions. */
 function withoutReverses(events: readonly Event[]): readonly Event[] {
   return events.filter(({ body }, i) => {
     const previous = events[i - 1]?.body;

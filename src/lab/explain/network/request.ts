@@ -1,6 +1,7 @@
 // Explains the last request that failed, or the last request if none did. The cause is the network, the
 // service, or an expired idle connection. Below, `past` is the run up to the end of the request, `trouble` is
-// what was wrong with the service then, and `lasting` is that trouble if it still has the same causes now.
+// what was wrong with the service then, and `lasting` is that trouble if it still has the same causes now. A
+// request ends as `silent` if it gets no response, and as `unknown` if its DNS lookup fails.
 
 import type { Container } from '../../../simulation/agent/container.ts';
 import type { Target } from '../../../simulation/cluster/traffic/requests.ts';
@@ -124,6 +125,7 @@ function explainOutcome(record: RunRecord, request: Request): Diagnosis {
     explainErrorResponse(past, request, outcome) ??
     explainOutage(incident, outcome) ??
     explainUnknownName(past, request, service, outcome) ??
+    // Blame an unpublished port only if no service publishes it now either.
     (serviceOf(record, target) ? undefined : explainClosedPort(past, request, service, outcome));
   if (found !== undefined) return { ...base, ...found, chain: chainOf([...found.chain, ...base.chain]) };
   const client = target.kind === 'container' ? past.taskOf(target.taskId) : undefined;
@@ -250,6 +252,7 @@ function explainHop(
   const service = serviceNamed(past, hop.service);
   const trouble = service && incident.troubleOf(service);
   const lasting = service && trouble && incident.lasting(service, trouble);
+  // Prefer lasting trouble, then a firewall or MTU that lost the request. If there is neither, replay.
   const fault = lasting === undefined && hop.problem === 'no answer' ? incident.networkFault() : undefined;
   const replays = lasting || fault ? undefined : pastCausesOf(past, request, trouble?.chain);
   const changes = service && hop.problem === 'stale address' ? changesBefore(past, service, request) : [];
@@ -323,6 +326,7 @@ function isAnyName(record: RunRecord, dnsName: string): boolean {
     hostname,
     ...networks.flatMap(({ aliases }) => aliases),
   ]);
+  // A template such as `{{.Node.Hostname}}` is not expanded here, so it matches every name.
   return [...ofTasks, ...ofContainers].some((each) => each?.toLowerCase() === name || each?.includes('{{'));
 }
 

@@ -92,12 +92,12 @@ function explainUnnoticed(
   const advice = restoreAdvice(record, [host]);
   if (record.leader() === undefined) {
     // Drop the advice for the leader: restoring a leader does not necessarily restore this machine.
-    const { youCan: _, ...vacancy } = explainLeader(record);
+    const { youCan: _, ...noLeader } = explainLeader(record);
     return {
-      ...vacancy,
+      ...noLeader,
       subject: host,
       line: msg('outageWithoutLeader', host, textWithDuration),
-      chain: chainOf([...(cause ? [cause.link] : []), ...vacancy.chain]),
+      chain: chainOf([...(cause ? [cause.link] : []), ...noLeader.chain]),
       ...(advice !== undefined && { youCan: advice }),
     };
   }
@@ -191,6 +191,7 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
     ({ body }) =>
       body.kind === 'manager.reactor' && body.timer.kind === 'expire' && body.timer.nodeId === node.id,
   );
+  // If the node had no session with this leader, the message ends with `for node in "unknown" state`.
   const periods = node.status.message.includes('"unknown"') ? graceUnknown : graceNormal;
   const grace = expired && graceFrom(record, node, expired.cause, periods);
   if (expired === undefined || grace === undefined) {
@@ -208,6 +209,7 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
   const silent = expired.at - grace.begun.at;
   const chain: ChainLink[] = [
     ...timerOrigin(record, expired),
+    // Show the start of the grace period only if nothing disconnected the node itself.
     ...graceLinks(grace, expired.at).slice(isHealthy ? 0 : -1),
     {
       at: expired.at,
@@ -332,7 +334,7 @@ function explainInactive(
   host: string,
   node: Node,
   stateChange: Change<'node'>,
-  tasks: number,
+  taskCount: number,
 ): Diagnosis {
   const { availability } = node.spec;
   const drained = availability === 'drain';
@@ -356,7 +358,7 @@ function explainInactive(
     subject: host,
     line: keepsContainers
       ? msg('drainedWithContainers', host, since, standalone.length)
-      : msg('nodeInactive', host, drained, since, tasks),
+      : msg('nodeInactive', host, drained, since, taskCount),
     chain: chainOf([
       ...causesOf(record, change),
       ...(keepsContainers

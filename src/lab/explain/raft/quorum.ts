@@ -21,7 +21,7 @@ export function explainNoLeader(record: RunRecord): Diagnosis {
   const newest = reach.silent.at(-1)?.disruption;
   return {
     subject: 'leader',
-    chain: chainOf(stepsSince(newest, record, reach)),
+    chain: chainOf(linksSince(newest, record, reach)),
     ...(newest && { since: { at: newest.event.at, what: newest.what } }),
     ...(reach.hasQuorum ? withQuorum(record, reach) : withoutQuorum(record, reach)),
   };
@@ -75,9 +75,9 @@ function electionLine(record: RunRecord, { group, members }: ManagerReach): Mess
 }
 
 /** @param disruption what silenced the last manager; undefined if none is silent */
-function stepsSince(disruption: Disruption | undefined, record: RunRecord, reach: ManagerReach): ChainLink[] {
+function linksSince(disruption: Disruption | undefined, record: RunRecord, reach: ManagerReach): ChainLink[] {
   const stepDown = stepDownAfter(record, disruption);
-  const steps = [
+  const outageLinks = [
     ...silenceLinks(reach.silent),
     ...replacementLinks(record, reach),
     ...staleAnswer(record, disruption, stepDown),
@@ -86,9 +86,9 @@ function stepsSince(disruption: Disruption | undefined, record: RunRecord, reach
     ...commandErrors(record, disruption),
     ...lockLinks(record, reach.members),
   ];
-  if (disruption !== undefined) return steps;
+  if (disruption !== undefined) return outageLinks;
   const lastChange = stepDown ?? raftNotes(record, 'raft.elected').at(-1) ?? record.last;
-  return [...steps, ...originLinks(record, rootBefore(record, lastChange.seq))];
+  return [...outageLinks, ...originLinks(record, rootBefore(record, lastChange.seq))];
 }
 
 /** A step-down within the leader's own term, so caused by check-quorum and not by a higher term. */
@@ -113,7 +113,7 @@ function stepDownLinks(stepDown: RaftNote | undefined, { members, needed }: Mana
   ];
 }
 
-/** One step for all the elections that the group has started since the event `from`. */
+/** One link for all the elections that the group has started since the event `from`. */
 function campaignLinks(record: RunRecord, { group }: ManagerReach, from: number | undefined): ChainLink[] {
   if (from === undefined) return [];
   const campaigns = group
@@ -140,6 +140,7 @@ function campaignLinks(record: RunRecord, { group }: ManagerReach, from: number 
   ];
 }
 
+/** One link for all silent managers, or one link each for one manager or two lost at different times. */
 function silenceLinks(silent: readonly SilentManager[]): ChainLink[] {
   const last = silent.at(-1);
   if (last === undefined) return [];

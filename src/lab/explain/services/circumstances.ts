@@ -127,7 +127,7 @@ export function volumeLinks(record: RunRecord, running: readonly Task[]): readon
   if (started === undefined || task === undefined) return [];
   const host = record.nodeName(task.nodeId);
   const memory = record.world.hostNames().includes(host) ? record.world.stateOf(host) : undefined;
-  const ran = record.lastChange(
+  const predecessor = record.lastChange(
     started,
     ({ event }) =>
       event.kind === 'task' &&
@@ -136,13 +136,14 @@ export function volumeLinks(record: RunRecord, running: readonly Task[]): readon
       isSameSlot(event.after, task) &&
       event.after.status.state === TaskState.Running,
   )?.event;
-  if (memory?.role !== 'node' || ran?.kind !== 'task' || ran.action !== 'update') return [];
-  const previousHost = record.nodeName(ran.after.nodeId);
+  if (memory?.role !== 'node' || predecessor?.kind !== 'task' || predecessor.action !== 'update') return [];
+  const previousHost = record.nodeName(predecessor.after.nodeId);
+  // A named volume that both tasks mount, on the machine's own disk. An empty driver means `local`.
   const volume = task.spec.container.mounts.find(
     ({ type, source, driver }) =>
       type === 'volume' &&
       ['', 'local'].includes(driver) &&
-      ran.after.spec.container.mounts.some((mount) => source !== '' && mount.source === source) &&
+      predecessor.after.spec.container.mounts.some((mount) => source !== '' && mount.source === source) &&
       backingAt(memory, source).kind === 'disk',
   );
   const name = record.taskName(task);

@@ -109,6 +109,7 @@ function lineWithRoot(
 
 /** The service's last finished outage. Skips the gap of a stop-first update, which the spec asks for. */
 export function lastOutageOf(record: RunRecord, { id }: Service): Outage | undefined {
+  // The outage began with an old task, and ended with a task that the update created (`made`).
   const isUpdateGap = ({ start, end }: Outage) =>
     record.updates.some(
       ({ at, update }) =>
@@ -119,6 +120,7 @@ export function lastOutageOf(record: RunRecord, { id }: Service): Outage | undef
   );
 }
 
+/** Traces why the task ended, unless a fault or command began the outage directly, or the task recovered. */
 function outageCauses(record: RunRecord, { start: { event, task }, end }: Outage): readonly ChainLink[] {
   if (isExternal(event) || task.id === end.task.id) return originLinks(record, event);
   const ended = findTask(record, task.id).find(

@@ -37,6 +37,7 @@ import { explainPinnedDigest } from './pinned-digest.ts';
 import { sharedMount, surpriseOf } from './surprises.ts';
 import { explainUpdate, isCausedByUpdate, isUpdating } from './update.ts';
 
+/** Adds any surprise (surprises.ts) to the chain. It becomes the summary only if nothing else stands out. */
 export function explainService(record: RunRecord, service: Service): Diagnosis {
   const diagnosis = explainTasks(record, service);
   const surprise = diagnosis.isWell ? surpriseOf(record, service) : sharedMount(record, service);
@@ -74,7 +75,7 @@ function explainTasks(record: RunRecord, service: Service): Diagnosis {
   const present =
     explainCrashLoops(record, name, summary, running) ??
     explainUnreachable(record, service, summary) ??
-    (isUpToDate(service) ? explainPinnedDigest(record, service, summary, running) : undefined) ??
+    (isUpdateComplete(service) ? explainPinnedDigest(record, service, summary, running) : undefined) ??
     (cause.kind === 'surplus' && !shouldRun(cause.task)
       ? explainLeftover(record, name, summary, cause)
       : undefined) ??
@@ -99,6 +100,7 @@ function explainCause(
   if (cause.kind === 'surplus' && cause.isCutOff) return explainLeftover(record, name, summary, cause);
   if (cause.kind === 'shortfall') {
     const { tasks, obstacle } = cause;
+    // Prefer the explanation of an update, unless a task is lost and the managers have not noticed yet.
     const involvesUpdate =
       obstacle.kind !== 'not noticed' &&
       (isUpdating(record, service) || isCausedByUpdate(record, service, tasks));
@@ -108,16 +110,17 @@ function explainCause(
       return isFailing(cause) && isUpdatePausedOrRolledBack(service)
         ? { ...updateDiagnosis, line: stoppedUpdateLine(record, cause) }
         : updateDiagnosis;
-    const why = { chain: [], ...explainTask(record, findTask(record, tasks[0].id)), subject: name };
+    const taskDiagnosis = { chain: [], ...explainTask(record, findTask(record, tasks[0].id)), subject: name };
     // Search the history for a node that has lost a label, which the current state cannot show.
     const lostNode =
       obstacle.kind === 'no node' && obstacle.outages.length === 0 ? lostNodeOf(record, tasks[0]) : undefined;
-    if (lostNode === undefined) return { ...why, line };
+    if (lostNode === undefined) return { ...taskDiagnosis, line };
     const waits = msg('about', record.taskName(tasks[0]), msg('tasksAwaitNode', 1));
-    return { ...why, line: msg('because', summary, msg('asClause', waits, lostNode.reason)) };
+    return { ...taskDiagnosis, line: msg('because', summary, msg('asClause', waits, lostNode.reason)) };
   }
   if (cause.kind === 'update stopped' && cause.loss !== undefined) {
     const updateDiagnosis = update();
+    // Say why the new task failed, unless the stopped update has left extra tasks running.
     if (updateDiagnosis !== undefined && running.length <= cause.wanted) return { ...updateDiagnosis, line };
   }
   if (isUpdating(record, service)) {
@@ -137,7 +140,7 @@ function stoppedUpdateLine(record: RunRecord, cause: ServiceCause): Message {
 }
 
 function isUpdatePausedOrRolledBack(service: Service): boolean {
-  return !isUpToDate(service) && service.updateStatus?.state !== 'updating';
+  return !isUpdateComplete(service) && service.updateStatus?.state !== 'updating';
 }
 
 function isFailing({ loss }: Shortfall): boolean {
@@ -178,7 +181,7 @@ function explainLeftover(
 }
 
 /** Whether the last update, if there was one, has completed. */
-function isUpToDate({ updateStatus }: Service): boolean {
+function isUpdateComplete({ updateStatus }: Service): boolean {
   return updateStatus === undefined || updateStatus.state === 'completed';
 }
 

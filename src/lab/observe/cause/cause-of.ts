@@ -107,11 +107,12 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1 }: Questi
   const shortfall = shortfallOf(scope, slots, wanted);
   const stopped = stoppedUpdate(scope, slots);
   if (stopped && about === 'update') return { ...count, ...stopped };
+  // For a question about a running update, skip a shortfall that will go away by waiting.
   if (shortfall && (about !== 'update' || isBlocked(shortfall) || !isUpdating(service)))
     return { ...count, ...shortfall };
-  const pending = isUpdating(service) ? stuckSuccessor(scope, slots) : undefined;
-  if (pending) return { ...count, ...pending };
-  if (wanted < atLeast) return { ...count, kind: 'too few wanted', ...lackedNodes(scope) };
+  const stuck = isUpdating(service) ? stuckSuccessor(scope, slots) : undefined;
+  if (stuck) return { ...count, ...stuck };
+  if (wanted < atLeast) return { ...count, kind: 'too few wanted', ...whyTooFewNodes(scope) };
   const how = about === 'requests' ? whyNotServing(scope, running) : undefined;
   if (how) return { ...count, kind: 'not serving', how };
   const nodes = running.filter(shouldRun).flatMap(({ nodeId }) => state.get('node', nodeId) ?? []);
@@ -157,6 +158,7 @@ function shortfallOf(scope: ServiceScope, slots: readonly Slot[], wanted: number
   const filled = slots.filter((slot) => slot.some(shouldRun));
   const eligible =
     service.spec.mode.kind === 'global' ? eligibleNodesOf(state, service).map(({ id }) => id) : undefined;
+  // Slots in which no task should run, but which the service still needs in order to have `wanted` tasks.
   const vacant = slots
     .filter((slot) => !slot.some(shouldRun) && slot[0].desiredState !== TaskState.Remove)
     .filter(([{ nodeId }]) => eligible?.includes(nodeId) ?? true)
@@ -255,6 +257,7 @@ function surplusOf(
   slots: readonly Slot[],
   running: readonly Task[],
 ): Surplus | undefined {
+  // The second newest running task of a slot in which several tasks should run.
   const doubled = slots
     .map((slot) => slot.filter((task) => shouldRun(task) && runs(scope, task))[1])
     .find(Boolean);
@@ -288,7 +291,7 @@ function lastReplacement(scope: ServiceScope, slots: readonly Slot[]) {
 }
 
 /** Why a global service wants too few tasks: unavailable machines, or a constraint that no node meets. */
-function lackedNodes({ swarm, state, service: { spec } }: ServiceScope) {
+function whyTooFewNodes({ swarm, state, service: { spec } }: ServiceScope) {
   if (spec.mode.kind !== 'global') return { outages: [] };
   const { constraints } = spec.task.placement;
   const [slip] = constraintSlips(constraints, state.list('node'));

@@ -87,6 +87,7 @@ export function gapOf(
   const obstacles = candidates.map((task) => ({ task, obstacle: obstacleOf(scope, task, slot) }));
   if (obstacles.some(({ obstacle }) => obstacle === undefined)) return undefined;
   const { task = slot[0], obstacle = restartObstacle(task) } = obstacles[0] ?? {};
+  // With these obstacles, `task` itself is the lost task. With any other, its predecessor is.
   const isLost = ['not noticed', 'undecided', 'not restarted'].includes(obstacle.kind);
   const loss = lossOf(scope, slot.slice(slot.indexOf(task) + (isLost ? 0 : 1)));
   return { task, obstacle, ...(loss && { loss }) };
@@ -103,7 +104,9 @@ function obstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obstacle | und
   if (noAddress !== undefined) return noAddress;
   if (isTerminal(state) || container?.phase === 'exited') return restartObstacle(task);
   if (task.nodeId !== '' && machineLoss(scope, task) !== undefined) return { kind: 'not noticed' };
+  // The task is listed as running on an available machine, but its container does not run.
   if (state === TaskState.Running) return restartObstacle(task);
+  // A task that is held at `ready` waits for its restart delay, unless it replaces another spec (an update).
   const isDelayed = task.desiredState === TaskState.Ready && slot[1]?.specVersion === task.specVersion;
   return isDelayed
     ? { kind: 'restart delay', time: task.spec.restart?.delay ?? defaultRestartDelay }
@@ -245,6 +248,7 @@ function machineLoss(scope: ServiceScope, task: Task): Loss | undefined {
     };
   const node = state.get('node', task.nodeId);
   const memory = hostOf(swarm, node) === '' ? undefined : swarm.memoryOf(hostOf(swarm, node));
+  // The node was removed, or its machine no longer has that node ID. A locked machine cannot show its ID.
   const hasLeft =
     node === undefined ||
     (memory !== undefined && memory.locked === undefined && memory.identity?.nodeId !== node.id);

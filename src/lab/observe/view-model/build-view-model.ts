@@ -1,6 +1,7 @@
 // Builds the view model of a world. Building changes nothing and takes no virtual time. A machine that has not
 // changed since the last view model is the same object in the next one, so that a renderer can skip it.
-// A world can hold several swarms, each with its own Raft "group". A "side" is a part of a split network.
+// The parameter `swarm` is the whole simulation. It can hold several Docker swarms, each with its own Raft
+// "group", and the field `swarm` of a machine is its group's index. A "side" is a part of a split network.
 
 import type { Container } from '../../../simulation/agent/container.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -77,7 +78,7 @@ class Memo<V> {
 }
 
 /** The machines and their places in swarms. */
-interface Placement {
+interface Layout {
   /** Largest first. */
   readonly groups: readonly RaftGroup[];
   readonly machines: readonly MachineViewModel[];
@@ -87,7 +88,7 @@ interface Placement {
 }
 
 export class ViewModelBuilder {
-  readonly #placement = new Memo<Placement>();
+  readonly #layout = new Memo<Layout>();
   readonly #machines = new Memo<MachineViewModel>();
   readonly #services = new Memo<StoredService>();
   readonly #objects = new Memo<readonly ObjectViewModel[]>();
@@ -117,8 +118,8 @@ export class ViewModelBuilder {
         managers.size,
       ]),
     ];
-    const { groups, machines, contents, registry } = this.#placement.get('', key, () =>
-      this.#place(swarm, current, stopped),
+    const { groups, machines, contents, registry } = this.#layout.get('', key, () =>
+      this.#buildLayout(swarm, current, stopped),
     );
     const [main = noSwarm, ...otherSwarms] = groups.map((group, i): SwarmView => {
       const { source, state, leader } = group;
@@ -146,11 +147,11 @@ export class ViewModelBuilder {
     };
   }
 
-  #place(
+  #buildLayout(
     swarm: Swarm,
     unsorted: readonly RaftGroup[],
     stopped: ReadonlyMap<string, StoppedMachine>,
-  ): Placement {
+  ): Layout {
     const { world } = swarm;
     const byHostname = new HostnameIndex(unsorted);
     const tracker = ContainerTracker.of(swarm);
@@ -297,7 +298,8 @@ function membershipOf(
   if (memory === undefined || memory.locked !== undefined) return byHostname.get(name);
   const { identity } = memory;
   if (identity === undefined) return undefined;
-  // After `--force-new-cluster` two swarms can have a record of the same node.
+  // After `--force-new-cluster` two swarms can have a record of the same node. Prefer the swarm that the
+  // machine is a manager of, then a swarm that lists the node as ready.
   let found: Membership | undefined;
   for (const group of groups) {
     const node = group.state.get('node', identity.nodeId);

@@ -75,7 +75,7 @@ export function storedService(state: Reader, service: Service): StoredService {
       name: spec.name,
       ...(stack !== undefined && { stack }),
       mode: mode.kind,
-      // Docker leaves out the nodes whose task waits for its restart delay.
+      // Count a global service's nodes here: Docker's count omits tasks that wait for their restart delay.
       wanted: mode.kind === 'global' ? new Set(active.map(({ nodeId }) => nodeId)).size : desired,
       ...(service.jobStatus && { completed: [completed, total] }),
       image,
@@ -130,6 +130,8 @@ function remedyFor(state: Reader, { spec }: Service, task: Task, placed: number)
   if (fitting.length === 0) return constraintRemedy(constraints, nodes.filter(isAvailable));
   const unavailable = fitting.find((each) => !isAvailable(each))?.description?.hostname;
   const areAllUnavailable = !fitting.some(isAvailable);
+  // Suggest restoring a node if no fitting node is available, or if other tasks have found room. Another node
+  // cannot help a task that is already bound to a node, as in a global service.
   if (unavailable !== undefined && task.nodeId === '' && (areAllUnavailable || placed > 0))
     return { kind: 'node', node: unavailable };
   if (placed > 0 && spec.mode.kind === 'replicated') return { kind: 'scale', replicas: placed };

@@ -199,6 +199,7 @@ interface PropertyParts {
 }
 
 function splitProperty(text: string): PropertyParts {
+  // `always web responds within 30s` gives `always`, `web responds` and `30s`.
   const [, word = '', rest = '', within] =
     /^(?:(always|never|eventually|in the end|sometimes)[\s,:]+)?(.*?)(?:\s+within\s+(\d+\s+[a-z]+|\S+))?$/is.exec(
       text,
@@ -215,6 +216,7 @@ function parseWords(words: readonly string[]): Condition {
     const unqualified = parseWords(words.slice(0, -2));
     if (isAboutRequests(unqualified)) return { ...unqualified, presumesRoute: true };
   }
+  // `https://shop.example.success = 100%` gives the URL and the predicate `.success = 100%`.
   const [, address, predicate] =
     /^(https?:\/\/\S*?)((?: responds| answers|\.success(?![\w./-])).*)$/i.exec(words.join(' ')) ?? [];
   // Parse the rest as if it were about a service named ADDRESS, and then put the URL in its place.
@@ -262,7 +264,7 @@ function parsePlain(words: readonly string[]): Condition {
   }
   const condition = phrases.get(text) ?? parseQuantity(text) ?? parseForm(first, args);
   if (condition !== undefined) return condition;
-  const address = /^\S*\w:?\/\S*?(?=\.success|\.running|\s|$)/.exec(text)?.[0];
+  const address = /^\S*\w:?\/\S*?(?=\.success|\.running|\s|$)/.exec(text)?.[0]; // Such as `shop.example/api`.
   if (address !== undefined)
     throw new ScenarioFailure(
       `${JSON.stringify(text)} is not a condition: write an address as in "https://shop.example responds" or "https://shop.example.success = 100%", or name the service behind ${address}`,
@@ -281,6 +283,7 @@ const examples = '"web.running >= 2", "web responds" or "converged web" (`lab ex
 
 /** `SERVICE.running` or `SERVICE.success`, with a comparison. */
 function parseQuantity(text: string): Condition | undefined {
+  // `web.success >= 99% over 5m` gives `web`, `success`, `>=` and `99% over 5m`.
   const [, service, quantity, sign = '', value = ''] =
     /^([\w.-]+)\.(running|success)\b ?([^\w\s-]*) ?(.*)$/.exec(text) ?? [];
   if (service === undefined) return undefined;

@@ -215,8 +215,9 @@ export class FaultInjector {
     const time = at - (this.beganAt ?? at);
     return this.#injected.some((fault) => {
       const end = this.#selfRepairs.get(fault) ?? endOf(fault);
-      const isOver = (fault.duration !== undefined || !lasts(fault.kind)) && end + reactionTime < time;
-      return disconnects(fault.kind) && fault.targets.includes(machine) && fault.start <= time && !isOver;
+      // A fault that needs a repair (`lasts`) and has no duration never ends.
+      const hadEnded = (fault.duration !== undefined || !lasts(fault.kind)) && end + reactionTime < time;
+      return disconnects(fault.kind) && fault.targets.includes(machine) && fault.start <= time && !hadEnded;
     });
   }
 
@@ -276,7 +277,7 @@ export class FaultInjector {
   }
 
   /** Whether a violation has ended the faults of the source. Faults that the workload chooses continue. */
-  get #isOver(): boolean {
+  get #isStopped(): boolean {
     return this.#source !== undefined && this.#session.properties.endsRun;
   }
 
@@ -299,7 +300,7 @@ export class FaultInjector {
   #newRequests(): ClientRequests {
     return new ClientRequests(this.#session, {
       wake: () => this.#wake(),
-      onFault: (comment, requests) => this.#addStep(comment, false, requests),
+      onFault: (comment, requests) => this.#addStep(comment, /* isRepair */ false, requests),
     });
   }
 
@@ -309,7 +310,7 @@ export class FaultInjector {
     if (this.#source === undefined) return;
     this.isWorkloadOver = true;
     properties.endTornDown();
-    this.begin(false);
+    this.begin(/* isDuringWorkload */ false);
     this.requests.end();
     while (this.isRunning && !properties.endsRun) fibers.step(Number.POSITIVE_INFINITY);
   }
@@ -339,7 +340,7 @@ export class FaultInjector {
     if (this.#slowJoinsAt !== undefined) return;
     this.#act(() => this.#session.swarm.slowJoins());
     this.#slowJoinsAt = this.elapsed;
-    this.#record(slowJoinsLine, false);
+    this.#record(slowJoinsLine, /* isRepair */ false);
   }
 
   /** Keeps the run going until `time` after faults began. */
@@ -368,15 +369,16 @@ export class FaultInjector {
     const { swarm } = session;
     yield* this.#sleepUntil(start);
     swarm.advance(0);
-    if (this.#isOver || swarm.leader() === session.machine(manager)) return;
+    if (this.#isStopped || swarm.leader() === session.machine(manager)) return;
     if (!this.#act(() => handOver(swarm, manager)))
       throw new ScenarioFailure(
         `${manager} cannot take over: it is no running manager, or there is no leader`,
       );
     this.#leaders.push({ manager, start: this.elapsed });
-    this.#record(leadLine(manager), false);
+    this.#record(leadLine(manager), /* isRepair */ false);
   }
 
+  /** Waits for the time or request of a fault, injects it, and repairs it if it has a duration. */
   *#playFault(planned: PlannedFault): Fiber<ScheduledFault | undefined> {
     const { kind, targets, service, reach, start, request, duration } = planned;
     const { swarm, properties } = this.#session;
@@ -390,7 +392,7 @@ export class FaultInjector {
       // Wait 1 µs more, because a replay can only wake at a time, not at an event.
       yield* sleepUntil(swarm.world.now + 1);
     }
-    if (this.#isOver) return undefined;
+    if (this.#isStopped) return undefined;
     this.beforeFault(wanted);
     const position = swarm.world.journal.length;
     const noteImpact = properties.exposures.beforeFault();
@@ -405,8 +407,8 @@ export class FaultInjector {
       ...(duration !== undefined && lasts(kind) && { duration }),
     };
     this.#injected.push(fault);
-    const isLate = this.#hasAssertions || this.isWorkloadOver;
-    if (isLate && properties.inForce.length === 0) this.#unasserted.push(fault);
+    const needsAssertion = this.#hasAssertions || this.isWorkloadOver;
+    if (needsAssertion && properties.inForce.length === 0) this.#unasserted.push(fault);
     const isRestarting = () => hit.targets.some((name) => faultKindRecords[kind].isAway?.(swarm, name));
     noteImpact({
       hosts: hit.targets,
@@ -416,7 +418,7 @@ export class FaultInjector {
       isEngineOnly: kind === 'daemon-restart',
       lasts: () => this.#active.includes(fault) || this.#selfRepairs.get(fault) === Number.POSITIVE_INFINITY,
     });
-    this.#record(injectionLine(fault, this.#machines), false, kind);
+    this.#record(injectionLine(fault, this.#machines), /* isRepair */ false, kind);
     if (isRestarting()) {
       this.#selfRepairs.set(fault, Number.POSITIVE_INFINITY);
       const deadline = swarm.world.now + repairTimeout;
@@ -427,7 +429,7 @@ export class FaultInjector {
     this.#active = [...this.#active, fault];
     if (duration === undefined) return fault;
     yield* this.#sleepUntil(fault.start + duration);
-    if (!this.#isOver) yield* this.#repair(fault, position);
+    if (!this.#isStopped) yield* this.#repair(fault, position);
     return fault;
   }
 

@@ -1,5 +1,6 @@
-// What a workload has done itself to the machines, links and nodes that an injected fault has hit. The repair of
-// that fault must not undo it.
+// Tracks a workload's own changes to the machines, links and nodes that an injected fault has hit, so that
+// the repair does not undo them. For example, if the injector crashes worker1 and the script then stops it
+// too, the repair leaves it off. The changes are read from the journal, the world's list of inputs.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { TargetedFault } from '../../../simulation/faults/inject.ts';
@@ -16,9 +17,9 @@ export class OwnChanges {
   readonly #session: Session;
   /** The entries of the journal that are the injector's. */
   readonly #injected = new WeakSet<Entry>();
-  /** Those with which the workload has turned the registry on or off. Others, such as a push, carry its state too. */
+  /** The entries in which the workload turned the registry on or off. A push only repeats that state. */
   readonly #registrySwitches = new WeakSet<Entry>();
-  /** For each `docker node update`, the entry before it, and whether it has the flag `--availability`. */
+  /** Whether a `docker node update` has `--availability`, keyed by the last entry before that command. */
   readonly #nodeUpdates = new WeakMap<Entry, boolean>();
 
   constructor(session: Session) {
@@ -86,6 +87,7 @@ export class OwnChanges {
     const { journal, now } = this.#session.swarm.world;
     const own = this.#faultsIn(journal.filter(({ at }) => at <= now));
     const kinds = links === 'cuts' ? ['cut', 'partition', 'mend'] : ['link'];
+    // Skip the cuts before the last `heal`, which restores all links. A `mend` restores only some links.
     const changes = own
       .slice(links === 'cuts' ? own.findLastIndex((fault) => fault.kind === 'heal') + 1 : 0)
       .filter(
@@ -101,7 +103,11 @@ export class OwnChanges {
     });
   }
 
-  /** An update of a node always carries its availability, so one that changes only labels does not count. */
+  /**
+   * Whether the workload has set the availability of a node. Every update carries that field, so an update
+   * counts only if its command had `--availability`, if it changes the value, or if it changes nothing at all
+   * (a repeated drain). An update of labels alone does not count.
+   */
   #hasSetAvailability(host: string, entries: readonly Entry[]): boolean {
     let before: NodeSpec | undefined;
     let hasFlag = false;

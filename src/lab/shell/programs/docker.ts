@@ -77,12 +77,12 @@ function dockerClient(context: ProgramContext, system: LabSystem): ShellProgram 
     yield* sleepUntil(session.swarm.world.now + clientStartupTime);
     const machine = machineAt(terminal, session);
     session.addStoryCommand(machine, `docker ${args.map(quoted).join(' ')}`);
-    const host = dockerHost(session, terminal);
+    const environment = dockerHost(session, terminal);
     const socket: Endpoint = {
       request(request) {
         if (session.openSockets.has(machine) && session.swarm.world.hasExited(machine))
           session.notSimulated.add(socketActivation);
-        return host.endpoint.request(request);
+        return environment.endpoint.request(request);
       },
     };
     const wrap = (endpoint: Endpoint): Endpoint =>
@@ -91,11 +91,11 @@ function dockerClient(context: ProgramContext, system: LabSystem): ShellProgram 
       );
     session.faults.ownChanges.beforeDocker(args);
     const running = docker(args, {
-      ...host,
+      ...environment,
       renamedFolder: scriptFolder,
       endpoint: wrap(socket),
       connect: (address) => {
-        const endpoint = host.connect(address);
+        const endpoint = environment.connect(address);
         return endpoint && wrap(endpoint);
       },
     });
@@ -103,12 +103,12 @@ function dockerClient(context: ProgramContext, system: LabSystem): ShellProgram 
       // Print the caveat about a job now, because a command that waits for the job would never say why.
       if (entry.kind === 'job' && /^(?:service|stack) /.test(commandLine(args)))
         terminal.err(`swarmlab: ${omit(session, terminal, entry)}\n`);
-      else if (entry.id === oneOffCaveat && startsProcess(args))
+      else if (entry.id === oneOffCaveat && isRunCreateOrExec(args))
         terminal.err(`swarmlab: ${omit(session, terminal, entry)}\n`);
-      else if (entry.kind === 'container command' && startsProcess(args))
+      else if (entry.kind === 'container command' && isRunCreateOrExec(args))
         session.notSimulated.latestCommand = entry;
       // Record the caveat again with this command's location, which the container does not know.
-      else if (entry.kind === 'command' && entry.locations === undefined && startsProcess(args))
+      else if (entry.kind === 'command' && entry.locations === undefined && isRunCreateOrExec(args))
         omit(session, terminal, entry);
     });
     try {
@@ -220,13 +220,14 @@ function withFolders(endpoint: Endpoint, system: LabSystem): Endpoint {
   return {
     request: (request) => {
       if (request.method === 'POST' && /\/services\/|\/containers\/create/.test(request.target)) {
+        // The absolute source of each mount, as a JSON string: `"Source":"/srv/data"`.
         for (const [, text = ''] of request.body.matchAll(/"Source":("\/(?:[^"\\]|\\.)*")/g)) {
           const path: unknown = JSON.parse(text);
           if (typeof path !== 'string') continue;
           system.files.registerMountSource(path);
           system.files.shareBindSource(path);
         }
-        // `--volume` creates a missing source, so it needs no registration.
+        // `--volume` sends `"Binds":["/srv:/data"]`. It creates a missing source, so skip the registration.
         const [, binds = '[]'] = /"Binds":(\[(?:"(?:[^"\\]|\\.)*",?)*\])/.exec(request.body) ?? [];
         const specs: readonly string[] = JSON.parse(binds);
         for (const spec of specs)
@@ -257,6 +258,7 @@ function terminalProgram(
     let isSignalled = false;
     const interrupted = () => isSignalled || interrupt.isPressed;
     proc.onSignal = (signal) => {
+      // The command handles the first SIGINT itself. Pass on a second one, and all other signals.
       if (signal !== 'INT' || interrupted()) return outerHandler?.(signal) ?? false;
       isSignalled = true;
       session.fibers.poll();
@@ -296,15 +298,16 @@ function terminalProgram(
  */
 function readsInput(args: readonly string[]): boolean {
   // These commands stream their input, and a `-` among their arguments belongs to the container's command.
-  if (startsProcess(args)) return / --env-file[ =]\/dev\/stdin /.test(args.join(' '));
+  if (isRunCreateOrExec(args)) return / --env-file[ =]\/dev\/stdin /.test(args.join(' '));
   return (
+    // An argument like `-`, `--file=-`, `-c-` or `@-`; `load` without `-i`; `swarm unlock` and `login`.
     args.some((arg) => /(?:^|[=@]|^-c)-$|^\/dev\/stdin$|^--password-stdin$|^@\/dev\/stdin$/.test(arg)) ||
     /^(?:image )?load (?!.*(?:-q?i|--input))/.test(commandLine(args)) ||
     /\b(?:unlock|login)\b/.test(args.slice(0, 4).join(' '))
   );
 }
 
-function startsProcess(args: readonly string[]): boolean {
+function isRunCreateOrExec(args: readonly string[]): boolean {
   return /^(?:container )?(?:run|create|exec) ./.test(commandLine(args));
 }
 
