@@ -96,6 +96,7 @@ export async function confirm(
   const checked = await checkSubject(subject, { seed, faults: fromSchedule(schedule) }, { onSession });
   const { broken, run } = checked;
   if (broken === undefined || !isSameFailure(broken, failure)) return undefined;
+  // Keep `beforeRepair` only if it was copied during the outage that led to the violation.
   const since = outageStartOf(run.session, broken) ?? Number.POSITIVE_INFINITY;
   return {
     schedule,

@@ -72,12 +72,10 @@ export function savedOutcome(saved: SavedCounterexample, checked: CheckedRun): S
   const matching = outcome.properties.filter((each) => isSameClaim(propertyOf(each.property), savedProperty));
   // Use all properties if the saved property no longer exists, as when its service was renamed.
   const judged = matching.length === 0 && savedProperty !== undefined ? outcome.properties : matching;
-  const isMissed =
-    checked.run.session.faults.schedule.faults.length < schedule.faults.length ||
-    (schedule.faults.length > 0 &&
-      judged.length > 0 &&
-      judged.every(({ exposure }) => exposure !== 'exposed'));
-  return { ...outcome, ...(outcome.passed && isMissed && { isStale: true }) };
+  const hasIneffectiveFault = checked.run.session.faults.schedule.faults.length < schedule.faults.length;
+  const isUnexposed =
+    schedule.faults.length > 0 && judged.length > 0 && judged.every(({ exposure }) => exposure !== 'exposed');
+  return { ...outcome, ...(outcome.passed && (hasIneffectiveFault || isUnexposed) && { isStale: true }) };
 }
 
 /**

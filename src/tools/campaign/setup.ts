@@ -32,7 +32,7 @@ export async function prepareCampaign(
   const name = file ?? stack.swarm ?? '';
   const { spec: source, files } = readSource(file, stack);
   // The workload of a stack states the given properties itself.
-  const { subject, deployments } = openSource(source, files, true);
+  const { subject, deployments } = openSource(source, files, /* watchdog */ true);
   const { workload } = subject(given.properties);
   const baseline = await runBaseline(workload, given).catch((error: unknown) => {
     throw inFile(name, error);

@@ -1,5 +1,6 @@
 // Shrinks the fault schedule of a failing run until no fault can be removed or shortened. The workload and the
-// seed stay as they are, so the result is about the user's program.
+// seed stay as they are. Besides faults, a schedule has changes of leader (`leaders`), the earliest end of
+// the run (`until`), and the time from which overlay joins are slow (`slowJoinsAt`). These are shrunk too.
 
 import {
   endOf,
@@ -64,7 +65,7 @@ export function* smallerSchedules(schedule: FaultSchedule): Generator<FaultSched
     const moved = faults.map((fault) => ({ ...fault, start: fault.start - shift }));
     if (shift > 0) yield { ...schedule, faults: moved, leaders: [{ ...last, start: 0 }] };
   }
-  // A fault that only keeps the run going becomes a wait.
+  // Replace the fault that ends last with a wait, in case the failure only needs the run to last that long.
   const end = Math.max(until ?? 0, ...faults.map(endOf));
   for (const fault of faults) if (endOf(fault) === end) yield { ...replaced(fault), until: end };
   for (const fault of faults.filter(({ targets }) => targets.length > 1)) {

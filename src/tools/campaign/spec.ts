@@ -37,7 +37,7 @@ export function seedRunner(spec: CampaignSpec, files: WorkloadFiles): SeedRunner
 export function subjectOf(spec: SourceSpec & Omit<CampaignOptions, 'saved'>, files: WorkloadFiles): Subject {
   const { properties, invariants, faults } = spec;
   return {
-    ...openSource(spec, files, true).subject(properties),
+    ...openSource(spec, files, /* watchdog */ true).subject(properties),
     invariants,
     excuses: excusesOwnMachine(faults),
   };

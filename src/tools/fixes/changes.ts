@@ -37,6 +37,7 @@ function serviceChanges(cause: ServiceCause, swarm: Swarm): Candidates {
   const edit = new ServiceEdits(cause.service.spec);
   const loss = 'loss' in cause ? cause.loss : undefined;
   if (loss?.kind === 'out of memory') return [edit.moreMemory()];
+  // `times` counts the consecutive tasks of a slot that ended in the same way, as in a crash loop.
   if (loss !== undefined && loss.times > 1)
     return [
       loss.kind === 'unhealthy' && edit.longerStartPeriod(),

@@ -45,7 +45,7 @@ export async function findFix(
   failure: PropertyFailure,
   options?: Search,
 ): Promise<string | undefined> {
-  const trials = new Trials(subject, first, failure, options);
+  const runner = new AttemptRunner(subject, first, failure, options);
   const queue: Attempt[] = [];
   const seen = new Set<string>();
   const queueFollowUps = (
@@ -65,11 +65,11 @@ export async function findFix(
     queue.sort((a, b) => a.changes.length - b.changes.length);
   };
   queueFollowUps({ changes: [], schedules: [] }, first, causeOfFailure(first, failure));
-  for (let attempts = 0; attempts < maxAttempts && trials.hasBudget; attempts++) {
+  for (let attempts = 0; attempts < maxAttempts && runner.hasBudget; attempts++) {
     const attempt = queue.shift();
     if (attempt === undefined) break;
-    const failed = await trials.firstFailure(attempt);
-    if (failed === undefined) return trials.hasBudget ? sentenceOf(attempt.changes) : undefined;
+    const failed = await runner.firstFailure(attempt);
+    if (failed === undefined) return runner.hasBudget ? sentenceOf(attempt.changes) : undefined;
     queueFollowUps(attempt, failed.checked, failed.cause);
   }
   return undefined;
@@ -92,7 +92,7 @@ interface AttemptFailure {
 }
 
 /** Runs the test with the changes of each attempt, until `eventBudget` is used up. */
-class Trials {
+class AttemptRunner {
   readonly #subject: Subject;
   readonly #seed: string;
   readonly #options: Search | undefined;
@@ -132,6 +132,7 @@ class Trials {
     for await (const checked of this.#runs(subject, schedules)) {
       this.#events += checked.events;
       const failures = [checked.workloadFailure ?? [], checked.run.session.properties.failures].flat();
+      // Skip the other properties. After a fault search (`#options`), also skip the verdict "not tested".
       const failure = failures.find(
         ({ property, verdict }) =>
           !this.#unrelated.includes(property) && (verdict !== 'not tested' || this.#options === undefined),
@@ -202,6 +203,7 @@ function changed(workload: Workload, changes: readonly Change[]): Workload {
   const amendService =
     (session: Session) =>
     (spec: ServiceSpec, isNew: boolean): ServiceSpec => {
+      // Change the replicas only at creation or `stack deploy`, because a script may scale on purpose.
       const isDefinition = isNew || session.commands.current?.words.includes('stack') === true;
       return changes
         .filter(

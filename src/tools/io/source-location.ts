@@ -17,6 +17,7 @@ export function locationIn(path: string, stack: string | undefined): string | un
   for (const line of stack?.split('\n') ?? []) {
     const name = [path, url].find((each) => line.includes(each));
     if (name === undefined) continue;
+    // The name is followed by `:12:5`, or by a URL query and the position, as in `?v=1:12:5`.
     const [, place] = /^(?:\?[^:]*)?:(\d+:\d+)/.exec(line.slice(line.indexOf(name) + name.length)) ?? [];
     if (place !== undefined) return place;
   }
@@ -28,6 +29,7 @@ const ownFolder = dirname(fileURLToPath(import.meta.url)).replace(/[/\\](?:tools
 
 /** The innermost place of a stack that is not in a package, such as `a.test.ts: line 3`. */
 export function userLocation(stack = ''): string | undefined {
+  // Matches frames such as `  at async run (/app/a.ts:3:7)` and `  at file:///app/a.ts:3:7`.
   for (const [, file = '', line] of stack.matchAll(/^\s+at (?:async )?(?:.*? \()?(.+?):(\d+):\d+\)?$/gm)) {
     const path = file.startsWith('file:') ? fileURLToPath(file) : file;
     if (!/^node:|[/\\]node_modules[/\\]/.test(path) && !path.startsWith(ownFolder))

@@ -53,12 +53,13 @@ export async function runLocally<Outcome>(
       children.push(Promise.all(lanes));
     }
   };
-  if (workers !== undefined && workers > 1) useChildren(workers, 1);
+  if (workers !== undefined && workers > 1) useChildren(workers, /* ahead */ 1);
   else
     await takeRuns(async (name) => {
       const outcome = await run(name);
       // Lets the event loop deliver signals and the outcomes of the children.
       await new Promise(setImmediate);
+      // Use one process for each `warmUp` of work that is left, at most one per core. This process is one.
       const wanted =
         workers === 1 ? 0 : Math.min(availableParallelism() - 1, Math.floor(timeLeft() / warmUp) - 1);
       // This process can send jobs only between its own runs, so give each child a second run in advance.

@@ -1,4 +1,7 @@
 // Derives the table of addresses of a campaign or a tolerance search from the outages of its properties.
+// An address is a URL or published port of a project. Its `entry` publishes the port, its `service` answers,
+// and its `route` lists all services that a request needs. An episode is the result of one or more runs: how
+// long an outage lasted, or that it did not end in time (`isDown`).
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { type Condition, isAboutRequests } from '../../lab/properties/conditions/condition.ts';
@@ -71,8 +74,10 @@ export function sweepAddresses(
 function isAbout(condition: Condition, address: ProjectAddress, all: readonly ProjectAddress[]): boolean {
   const { service, route } = address;
   const isOwn = (name: string): boolean => serviceCalled(name, route)?.name === service;
+  // `web.running >= 1` measures only a port of web itself, and only if web needs no other service.
   if (isOwn(serviceThatRuns(condition) ?? '')) return isPlainPort(address);
   if (!isAboutRequests(condition) || condition.from !== undefined) return false;
+  // `condition.service` is either the name of a service, or an address such as `https://shop.example`.
   if (!isOwn(condition.service)) return condition.service === address.address;
   // The name of a service stands for its published port, or else for its first address.
   const own = all.filter((each) => each.service === service);

@@ -90,6 +90,10 @@ function diagnosisOf({ failure, checked }: RunFailure): Diagnosis {
   return { title: render(line, english), why: render(msg('sentences', details), english), key: keyOf(cause) };
 }
 
+/**
+ * Causes share a key if they have the same service and kind. A `replaced` task counts as a `shortfall` (too
+ * few serving tasks). Shortfalls are told apart by their obstacle only if waiting will not end them.
+ */
 function keyOf(cause: Cause): string {
   if (cause.kind === 'no quorum') return `no quorum ${cause.locked.length > 0}`;
   const obstacle = cause.kind === 'shortfall' && isBlocked(cause) ? cause.obstacle.kind : '';

@@ -116,7 +116,7 @@ export async function checkTest(
     errorsUnderFaults,
     causes,
     broken: run.error === undefined ? (failures[0] ?? ofWorkload) : ofWorkload,
-    // A property that is malformed has no monitor.
+    // A malformed property has a failure but no entry in `results`. It counts as a failure of the workload.
     workloadFailure:
       ofWorkload ?? failures.find(({ property }) => !results.some(({ text }) => text === property)),
     ...endOfRun,

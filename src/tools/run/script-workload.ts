@@ -1,4 +1,5 @@
-// A bash script as a workload.
+// Runs a bash script as a workload. The shell reports failed commands in two ways: `onError` gets a failed
+// program even if the script handles it (with `||` or `if`), and `onFailure` gets only unhandled failures.
 
 import { LimitReached } from '../../lab/base/fibers.ts';
 import { scriptFolder } from '../../lab/base/script-folder.ts';
@@ -197,6 +198,7 @@ class ScriptExecution implements Execution {
     if (refusal === undefined) return {};
     const location = this.location(refusal.place);
     const isCertain = refusal.effect === 'fatal' || location === (failure.location ?? this.location());
+    // After a fault, advise only if the refusal has ended the script (`set -e`) or is on the failing line.
     if (!isCertain && this.#session.faults.schedule.faults.length > 0) return {};
     return { advice: refusalLines(refusal, location, isCertain) };
   }
@@ -219,7 +221,8 @@ class ScriptExecution implements Execution {
   #onError({ status, words = [], message = '', place }: CommandFailure): void {
     const { faults, swarm } = this.#session;
     if (status === notFoundStatus) this.#io.onNotFound?.(errorLine(message));
-    if (faults.schedule.faults.length === 0 || (status >= firstSignalStatus && message === '')) return;
+    const wasKilledSilently = status >= firstSignalStatus && message === '';
+    if (faults.schedule.faults.length === 0 || wasKilledSilently) return;
     const [line, location] = [words.map(quoted).join(' '), this.location(place)];
     const error = errorLine(message) || `exit status ${status}`;
     this.#lastErrorUnderFaults = { location, message: `${line}: ${error}`, at: swarm.world.now };
@@ -236,6 +239,7 @@ class ScriptExecution implements Execution {
       message: errorLine(message ?? '') || this.#messageOf(status, place),
     };
     this.#lastFailure = failure;
+    // Report only a command's own error: not the bare status of a statement, and not an end by a signal.
     if (words === undefined || message === undefined || status >= firstSignalStatus) return;
     const isDeploy = words[0] === 'docker' && commandLine(words.slice(1)).startsWith('stack deploy ');
     if (isDeploy && this.#session.faults.schedule.faults.length === 0) this.#failedDeploy ??= location;

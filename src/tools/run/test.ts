@@ -114,13 +114,13 @@ function* stepsOf(
   session.properties.keepsGoing = keepsGoing;
   options.onSession?.(session);
   const parsed = properties.map((each) => (typeof each === 'string' ? parseProperty(each) : each));
-  const stateAll = (): void => {
+  const addPropertiesOnce = (): void => {
     for (const property of parsed.splice(0)) addProperty(property, session);
   };
   if (options.needsProperty === true && properties.length === 0)
     session.properties.addDefault(parseProperty(defaultProperty));
-  if (replacesWorld) session.onWorldReplaced(stateAll);
-  else stateAll();
+  if (replacesWorld) session.onWorldReplaced(addPropertiesOnce);
+  else addPropertiesOnce();
   const execution = workload.start(session, options);
   const now = (): number => session.swarm.world.now;
   let failure: WorkloadFailure | undefined;
@@ -136,6 +136,8 @@ function* stepsOf(
     if (options.isOverdue?.(session) === true)
       failure = { exitCode: 1, message: 'it still waits long after the fault', wasStopped: true };
     wasCutShort = mustStop(session, options);
+    // Excuse a command that failed while its own machine was unreachable, unless an assertion failed too.
+    // The workload has then ended early, so withdraw the properties about what it has not created.
     const ownMachine =
       failure && isFailedCommand(failure)
         ? unreachableOwnMachine(session, failure.at ?? workloadEnd)
@@ -149,7 +151,7 @@ function* stepsOf(
       session.properties.withdrawUnknown();
     }
     if (failure === undefined || keepsGoing) session.faults.finish();
-    // A replay evaluates the properties again.
+    // End the recorded plan before the final evaluation of the properties, because a replay repeats that.
     planEnd = now();
     if (failure === undefined || failure.isComplete || keepsGoing) session.properties.finish(options);
     if (!session.properties.hasFailed) failure ??= yield execution.verify?.();
@@ -189,7 +191,7 @@ export function unreachableOwnMachine({ swarm, faults }: Session, at: number): s
 }
 
 function addProperty(property: Property | CustomProperty, session: Session): void {
-  session.properties.add(property, true);
+  session.properties.add(property, /* isPersistent */ true);
   if ('condition' in property) recordProperty(property.text, session);
 }
 

@@ -22,14 +22,16 @@ export function violationCause(
   if (condition === undefined) return causeAmong(swarm, probe.reads?.() ?? []);
   if (isAboutManagers(condition)) return quorumCause(swarm);
   const services = swarm.state()?.list('service') ?? [];
-  const isAboutAll = condition.kind === 'all converged' || condition.kind === 'converged';
+  const isConvergence = condition.kind === 'all converged' || condition.kind === 'converged';
+  // Examine the service at which requests broke, else the named service, else the first unconverged service.
   const service =
     probe.brokenAt?.() ??
     serviceOf(condition) ??
-    (isAboutAll ? services.find(({ spec }) => !inspector.converged(spec.name))?.spec.name : undefined);
-  if (service === undefined) return isAboutAll ? quorumCause(swarm) : undefined;
+    (isConvergence ? services.find(({ spec }) => !inspector.converged(spec.name))?.spec.name : undefined);
+  if (service === undefined) return isConvergence ? quorumCause(swarm) : undefined;
   const { operator = 'always' } = properties.results.find(({ text }) => text === failure.property) ?? {};
   const { atLeast, hasUpperBound } = boundsOf({ operator, condition });
+  // If the lower bound on containers is met, the violation is attributed to the upper bound.
   const hasEnough = hasUpperBound && ContainerTracker.of(swarm).count(service).healthy >= atLeast;
   const isDataLost = condition.kind === 'keeps its data' && !failure.never && !probe.holds();
   return causeOf(swarm, {

@@ -104,18 +104,19 @@ function needsOf(swarm: Swarm, result: PropertyResult): readonly Need[] {
   if (condition?.kind === 'node') return [{ hosts: [condition.node], spare: 0 }];
   if (isAboutManagers(condition))
     return dependencies.map(({ hosts }) => ({ hosts, spare: hosts.length - majority(hosts.length) }));
-  // A condition that names no service may depend on any service, so all services count.
+  // A condition that names no service may depend on any service, so all services count. But no service counts
+  // if `dependencies` is empty, which means that the named service does not exist.
   const named = dependencies.filter(({ service }) => service !== undefined);
-  const subjects = named.length > 0 || dependencies.length === 0 ? named : serviceDependencies(swarm);
+  const direct = named.length > 0 || dependencies.length === 0 ? named : serviceDependencies(swarm);
   const services = withNeeds(
     swarm,
-    subjects.flatMap(({ service }) => service ?? []),
+    direct.flatMap(({ service }) => service ?? []),
   );
   const needsAll = condition?.kind === 'converged' || condition?.kind === 'all converged';
   const ofServices = services.map((service): Need => {
     const running = hostsOf(swarm, service);
     const hosts =
-      running.length > 0 ? running : (subjects.find((each) => each.service === service)?.hosts ?? []);
+      running.length > 0 ? running : (direct.find((each) => each.service === service)?.hosts ?? []);
     const atLeast = service === result.service ? boundsOf(result).atLeast : 1;
     // `atLeast` is 0 for a property about an upper bound or about data. Losing any one task can break those.
     return { service, hosts, spare: needsAll || atLeast === 0 ? 0 : Math.max(0, hosts.length - atLeast) };
@@ -146,7 +147,8 @@ function rivalsOf(swarm: Swarm, { service: name = '', hosts }: Need): readonly N
 
 function roomOf(swarm: Swarm, { service: name = '', hosts, spare }: Need): Arrangement['rooms'] {
   const service = swarm.state()?.findByName('service', name);
-  const room = service === undefined ? [] : fatalSet(swarm, service, hosts.length - spare, true);
+  const room =
+    service === undefined ? [] : fatalSet(swarm, service, hosts.length - spare, /* countsRivals */ true);
   return room.length > 0 ? [room] : [];
 }
 

@@ -35,6 +35,7 @@ export function boundText(bound: Bound, random: string, runs: number): string {
   return `Tried ${listOf(parts)} (${count(runs, 'run')}). Timing is sampled`;
 }
 
+/** Words the size as `1 machine`, `1 or 2 machines`, or from 3 on as `up to 3 machines`. */
 function lossText({ size, by = 'machine', duration, isNarrowed, variesLeader }: Bound): string {
   return [
     `every ${isNarrowed ? 'allowed ' : ''}loss of ${['', '', '1 or '][size] ?? 'up to '}${count(size, by)}`,

@@ -60,13 +60,13 @@ export function firstTargets(
   options: FaultOptions,
 ): { readonly singles: readonly string[]; readonly groups: readonly (readonly string[])[] } {
   const names = (machines: readonly Machine[]): readonly string[] => machines.map(({ name }) => name);
-  const free = allowedMachines(layout, options).filter(({ isAlive }) => isAlive);
+  const available = allowedMachines(layout, options).filter(({ isAlive }) => isAlive);
   if (options.by !== undefined)
-    return { singles: [], groups: [...groupsBy(free, options.by).values()].map(names) };
-  const mayLose = managerBudget(layout, options, new Set());
+    return { singles: [], groups: [...groupsBy(available, options.by).values()].map(names) };
+  const managersLeftToHit = managerBudget(layout, options, new Set());
   return {
-    singles: names(free.filter((machine) => mayLose > 0 || !isManager(machine))),
-    groups: losableDomains(layout, free, options)
+    singles: names(available.filter((machine) => managersLeftToHit > 0 || !isManager(machine))),
+    groups: losableDomains(layout, available, options)
       .filter(({ length }) => length > 1)
       .map(names),
   };
@@ -94,14 +94,14 @@ export function mayFailTogether(layout: Layout, options: FaultOptions, names: re
 /** The machines of each zone or rack that is small enough for one round to hit as a whole. */
 function losableDomains(
   layout: Layout,
-  free: readonly Machine[],
+  available: readonly Machine[],
   options: FaultOptions,
 ): readonly (readonly Machine[])[] {
   const most = concurrentOf(options) ?? minorityOf(layout.machines.length);
-  const mayLose = managerBudget(layout, options, new Set());
+  const managersLeftToHit = managerBudget(layout, options, new Set());
   return layout.domains
-    .flatMap((key) => [...groupsBy(free, key).values()])
-    .filter((group) => group.length <= most && group.filter(isManager).length <= mayLose);
+    .flatMap((key) => [...groupsBy(available, key).values()])
+    .filter((group) => group.length <= most && group.filter(isManager).length <= managersLeftToHit);
 }
 
 /** How many more managers a round may hit. By default the swarm keeps its quorum. */
@@ -109,10 +109,11 @@ function managerBudget({ machines }: Layout, options: FaultOptions, hit: Readonl
   if (concurrentOf(options) !== undefined) return Number.POSITIVE_INFINITY;
   const managers = machines.filter(isManager);
   const lost = managers.filter(({ name, isAlive }) => !isAlive || hit.has(name)).length;
-  // One or two managers have no minority. They are hit if the user names them, or if there is nothing else.
-  const isOnlyChoice =
+  // One or two managers have no minority. The first fault of a round may still hit one manager, if the user
+  // has given `targets`, or if no other machine is alive.
+  const mayCostQuorum =
     options.targets !== undefined || machines.every((each) => isManager(each) || !each.isAlive);
-  return Math.max(minorityOf(managers.length) - lost, isOnlyChoice && hit.size === 0 ? 1 : 0);
+  return Math.max(minorityOf(managers.length) - lost, mayCostQuorum && hit.size === 0 ? 1 : 0);
 }
 
 /** By default a round spares one of several workers, because keeping services off managers is legitimate. */
@@ -142,53 +143,54 @@ export class RoundTargets {
     if (pick.kind === 'registry') return [registryHost];
     checkTargets(layout, this.#options);
     if (by !== undefined && this.#picks++ >= maxPicksOf(layout.machines.length, this.#options)) return [];
-    const free = allowedMachines(layout, this.#options).filter(
+    const available = allowedMachines(layout, this.#options).filter(
       ({ name, isAlive }) => isAlive && !this.#hit.has(name),
     );
     const chosen =
       by === undefined
-        ? (this.#domain(pick, layout, free) ?? this.#machines(pick, layout, free, serviceHosts))
-        : (nth([...groupsBy(free, by).values()], pick.index) ?? []);
+        ? (this.#domain(pick, layout, available) ?? this.#machines(pick, layout, available, serviceHosts))
+        : (nth([...groupsBy(available, by).values()], pick.index) ?? []);
     for (const { name } of chosen) this.#hit.add(name);
     return chosen.map(({ name }) => name);
   }
 
+  /** A whole zone or rack, if the pick aims at one and the round has hit no machine yet. */
   #domain(
     { aim, index }: FaultPick,
     layout: Layout,
-    free: readonly Machine[],
+    available: readonly Machine[],
   ): readonly Machine[] | undefined {
     if (aim !== 'domain' || this.#hit.size > 0) return undefined;
-    return nth(losableDomains(layout, free, this.#options), index);
+    return nth(losableDomains(layout, available, this.#options), index);
   }
 
   #machines(
     { kind, aim, index }: FaultPick,
     layout: Layout,
-    free: readonly Machine[],
+    available: readonly Machine[],
     serviceHosts: ReadonlySet<string>,
   ): readonly Machine[] {
     const running = layout.machines.filter(({ name, isAlive }) => isAlive || this.#hit.has(name)).length;
-    const room = Math.min(maxPicksOf(running, this.#options) - this.#hit.size, free.length);
+    const room = Math.min(maxPicksOf(running, this.#options) - this.#hit.size, available.length);
     // A group is a partition, which needs a machine on its other side.
     const isGroup = faultKindRecords[kind].targets === 'group';
     const size = Math.min(room, isGroup ? Math.max(1, running - 1) : 1);
-    const fits = ({ name, role }: Machine): boolean =>
+    const fitsAim = ({ name, role }: Machine): boolean =>
       aim === role ||
       (aim === 'leader' && name === layout.leader) ||
       (aim === 'service' && serviceHosts.has(name));
     const chosen: Machine[] = [];
-    let mayLose = managerBudget(layout, this.#options, this.#hit);
+    let managersLeftToHit = managerBudget(layout, this.#options, this.#hit);
     while (chosen.length < size) {
-      const left = free.filter(
-        (machine) => !chosen.includes(machine) && (mayLose > 0 || !isManager(machine)),
+      const left = available.filter(
+        (machine) => !chosen.includes(machine) && (managersLeftToHit > 0 || !isManager(machine)),
       );
-      const machine = nth(left.filter(fits), index) ?? nth(left, index);
+      const machine = nth(left.filter(fitsAim), index) ?? nth(left, index);
       if (machine === undefined) break;
       const hit = [...this.#hit, ...chosen.map(({ name }) => name), machine.name];
       if (takesAllWorkers(layout, this.#options, hit)) break;
       chosen.push(machine);
-      if (isManager(machine)) mayLose -= 1;
+      if (isManager(machine)) managersLeftToHit -= 1;
     }
     return chosen;
   }

@@ -29,7 +29,7 @@ export function forkOf(session: Session): Workload | undefined {
   };
 }
 
-/** A cache of the most recently used forks. Sequences of faults run in an order that needs those next. */
+/** Caches the most recently used forks, because consecutive cases often begin with the same steps. */
 export class Forks {
   readonly #byName = new Map<string, Workload>();
 

@@ -83,7 +83,7 @@ function runsWantedTasks(swarm: Swarm): boolean {
   });
 }
 
-/** Whether all managers follow one leader, which knows that these machines are back. */
+/** Whether all managers have caught up with the leader, these machines are ready, and no node is unknown. */
 function haveRejoined(swarm: Swarm, machines: readonly string[]): boolean {
   const name = swarm.leader();
   const leader = name === undefined ? undefined : swarm.managerOf(name);

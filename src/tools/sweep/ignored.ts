@@ -1,6 +1,7 @@
 // Makes caveats for the dependencies and the data that a service's spec reveals, but that a verdict ignores.
 // In a project, each service gets a simulated program that models them. A service that a script or scenario
 // deploys has only the dependencies and data that the user has described with `lab program`.
+// `subjects.specs` has all services, even removed ones. `subjects.state.described` names those of a project.
 
 import { hostsIn } from '../../lab/base/host-names.ts';
 import { literalOf } from '../../lab/base/literal.ts';
@@ -34,6 +35,7 @@ export function ignoredBy(result: PropertyResult, session: Session): readonly Pr
   );
   if (condition?.kind === 'keeps its data')
     return specs.flatMap((spec) => [...unmarkedData(spec, session), ...dataOfOtherReplicas(spec, session)]);
+  // Skip a property that needs no running container, such as `web.running <= 1`.
   if (boundsOf(result).atLeast === 0) return [];
   return specs.flatMap((spec) => [
     ...(condition && isAboutRequests(condition) ? ignoredNeeds(spec, session) : []),
@@ -111,7 +113,11 @@ function unmarkedData(spec: ServiceSpec, { swarm }: Session): readonly PropertyC
   return [{ id: 'ignored-data', subject: name, text, remedy }];
 }
 
-/** With `lab program --data`, a task counts as having its data wherever any task of its service had it. */
+/**
+ * Warns that with `lab program --data`, a task counts as having its data wherever any task of its service had
+ * it. That needs several replicas. It is not reported if they have `peers`, cannot share a node, cannot move,
+ * or have a templated mount such as `data-{{.Task.Slot}}`.
+ */
 function dataOfOtherReplicas(
   { name, mode, task }: ServiceSpec,
   { swarm }: Session,

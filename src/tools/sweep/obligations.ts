@@ -15,7 +15,10 @@ import {
 import type { PropertyEvidence } from './evidence.ts';
 import type { Gap } from './gaps.ts';
 
-/** Merges equal obligations. One is met if any run met it, or if all runs together made enough restarts. */
+/**
+ * Merges equal obligations. One is met if any run met it, or if all runs together made enough restarts. If it
+ * was met only during updates (`isMetInUpdate`), it still needs a fault: an update replaces any lost task.
+ */
 export function mergedObligations(all: readonly Obligation[]): readonly Obligation[] {
   return groupsOf(all, obligationKey).map((same) => {
     const { isMetInUpdate: _, ...first } = same[0];

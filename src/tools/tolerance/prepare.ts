@@ -80,7 +80,8 @@ export async function planSearch(
 
   // Refuse a search that is too large before the other seeds are run.
   const inTurn = options.inTurn ? turnsOf(fault, first) : undefined;
-  requireFewRuns(countAllSets(scopeOf([first], options, inTurn)) * seeds.length, options, false);
+  const setCount = countAllSets(scopeOf([first], options, inTurn));
+  requireFewRuns(setCount * seeds.length, options, /* hasMoments */ false);
   const baselines: SeedBaseline[] = [];
   for (const seed of seeds) baselines.push({ ...(await runner.baseline(seed)), seed });
   const scope = scopeOf(baselines, options, inTurn);
@@ -117,7 +118,7 @@ export async function planSearch(
   };
   requireFewRuns(countRuns(plan), options, hasMoments);
 
-  // The tasks of a real swarm are where they are, so no seed places them worse.
+  // Look for no worse placements in a real swarm, because the seed does not decide where its tasks run.
   const isRealSwarm = spec.project?.stacks.length === 0;
   if (isRealSwarm) return { plan, added, runner, hasMoments };
   return { plan: await withWorstPlacements(plan, runner, seedPlanOf), added, runner, hasMoments };
@@ -207,7 +208,7 @@ async function needsItsLeader(
   );
 }
 
-/** The file's properties that a fault can break. One violated during setup has ended, but is reported too. */
+/** The file's properties, except `sometimes` properties and those that held and ended before any fault. */
 function ownProperties({ checked, outcome, first: { ended } }: Baseline): readonly string[] {
   return checked.run.session.properties.results
     .filter((each) => each.operator !== 'sometimes')

@@ -77,7 +77,8 @@ export class Runner {
 }
 
 /**
- * Most faults always take effect. A drain is a call to the leader, which may be lost.
+ * Returns "not tested" if a planned drain did not take effect: it is a call to the leader, which may be lost.
+ * A node also counts as drained if it is drained now, or if an injected fault with a duration has hit it.
  * @param drained the nodes that the run has drained, although they may be active again
  */
 function missedDrain(
@@ -101,10 +102,10 @@ function missedDrain(
 }
 
 const runnerOfJob = latestOf<SearchSpec, Runner>(
-  (spec, files) => new Runner(openSource(spec, files, true).subject(spec.added)),
+  (spec, files) => new Runner(openSource(spec, files, /* watchdog */ true).subject(spec.added)),
 );
 
-/** Runs a job away from the folder of its workload. */
+/** Executes a job (a batch of runs, with the files that they read) in a child process or a queue worker. */
 export async function runSearchJob(job: Job<SearchSpec>): Promise<readonly RunOutcome[]> {
   const { files, runner } = runnerOfJob(job);
   return await runEach(job.cases ?? [], files, (each) => runner.run(each));

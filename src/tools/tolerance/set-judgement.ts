@@ -43,7 +43,7 @@ export function judgeSet(setRuns: SetRuns, text: string): SetJudgement {
     if (run.verdict === 'held') held.push(run);
     if (run.verdict === 'violated') violated.push(run);
   }
-  const { properties, workload } = judgeRuns(runs, [text], true);
+  const { properties, workload } = judgeRuns(runs, [text], /* isPart */ true);
   const { verdict } = properties.find(({ property }) => property === text) ?? workload;
   return { setRuns, verdict, runs, held, violated };
 }
@@ -78,6 +78,7 @@ export function conditionsOf(judgement: SetJudgement, example: FailedRun): Condi
   const dependsOnMoment = example.moment !== undefined;
   const dependsOnLeader =
     example.hitsLeader !== undefined && violated.every(({ hitsLeader }) => hitsLeader === example.hitsLeader);
+  // Placement matters if a comparable run held with a seed that never failed.
   const heldAlike = held.filter(
     ({ moment, hitsLeader }) =>
       (moment !== undefined) === dependsOnMoment && hitsLeader === example.hitsLeader,

@@ -47,6 +47,7 @@ interface PairCount {
 export function countPairs(
   outcomes: readonly Pick<SeedOutcome, 'schedule' | 'passed'>[],
 ): ReadonlyMap<string, Readonly<PairCount>> {
+  // `last` is the index of the latest run that counted for the pair, so that no run counts twice.
   const rowsByName = new Map<string, Map<string, PairCount & { last: number }>>();
   for (const [index, { schedule = 'none', passed }] of outcomes.entries()) {
     for (const together of hitTogether(parseSchedule('schedule', schedule))) {

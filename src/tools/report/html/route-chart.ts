@@ -35,9 +35,10 @@ function routeHtml(
   downServices: readonly string[],
 ): Content {
   const drawn = new Set<string>();
-  const next = (name: string): readonly Content[] => {
+  const hopsAfter = (name: string): readonly Content[] => {
     if (drawn.has(name)) return [];
     drawn.add(name);
+    // A proxy (`entry`) leads to its helpers, such as a login service, and to the service that answers.
     if (name === entry && entry !== service) return [...helpers, service].map((each) => hop(each));
     return (route.find((each) => each.name === name)?.needs ?? []).flatMap(({ kind, services }) =>
       services.map((each) =>
@@ -65,7 +66,7 @@ function routeHtml(
     ]
       .filter(Boolean)
       .join(' · ');
-    const further = next(name);
+    const further = hopsAfter(name);
     const box = html`<span class="hop${harms.length > 0 ? ' broken' : ''}"><code>${name}</code><small>${facts}</small></span>`;
     return html`<li>${box}${further.length > 0 && html`<ul>${further}</ul>`}</li>`;
   };

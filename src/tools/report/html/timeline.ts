@@ -109,6 +109,7 @@ class Recorder implements Watcher<SwarmTypes> {
   event({ at, to, kind, body }: SimEvent<SwarmTypes>): void {
     if (body.kind === 'requests.start') this.#streams.set(`${to} ${body.stream}`, this.#nameOf(body.target));
     if (kind !== 'fault' || !isFault(body)) return;
+    // Maintenance is drawn as a repair, except `stop`, which takes a machine or its engine down.
     const isRepair = recordOf(body).isMaintenance?.(body) === true && body.kind !== 'stop';
     this.faults.push({ at, kind: isRepair ? 'repair' : 'fault', text: faultText(body) });
   }
@@ -117,12 +118,12 @@ class Recorder implements Watcher<SwarmTypes> {
     if (note.kind === 'store.changed') this.#hasStoreChanged = true;
     if (note.kind !== 'request.ended') return;
     const target = this.#streams.get(`${host} ${note.stream}`) ?? 'other targets';
-    const seconds = this.requests.get(target) ?? new Map<number, RequestCounts>();
+    const byPeriod = this.requests.get(target) ?? new Map<number, RequestCounts>();
     const sentAt = Math.floor((this.#swarm.world.now - note.time) / requestPeriod) * requestPeriod;
-    const counts = seconds.get(sentAt) ?? { sent: 0, failed: 0 };
+    const counts = byPeriod.get(sentAt) ?? { sent: 0, failed: 0 };
     counts.sent += 1;
     if (isFailedRequest(note.ending)) counts.failed += 1;
-    this.requests.set(target, seconds.set(sentAt, counts));
+    this.requests.set(target, byPeriod.set(sentAt, counts));
   }
 
   handled(): void {
@@ -152,7 +153,8 @@ class Recorder implements Watcher<SwarmTypes> {
     const state = this.#swarm.state();
     if (state === undefined) return;
     this.#hasStoreChanged = false;
-    for (const removed of this.#desired.keys()) this.#desired.set(removed, 0);
+    // Reset all counts first, so that a removed service stays at 0.
+    for (const name of this.#desired.keys()) this.#desired.set(name, 0);
     for (const service of state.list('service')) {
       const { id, spec, endpoint } = service;
       if (spec.mode.kind === 'replicated' || spec.mode.kind === 'global')

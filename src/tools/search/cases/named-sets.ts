@@ -96,6 +96,7 @@ export function machinesOf(
   return machines[candidates.indexOf(member)] ?? [];
 }
 
+/** The run in which a set fails at a fixed time. If none of its machines is present then, it only waits. */
 function timedRun(plan: NamedSets, set: FailureSet, seedPlan: SeedPlan, moment?: Moment): PlannedRun {
   const { seed, settled = seedPlan } = seedPlan;
   const { start } = moment ?? seedPlan;
@@ -128,6 +129,7 @@ function settledRuns(
     scheduleText({ faults: [{ kind: kindOf(plan.fault), targets, start: 0, ...plan.inTurn }] }),
   );
   const [last = [], earlier] = [failing.at(-1), steps.slice(0, -1)];
+  // After earlier failures, vary the leader only if a manager fails last. `undefined` keeps whoever leads.
   const isVaried = earlier.length === 0 || last.some((name) => settled.leaders.includes(name));
   const leaders =
     isVaried && settled.leaders.length > 1 ? leadersFor(last, settled.leaders, seedIndex) : [undefined];

@@ -34,7 +34,9 @@ const restartInterval = 20 * second;
 
 /** The keys of the obligations for which the options allow a suitable fault and target. */
 export function obligationsInReach({ obligations, layout, options }: Arrangement): readonly string[] {
-  const inReach = obligations.filter((target) => nextFault(target, layout, options, false) !== undefined);
+  const inReach = obligations.filter(
+    (target) => nextFault(target, layout, options, /* isLastTry */ false) !== undefined,
+  );
   return [...new Set(inReach.map(({ obligation }) => obligationKey(obligation)))];
 }
 
@@ -64,11 +66,15 @@ export function* meetObligation(session: Session, key: string, options: FaultOpt
     ]);
     yield* recovery(session, machines, target?.obligation.kind === 'attempts');
     const pause = kind === 'daemon-restart' ? restartInterval : 0;
+    // Start the next fault at a whole second since faults began.
     yield* sleepUntil(swarm.world.now + pause + second - (faults.elapsed % second));
   }
 }
 
-/** @param isLastTry to force a move, hit all other eligible machines: the scheduler may prefer any */
+/**
+ * Aims the best allowed kind of fault at the first of `hosts` that may be hit. The last try for a `move`
+ * hits all `others` if allowed: the eligible machines that the scheduler could prefer to the destination.
+ */
 function nextFault(
   { obligation, hosts, others }: OpenTarget,
   layout: Layout,

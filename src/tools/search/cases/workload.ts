@@ -96,7 +96,7 @@ export async function workloadSchedules(
     const { kind, start, service, furtherKills } = aim;
     const targets = [...new Set(aim.machines.flatMap(targetsFor))];
     const fault = { kind, start, targets, ...(service && { service }), ...(lasts(kind) && { duration }) };
-    // Where and when the next container starts depends on the kills before it, which only a run shows.
+    // For several kills, record the schedule in a run, because each kill changes where and when tasks start.
     const run =
       furtherKills &&
       (await checkSubject(test.subject, { seed: test.seed, faults: killsInTurn(aim, targetsFor) }));
@@ -193,7 +193,7 @@ function withoutOwnMachine(
  * that task is lost while the update monitors it, and an old task is lost during the update.
  */
 function updateAims(placements: readonly Placement[], options: FaultOptions): readonly Aim[] {
-  const allowed = (...kinds: readonly FaultKind[]): readonly FaultKind[] =>
+  const firstAllowed = (...kinds: readonly FaultKind[]): readonly FaultKind[] =>
     kinds.filter((kind) => kindsOf(options).includes(kind)).slice(0, 1);
   const aims = new Map<string, readonly Aim[]>();
   for (const { since, containers } of placements)
@@ -201,11 +201,12 @@ function updateAims(placements: readonly Placement[], options: FaultOptions): re
       const key = `${container.service} ${container.isNew}`;
       // `isNew` is set only while the container's service is being updated.
       if (container.isNew === undefined || aims.has(key)) continue;
-      const kinds = [...(container.isNew ? allowed('kill', 'restart') : []), ...allowed('crash')];
+      const kinds = [...(container.isNew ? firstAllowed('kill', 'restart') : []), ...firstAllowed('crash')];
       const single = kinds.map((kind) => aimAt(container, kind, since + monitorTime));
       const { toleratedFailures: furtherKills = 0, age = 0 } = container;
-      // A crash loses the task that is starting, and a pause lets it start after its replacement.
-      const beforeStart = container.isNew ? [...allowed('crash'), ...allowed('pause')] : [];
+      // Also hit a new task's machine when the task is created (`since - age`). A crash then loses the task,
+      // and a pause lets it start after its replacement.
+      const beforeStart = container.isNew ? [...firstAllowed('crash'), ...firstAllowed('pause')] : [];
       const early = beforeStart.map((kind) => aimAt(container, kind, Math.max(0, since - age)));
       const repeated = single.filter(({ kind }) => kind === 'kill' && furtherKills > 0);
       aims.set(key, [...single, ...early, ...repeated.map((aim) => ({ ...aim, furtherKills }))]);

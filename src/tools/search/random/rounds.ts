@@ -69,9 +69,10 @@ export interface RoundTiming {
 
 export function timingOf({ picks, length }: Round, { duration }: FaultOptions): RoundTiming {
   const range = duration === undefined ? undefined : parseDurationRange('duration', duration);
-  // A tenth of the rounds last as long as they may.
+  // With a `duration`, the lengths 90 to 99 (a tenth of the rounds) all give its maximum.
   const hold =
     range === undefined ? defaultHold(length) : between(range.min, range.max, Math.min(1, length / 90));
+  // All faults end together, so limit the starts to keep the first fault within the maximum duration.
   const latest = range === undefined || hold === 'outlast' ? Number.POSITIVE_INFINITY : range.max - hold;
   let next = 0;
   const starts = picks.map(({ gap }) => {
@@ -104,7 +105,10 @@ export interface FaultWindow {
 /** Delays from a command to a round: within its Raft commit, or while its containers start and stop. */
 const delays = [0, 2, 20, 100, 300, 1_000, 2_000, 4_000, 6_000].map((time) => time * millisecond);
 
-/** The earliest start of a round. Half of the rounds are aimed at the moment just after a command. */
+/**
+ * The earliest start of a round. An odd `moment` selects a time anywhere in the window. An even `moment`, or
+ * any in an empty window, selects a command (time 0 if there is none) and one of the `delays` after it.
+ */
 export function startOf({ moment }: Round, { length, commands }: FaultWindow): number {
   const choice = Math.floor(moment / 2);
   if (moment % 2 === 1 && length > 0) return between(0, length, moment / (maxMoment + 1));

@@ -105,6 +105,7 @@ function pairs({ sets, counterexamples, minimalFailures }: PropertyTolerance, se
         implied: 'skipped: one of the two breaks it alone',
         unknown: 'not tested',
       },
+      // Each failing set adds to the rank of its members, and a smaller set adds much more.
       rankOf: (name) =>
         minimalFailures.reduce(
           (rank, set) => rank + (set.includes(name) ? 1 / search.candidates.length ** set.length : 0),

@@ -164,7 +164,7 @@ function entryOf(group: CauseGroup, similar: readonly Row[], context: EntryConte
     rows: [...entry.rows, ...onlyAt('full', codeRow('watch', playCommandLine(replay)))],
     timeline: {
       run: subject && underSchedule(subject, seed, faults),
-      // A failure of the workload is named after its command or assertion.
+      // Match a failure of the workload by its time alone, because its name is not `workloadProperty`.
       isExpected: ({ property, at }) =>
         [property, workloadProperty].includes(answer.property) && at === example.at,
     },
