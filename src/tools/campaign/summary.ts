@@ -9,7 +9,6 @@
 import { count } from '../../lab/base/wording.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { boundText } from '../search/bound.ts';
-import { nearLimitGaps } from '../search/near-misses.ts';
 import { type Caveat, caveatsOf } from '../sweep/caveats.ts';
 import type { PropertyEvidence } from '../sweep/evidence.ts';
 import { injectedText } from '../sweep/evidence-text.ts';
@@ -92,9 +91,6 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
   const random = count(seeds.filter((each) => !isSaved(each)).length, 'random seed');
   const bound =
     verdict === 'held' && !isPart && run?.search ? boundText(run.search, random, outcomes.length) : undefined;
-  const nearLimits = properties
-    .filter((each) => each.verdict === 'held')
-    .flatMap(({ property, within, recovery }) => nearLimitGaps(property, within, recovery?.longest));
   return {
     ...judgement,
     run,
@@ -115,7 +111,7 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
     facts: [...(bound === undefined ? [] : [`${bound}.`]), ...faultLines(judgement, seeds)],
     gaps,
     scope: inventory && gaps ? gapLines(gaps, inventory) : [],
-    caveats: caveatsOf({ ...judgement, notes: [...judgement.notes, ...nearLimits] }, run?.guesses),
+    caveats: caveatsOf(judgement, run?.guesses),
   };
 }
 

@@ -5,7 +5,7 @@
 // tries all remaining seeds.
 
 import { byDescending } from '../../lab/base/order.ts';
-import type { Gap } from '../sweep/gaps.ts';
+import { nearLimitShare } from '../sweep/gaps.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';
 import type { Case } from './case.ts';
 
@@ -18,16 +18,13 @@ export interface Candidate<C extends Case = Case> {
   readonly isOpen: (property: string) => boolean;
 }
 
-/** A recovery that takes more than this share of its limit gets all further seeds, and a caveat. */
-const closestShare = 0.9;
-
 /**
  * The looks run in this order. A case gets up to `seeds` seeds if its recovery took more than `limitShare` of
  * the limit, with any seed so far. `budgetShare` is the share of all near-miss runs that may be used by then.
  */
 const looks = [
   { limitShare: 0.6, seeds: 30, budgetShare: 0.6 },
-  { limitShare: closestShare, seeds: Number.POSITIVE_INFINITY, budgetShare: 1 },
+  { limitShare: nearLimitShare, seeds: Number.POSITIVE_INFINITY, budgetShare: 1 },
 ] as const;
 
 /** The most runs that one search spends on near misses. */
@@ -71,16 +68,6 @@ export function closerLooks<C extends Case>(
     spent += chosen.size;
     return [...chosen.values()];
   });
-}
-
-/** The caveat of a property that has held, if its slowest recovery came very close to the limit. */
-export function nearLimitGaps(property: string, within: number, slowest = 0): readonly Gap[] {
-  if (within === 0 || slowest <= closestShare * within) return [];
-  const percent = Math.floor((100 * slowest) / within);
-  const message = `rare timings may violate "${property}": a recovery took ${percent} % of the limit`;
-  return [
-    { id: 'near-limit', subject: property, message, remedy: 'shorten the recovery, or allow more time' },
-  ];
 }
 
 /** The largest ratio of recovery time to limit among the properties that are not broken yet. */

@@ -38,6 +38,18 @@ export function ownCaveats(
   });
 }
 
+/** A recovery that takes more than this share of its limit gets a caveat, and all further seeds of a search. */
+export const nearLimitShare = 0.9;
+
+/** The caveat of a property that has held, if its slowest recovery came very close to the limit. */
+export function nearLimitGaps(property: string, within: number, slowest = 0): readonly Gap[] {
+  if (within === 0 || slowest <= nearLimitShare * within) return [];
+  const percent = Math.floor((100 * slowest) / within);
+  const message = `rare timings may violate "${property}": a recovery took ${percent} % of the limit`;
+  const remedy = 'shorten the recovery, or allow more time';
+  return [{ id: 'near-limit', subject: property, properties: [property], message, remedy }];
+}
+
 /** The services of assertions that no run has exposed. */
 export function unexposedAssertions(outcomes: readonly RunOutcome[]): readonly Gap[] {
   if (outcomes.some(hasFailed)) return [];

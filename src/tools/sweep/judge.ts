@@ -10,6 +10,7 @@ import { evidenceOf, type PropertyEvidence, type Tally, type Verdict } from './e
 import {
   type Gap,
   missedKinds,
+  nearLimitGaps,
   ownCaveats,
   staleCounterexamples,
   unexposedAssertions,
@@ -94,6 +95,7 @@ function furtherNotes(
 ): readonly Gap[] {
   // A shard does not know which obligations the others have met.
   const knowsAllFaults = isUnderFaults && isPart !== true;
+  const survived = isUnderFaults ? properties.filter(({ verdict }) => verdict === 'held') : [];
   return [
     ...(knowsAllFaults
       ? [...openObligations(properties), ...unexposedAssertions(outcomes), ...missedKinds(outcomes)]
@@ -101,6 +103,9 @@ function furtherNotes(
     ...ownCaveats(properties, outcomes),
     ...staleCounterexamples(outcomes),
     ...waitsForRepair(outcomes),
+    ...survived.flatMap(({ property, within, recovery }) =>
+      nearLimitGaps(property, within, recovery?.longest),
+    ),
   ];
 }
 

@@ -1,5 +1,6 @@
 // The search of a campaign: what it finds without a random run, what it says about its bound, and how it is split.
 
+import { holds, plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
 import { mergeCommand } from '../../../src/apps/cli/campaign/merge.ts';
 import { runnerOf } from '../../../src/tools/campaign/strategy.ts';
@@ -169,7 +170,7 @@ test('a near miss is repeated with the other seeds', async () => {
   expect([await seedsWith('80s'), await seedsWith('3m')]).toEqual([7, 5]);
 });
 
-test('a recovery that takes over 90 % of its limit is a caveat of both searches', async () => {
+test('a recovery that takes over 90 % of its limit is a caveat of every front end', async () => {
   const caveatsWith = async (limit: string) => {
     const lines = [
       'lab cluster --managers 1 --workers 2',
@@ -180,17 +181,17 @@ test('a recovery that takes over 90 % of its limit is a caveat of both searches'
     const outputs = [
       await campaign(lines, { ...flags, faultKinds: ['crash'], rounds: 1 }),
       await search(lines, { ...flags, upTo: 1, spare: ['managers'] }),
+      await run(lines, { faults: 'crash worker1 at 10s for 5m; crash worker2 at 6m for 5m', json: true }),
     ];
-    return outputs.map(({ code, out }) => [code, out.includes('"id":"near-limit"')]);
+    expect(outputs.map(({ code }) => code)).toEqual([0, 0, 0]);
+    const check = holds();
+    const generated = plans({ file: write('near.sh', ...lines), faults: { ...crashes, rounds: 1 } });
+    await captured(() => check.assert(generated, { seed: 1, numRuns: 1 }).then(() => 0));
+    const texts = [...outputs.map(({ out }) => out), JSON.stringify(check.caveats)];
+    return texts.map((text) => text.includes('"id":"near-limit"'));
   };
-  expect(await caveatsWith('230s')).toEqual([
-    [0, true],
-    [0, true],
-  ]);
-  expect(await caveatsWith('10m')).toEqual([
-    [0, false],
-    [0, false],
-  ]);
+  expect(await caveatsWith('230s')).toEqual([true, true, true, true]);
+  expect(await caveatsWith('10m')).toEqual([false, false, false, false]);
 });
 
 describe("the loss of the script's own machine", () => {
