@@ -48,6 +48,11 @@ async function run(
   await type(command);
 }
 
+function timeOutCall(swarm: Swarm): void {
+  const life = swarm.memoryOf('worker1')?.agentLife ?? 0;
+  swarm.world.inject({ kind: 'command', host: 'worker1', body: { kind: 'agent.limit', call: 1, life } });
+}
+
 const create = 'docker service create -d --name web';
 const web = `${create} --replicas 2 nginx`;
 const drain = 'docker node update --availability drain worker1';
@@ -163,12 +168,7 @@ test.each<[string, Invariant, (agent: AgentState, swarm: Swarm) => void, string,
   [
     'keeps the timeout of a call',
     stableSessions,
-    (_agent, swarm) =>
-      swarm.world.inject({
-        kind: 'command',
-        host: 'worker1',
-        body: { kind: 'agent.limit', call: 1, life: swarm.memoryOf('worker1')?.agentLife ?? 0 },
-      }),
+    (_agent, swarm) => timeOutCall(swarm),
     'true',
     /gives up its session/,
   ],
@@ -202,6 +202,23 @@ test.each<[string, Invariant, (agent: AgentState, swarm: Swarm) => void, string,
   ],
 ])('an agent that %s', async (_what, invariant, tamper, command, expected) => {
   await expect(run(invariant, everywhere, onWorker(tamper), command)).rejects.toThrow(expected);
+});
+
+test('an earlier failure of the swarm node does not excuse a session that breaks later', async () => {
+  const failedPromotion = [
+    'lab close-port worker1 2377/tcp',
+    'docker node promote worker1',
+    'sleep 30',
+    'lab open-port worker1 2377/tcp',
+    'sleep 120',
+  ];
+  const tamper = (swarm: Swarm): void => {
+    expect(swarm.memoryOf('worker1')?.failure).toBeDefined();
+    timeOutCall(swarm);
+  };
+  await expect(run(stableSessions, failedPromotion.join('; '), tamper, 'true')).rejects.toThrow(
+    /worker1 gives up its session/,
+  );
 });
 
 test('a scheduler that puts all new tasks on one node', async () => {
