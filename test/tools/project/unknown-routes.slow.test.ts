@@ -111,6 +111,21 @@ test.each([
   );
 });
 
+test('an address is down with the machine that holds the data of its authorization service', async () => {
+  const stacks = load({
+    edge,
+    web: site(uses, 'middlewares.m.forwardauth.address=http://gate:4181'),
+    gate: { image: 'other:1', environment: { DB_HOST: 'db' } },
+    db: {
+      image: 'postgres:17',
+      environment: { POSTGRES_PASSWORD: 'x' },
+      volumes: ['/mnt/nfs/db:/var/lib/postgresql/data'],
+    },
+  });
+  const result = await check(stacks, 'machine lost', { managers: 3, workers: 1 });
+  expect(rowOf(result)).toMatch(/down with .*\/mnt\/nfs\/db.*\(db\)/);
+});
+
 test('of two routers for one address, the row is about the one that wins', async () => {
   const labels = http('routers.r.rule=Host(`a.test`)', 'services.r.loadbalancer.server.port=80');
   const stacks = load({

@@ -26,7 +26,9 @@ export interface ProjectAddress {
   readonly route: readonly RouteStop[];
   /** The services on the route that authorize requests, or whose labels define a middleware. */
   readonly helpers?: readonly string[];
-  /** An unread folder of the proxy. A main settings file in it would override the flags of this route. */
+  /** The helpers that authorize requests. They must respond, so the address also needs what they need. */
+  readonly authServices?: readonly string[];
+  /** A folder that the proxy mounts and swarmlab could not read. It may hold settings that change the route. */
   readonly unreadFolder?: string;
   /** Set if the route cannot be followed to its end: the last known service, and why. */
   readonly unknown?: { readonly behind: string; readonly reason: string };
@@ -71,6 +73,7 @@ export function addressesOf(all: readonly StackService[]): readonly ProjectAddre
       ...(hasEstimatedTimes(all, entry) && { hasEstimatedTimes: true }),
       route,
       ...(helpers.length > 0 && { helpers }),
+      ...(authServices.length > 0 && { authServices }),
       ...(unreadFolder !== undefined && isWebAddress(address) && { unreadFolder }),
       ...(unknown && { unknown }),
     };
@@ -125,7 +128,7 @@ function hasEstimatedTimes(all: readonly StackService[], entry: string): boolean
   return product !== undefined && products[product].hasEstimatedTimes === true;
 }
 
-/** The services whose data counts for the address. A proxy that only forwards requests is left out. */
+/** The services whose data counts for the address. The certificates of a proxy in front do not count. */
 export function dataStops({ route, service }: ProjectAddress): readonly RouteStop[] {
   return route.filter(({ name, keepsCertificates }) => name === service || !keepsCertificates);
 }
@@ -160,8 +163,9 @@ export function fileServersOn(
 }
 
 /** The services on the route that have no alternative. */
-export function indispensable({ entry, service, route, helpers = [] }: ProjectAddress): readonly string[] {
+export function indispensable(address: ProjectAddress): readonly string[] {
+  const { entry, service, route, helpers = [], authServices = [] } = address;
   const needsOf = (name: string) =>
     route.find((each) => each.name === name)?.needs.filter(({ services }) => services.length === 1);
-  return [entry, ...helpers, ...withRequired([service], needsOf)];
+  return [entry, ...helpers, ...withRequired([...authServices, service], needsOf)];
 }
