@@ -5,20 +5,13 @@ import { parseSchedule, scheduleText } from '../../lab/session/faults/schedule.t
 import { usualName } from '../../simulation/faults/kinds.ts';
 
 /** The values of the flags, as they are typed. */
-export interface ReplayFlags {
-  readonly seed: string;
+interface WorkloadFlags {
   readonly engine?: string | undefined;
   readonly cluster?: string | undefined;
   readonly standIn?: readonly string[] | undefined;
   readonly arg?: readonly string[] | undefined;
   readonly fresh?: boolean | undefined;
   readonly property?: readonly string[];
-  readonly faults?: string;
-  readonly invariants?: boolean;
-  readonly strict?: boolean;
-  readonly keepGoing?: boolean;
-  /** False for `--no-repair`. */
-  readonly repair?: boolean;
   /** This and the rest choose the stack files to deploy, their swarm, the stack's name and `.env` files. */
   readonly project?: string | undefined;
   readonly swarm?: string | undefined;
@@ -26,11 +19,20 @@ export interface ReplayFlags {
   readonly envFile?: readonly string[] | undefined;
 }
 
-/** @param file absent for a real swarm without a stack file */
-export function runCommandLine(file: string | undefined, flags: ReplayFlags): string {
-  const { seed, cluster, property = [], faults, invariants, swarm, name, envFile = [] } = flags;
+export interface ReplayFlags extends WorkloadFlags {
+  readonly seed: string;
+  readonly faults?: string;
+  readonly invariants?: boolean;
+  readonly strict?: boolean;
+  readonly keepGoing?: boolean;
+  /** False for `--no-repair`. */
+  readonly repair?: boolean;
+}
+
+/** The flags that set up the workload and state its properties, which `run` and `campaign` share. */
+export function workloadFlags(flags: WorkloadFlags): readonly string[] {
+  const { cluster, property = [], swarm, name, envFile = [] } = flags;
   return [
-    ...['swarmlab', 'run', ...(file === undefined ? [] : [file]), '--seed', seed],
     ...(flags.project === undefined ? [] : ['--project', flags.project]),
     ...(flags.engine === undefined ? [] : ['--engine', flags.engine]),
     ...(swarm === undefined ? [] : ['--swarm', swarm]),
@@ -41,6 +43,15 @@ export function runCommandLine(file: string | undefined, flags: ReplayFlags): st
     ...(flags.arg ?? []).map((word) => `--arg=${word}`),
     ...(flags.fresh === true ? ['--fresh'] : []),
     ...property.flatMap((text) => ['--property', text]),
+  ];
+}
+
+/** @param file absent for a real swarm without a stack file */
+export function runCommandLine(file: string | undefined, flags: ReplayFlags): string {
+  const { seed, faults, invariants } = flags;
+  return [
+    ...['swarmlab', 'run', ...(file === undefined ? [] : [file]), '--seed', seed],
+    ...workloadFlags(flags),
     ...(faults === undefined ? [] : ['--faults', scheduleText(parseSchedule('--faults', faults), usualName)]),
     ...(invariants === true ? ['--invariants'] : []),
     ...(flags.strict === true ? ['--strict'] : []),

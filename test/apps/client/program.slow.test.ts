@@ -88,6 +88,12 @@ test.each([
   );
 });
 
+test('the command that repeats a run has the flags of the setup', async () => {
+  const flags = { faults: 'lose response to request 2', standIn: ['git'], arg: ['production'] };
+  const { out } = await campaign(twoReads, flags);
+  expect(out).toMatch(/swarmlab campaign .* --stand-in git --arg=production .*--faults /);
+});
+
 const scaled = '[ $(docker service inspect -f {{.Spec.Mode.Replicated.Replicas}} web) = 3 ]';
 
 test.each<[Partial<ProgramFlags>, number, string]>([

@@ -15,6 +15,7 @@ import type { StackOptions } from '../../../tools/project/load/files.ts';
 import { openSource, readSource } from '../../../tools/project/source.ts';
 import { reportText } from '../../../tools/report/text.ts';
 import type { ClientOptions, HostProgram } from '../../../tools/run/client.ts';
+import { workloadFlags } from '../../../tools/run/command-line.ts';
 import { caveatsMember, caveatsOf } from '../../../tools/sweep/caveats.ts';
 import { type Review, reviewed } from '../../../tools/sweep/review.ts';
 import type { ClientOutcome } from '../../client/findings.ts';
@@ -161,13 +162,12 @@ function replayLine(
   flags: ProgramFlags,
   { seed, schedule }: ClientOutcome,
 ): string {
-  const repeated = ['property', 'onSuccess', 'verify', 'envFile'] as const;
-  const single = ['engine', 'swarm', 'name', 'machine', 'speed', 'timeout', 'duration', 'allowExit'] as const;
+  const repeated = ['onSuccess', 'verify'] as const;
+  const single = ['machine', 'speed', 'timeout', 'duration', 'allowExit'] as const;
   return [
     ...['swarmlab', 'campaign', ...(file === undefined ? [] : [file])],
-    ...repeated.flatMap((key) =>
-      (flags[key] ?? []).flatMap((value) => [flagOf(key === 'envFile' ? 'dotenv' : key), value]),
-    ),
+    ...workloadFlags(flags),
+    ...repeated.flatMap((key) => (flags[key] ?? []).flatMap((value) => [flagOf(key), value])),
     ...single.flatMap((key) => (flags[key] === undefined ? [] : [flagOf(key), String(flags[key])])),
     ...(['restart', 'rerun', 'confine', 'invariants', 'strict'] as const)
       .filter((key) => flags[key] === true)
