@@ -58,7 +58,7 @@ test.each<[string, string, (lab: Lab) => void, string | undefined]>([
       create('other', '--mode global --publish mode=host,published=80,target=80')(lab);
       create('web', '--publish mode=host,published=80,target=80')(lab);
     },
-    'Publish another port: docker service update --publish-rm 80 --publish-add mode=host,published=81,target=80 web.',
+    'Publish another port: docker service update --publish-rm mode=host,published=80,target=80 --publish-add mode=host,published=81,target=80 web.',
   ],
   [
     'web',
@@ -89,6 +89,30 @@ test('restoring a machine is advised only if that alone fixes the problem', () =
   const cluster = { managers: 3, workers: 1 };
   expect(explained(cluster, crash('worker1'), 'worker1').youCan).toBe('Restart worker1.');
   expect(explained(cluster, crash('worker1', 'manager1', 'manager2'), 'worker1').youCan).toBeUndefined();
+});
+
+const busyHostPort = (port: string) => `
+  docker service create -q --name other --mode global -p mode=host,${port} nginx
+  docker service create -d --name web -p mode=host,${port} nginx`;
+const takenIngressPort = `
+  docker service create -q --name web -p 53:53/udp nginx
+  docker service update -q --publish-rm 53/udp web
+  docker service create -q --name other -p 53:53/udp nginx
+  docker service rollback -d web`;
+
+test.each([
+  ['host 81/tcp', busyHostPort('published=80,target=80')],
+  ['host 54/udp', busyHostPort('published=53,target=53,protocol=udp')],
+  ['ingress 54/udp', takenIngressPort],
+])('the advised command replaces a busy port with %s', async (port, setup) => {
+  const { all } = await runWith(`
+    lab cluster --managers 1 --workers 0
+    { ${setup}; } > /dev/null; sleep 30
+    $(lab explain --json web.1 | jq -r '.suggestions[0].command') -d > /dev/null; sleep 60
+    docker service inspect -f '{{range .Endpoint.Ports}}{{.PublishMode}} {{.PublishedPort}}/{{.Protocol}}{{end}}' web
+    docker service ls -f name=web --format '{{.Replicas}}'
+  `);
+  expect(all).toBe(`${port}\n1/1\n`);
 });
 
 test('the advice for a deadlocked update finishes it', async () => {

@@ -6,7 +6,7 @@ import type { NodeVerdict } from '../../../simulation/manager/scheduler/verdict.
 import { type Constraint, ConstraintError, parseConstraints } from '../../../simulation/model/constraint.ts';
 import { removeLabel, setLabel } from '../../../simulation/model/labels.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
-import type { Resources, TaskSpec } from '../../../simulation/model/spec.ts';
+import type { PortConfig, Resources, TaskSpec } from '../../../simulation/model/spec.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Fix } from '../diagnosis.ts';
 import { type Advice, changeNode, changeService, restoreHosts } from '../future/advice.ts';
@@ -190,15 +190,14 @@ function publishFreePort(
     ({ publishMode, publishedPort }) => publishMode === 'host' && publishedPort > 0,
   );
   if (endpoint === undefined || port === undefined) return undefined;
-  const { protocol, publishedPort: busy, targetPort } = port;
+  const { protocol, publishedPort: busy } = port;
   const isHeld = (number: number) =>
     [...scheduler.nodes.values()].some(({ hostPorts }) => hostPorts.has(`${protocol}/${number}`));
   let free = busy + 1;
   while (isHeld(free)) free += 1;
-  const add = `mode=host,published=${free},target=${targetPort}`;
   const fix = {
     text: msg('publishOtherPort'),
-    command: `docker service update --publish-rm ${targetPort} --publish-add ${add} ${name}`,
+    command: `docker service update ${republishFlags(port, free)} ${name}`,
   };
   return changeService(record, fix, service, (spec) => ({
     ...spec,
@@ -207,6 +206,17 @@ function publishFreePort(
       ports: endpoint.ports.map((each) => (each === port ? { ...port, publishedPort: free } : each)),
     },
   }));
+}
+
+/** The flags that publish a port under another number. `--publish-rm` needs its mode and protocol (D-E36). */
+export function republishFlags(port: PortConfig, free: number): string {
+  const { publishMode, protocol, publishedPort, targetPort } = port;
+  const isTcp = protocol === 'tcp';
+  const publishedAs = (number: number): string =>
+    publishMode === 'host'
+      ? `mode=host,published=${number},target=${targetPort}${isTcp ? '' : `,protocol=${protocol}`}`
+      : `${number}:${targetPort}${isTcp ? '' : `/${protocol}`}`;
+  return `--publish-rm ${publishedAs(publishedPort)} --publish-add ${publishedAs(free)}`;
 }
 
 function raiseMaxReplicas(record: RunRecord, service: Service): Advice | undefined {

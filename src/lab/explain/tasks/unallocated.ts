@@ -16,6 +16,7 @@ import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { type Advice, changeService, runsInSlot, verifiedAdvice } from '../future/advice.ts';
 import { list, quantity } from '../phrases.ts';
+import { republishFlags } from '../placement/remedies.ts';
 import { type Change, managerOn, type RunRecord } from '../record.ts';
 
 export function explainNew(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis {
@@ -159,12 +160,12 @@ function publishFreePorts(
   );
   const flags: string[] = [];
   const ports = endpoint.ports.map((port) => {
-    const { protocol, publishedPort, targetPort } = port;
+    const { protocol, publishedPort } = port;
     if (!taken.some((each) => each.port === `${protocol}/${publishedPort}`)) return port;
     let free = publishedPort + 1;
     while (held.has(`${protocol}/${free}`)) free += 1;
     held.add(`${protocol}/${free}`);
-    flags.push(`--publish-rm ${publishedPort}:${targetPort} --publish-add ${free}:${targetPort}`);
+    flags.push(republishFlags(port, free));
     return { ...port, publishedPort: free };
   });
   const fix = { text: msg('publishOtherPort'), command: `docker service update ${flags.join(' ')} ${name}` };
