@@ -3,6 +3,7 @@
 // virtual time and do not appear in the story (the readable log of the run).
 
 import { noDaemonMessage } from '../../simulation/cluster/node-commands.ts';
+import { engineVersionOf } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { defaultAddress } from '../../simulation/docker/address.ts';
 import { type ApiClient, createClient } from '../../simulation/docker/client.ts';
@@ -16,6 +17,7 @@ import type { Endpoint } from '../../simulation/engine/http.ts';
 import { ReadOnlyViolation } from '../../simulation/engine/node.ts';
 import { hasDaemon } from '../../simulation/faults/actions.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
+import { releaseOf } from '../../simulation/model/engine-versions.ts';
 import { attempt, ParseFailure } from '../../simulation/model/failure.ts';
 import { Rejection, ScenarioFailure } from '../base/failure.ts';
 import { scriptFolder } from '../base/script-folder.ts';
@@ -273,8 +275,10 @@ export class DockerClients {
     let stderr = '';
     let both = '';
     this.#driver.session.faults.ownChanges.beforeDocker(words);
-    const { commands } = this.#driver.session;
+    const { commands, subjects } = this.#driver.session;
     const client = docker(words, {
+      release: releaseOf(engineVersionOf(this.swarm, host)),
+      onDependsOn: (service, others) => subjects.state.dependsOn.set(service, others),
       onWait: commands.onWait,
       onRemark: commands.onRemark,
       endpoint: this.engine(host),

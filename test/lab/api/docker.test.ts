@@ -177,3 +177,9 @@ test('a condition cannot fetch logs, which takes time', () => {
   });
   expect(failure).toContain('a condition must be read-only, and `docker service logs web` is not');
 });
+
+test("the client has the version of its machine's engine, as in a script", () => {
+  passes({ managers: 1, engine: '29' }, (lab) => {
+    expect(lab.docker('--version')).toMatch(/^Docker version 29\./);
+  });
+});

@@ -1,6 +1,7 @@
 // Flawed systems that must fail or have a caveat, each beside a sound one that must not.
 
 import { describe, expect, test } from 'vitest';
+import { assertScenario, type Lab } from '../../../src/testing.ts';
 import type { Caveat } from '../../../src/tools/sweep/caveats.ts';
 import { review } from '../../../src/tools/sweep/review.ts';
 import { commandsOnScripts } from './commands.ts';
@@ -180,6 +181,15 @@ test('a need that only `depends_on` or a config shows is a caveat', async () => 
   expect(await deploy('depends_on: [db]')).toEqual(['ignored-need']);
   expect(await deploy('configs: [settings]')).toEqual(['ignored-need']);
   expect(await deploy('')).toEqual([]);
+});
+
+test('a need that only `depends_on` shows is a caveat in a scenario too', async () => {
+  const stdin = "services: { db: { image: nginx }, web: { image: app, ports: ['80:80'], depends_on: [db] } }";
+  const script = (lab: Lab): void => {
+    lab.docker('stack deploy -q --detach=false -c - shop', { stdin });
+    lab.expect('shop_web responds');
+  };
+  await expect(assertScenario(script, { failOn: 'caveat' })).rejects.toThrow('ignored-need');
 });
 
 test('a container that exits after the run is a caveat', async () => {
