@@ -43,6 +43,10 @@ test.each<[string, Files]>([
     'a caller',
     { 'go.sh': `${exported}\n./inner.sh shop`, 'inner.sh': 'docker stack deploy -c apps/a.yml "$1"' },
   ],
+  [
+    'the .env file, if the script only requires them',
+    { 'go.sh': `export SITE="\${SITE:?set it first}"\n${deploy}`, '.env': 'SITE=x.example\n' },
+  ],
   ['a subcommand', { 'go.sh': `${exported}\ncase $1 in up) ${deploy};; *) exit 1;; esac` }],
   [
     'checks, waits and questions',

@@ -5,6 +5,7 @@ import { routeText } from '../../../src/lab/setup/routes.ts';
 import { readCaddyfile } from '../../../src/tools/project/proxy-files/caddy/read.ts';
 import { readNginx } from '../../../src/tools/project/proxy-files/nginx/read.ts';
 import { readTraefik } from '../../../src/tools/project/proxy-files/traefik.ts';
+import { findUnknownKey } from '../../../src/tools/project/proxy-files/traefik-keys.ts';
 import type { Reading } from '../../../src/tools/project/proxy-files/types.ts';
 
 const inputOf = (path: string, text: string) => ({
@@ -48,6 +49,10 @@ test.each([
   [site(`auth_request /gate; ${pass}`), 'http://*=app unknown'],
   [`server { listen 80 server_name a.test; location / { ${pass} } }`, 'arguments listen'],
   [`server { listen 443 ssl http2; ssl_certificate a; location / { ${pass} } }`, 'https://*=app'],
+  [`map $uri $kind { constructor 1; } ${site(pass)}`, 'http://*=app'],
+  [`log_format short_json $uri; ${site(`access_log /dev/stdout short; ${pass}`)}`, 'undefined access_log'],
+  [`log_format short $uri; ${site(`access_log /dev/stdout short; ${pass}`)}`, 'http://*=app'],
+  [site('proxy_pass HTTP://app;'), 'http://*= unknown'],
   [site(`deny all; ${pass}`), 'http://*= status=403'],
   [site('set $to http://app; proxy_pass $to;'), 'http://*=app status=502'],
   ['server { root /srv; # proxy_pass http://app;\n}', ''],
@@ -120,4 +125,8 @@ test.each([
   expect(readTraefik(new Map([[`/etc/traefik/traefik.${format}`, text]]), { argv: [], env: [] })).toEqual({
     settings: ['source=file', 'providers.swarm=true', 'providers.redis', 'entrypoints.web.address=:80'],
   });
+});
+
+test('a key of Traefik that is named like a member of every object is not looked up as one', () => {
+  expect(findUnknownKey(['constructor.a=1'])).toBeUndefined();
 });

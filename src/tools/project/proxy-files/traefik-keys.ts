@@ -44,7 +44,8 @@ export function findUnknownKey(
     const hasName = steps[0] === 'entrypoints' || steps[0] === 'certificatesresolvers';
     const path = hasName ? steps.toSpliced(1, 1, '*') : steps;
     for (const [index, name] of path.entries()) {
-      const known = keysByParent[path.slice(0, index).join('.')]?.split(/\s+/);
+      const parent = path.slice(0, index).join('.');
+      const known = Object.hasOwn(keysByParent, parent) ? keysByParent[parent]?.split(/\s+/) : undefined;
       if (known?.includes(name) === false) return { name, known };
     }
   }

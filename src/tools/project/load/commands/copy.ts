@@ -105,11 +105,9 @@ export class FolderCopy {
   }
 }
 
-/**
- * Turns `${NAME:?}` into `${NAME:-}`. It would end the dry run, although the user's shell has the variable.
- */
+/** Turns `${NAME:?message}` into `${NAME:-}`, so that a variable that the user sets does not end the dry run. */
 export function withoutRequirements(script: string): string {
-  return script.replace(/(?<=\$\{\w+):?\?/g, ':-');
+  return script.replace(/(?<=\$\{\w+):?\?(?:[^{}\n]*(?=\}))?/g, ':-');
 }
 
 /** Stands in for random numbers, so that every load gives the same project. */

@@ -63,7 +63,7 @@ function identityOf(directive: Directive): string {
 
 function hasWrongValue({ name, args }: Directive): boolean {
   const [first = '', , flag = 'last'] = args;
-  if (name === 'proxy_pass') return !/^https?:\/\/|\$/.test(first);
+  if (name === 'proxy_pass') return !/^https?:\/\/|\$/i.test(first);
   if (name === 'listen') return args.some((word) => directiveForms.has(word) && !/^http[23]$/.test(word));
   if (name === 'return') return !/^(?:\d{1,3}$|https?:\/\/|\$scheme)/.test(first);
   if (name === 'rewrite') return !/^(?:last|break|redirect|permanent)$/.test(flag);
@@ -95,8 +95,8 @@ function checkLocation(location: Directive, reader: DirectiveReader): void {
 }
 
 /**
- * For directives that use a zone or log format: the directive that defines it, and how its argument starts.
- * `limit_req zone=api` needs a `limit_req_zone` with `zone=api:…`. An empty start needs no definition.
+ * For directives that use a zone or log format: the directive that defines it, and its argument up to any colon.
+ * `limit_req zone=api` needs a `limit_req_zone` with `zone=api:…`. An empty name needs no definition.
  */
 const references: Readonly<Record<string, readonly [definer: string, name: (args: string) => string]>> = {
   limit_req: ['limit_req_zone', (args) => `${/zone=\S+/.exec(args)?.[0]}:`],
@@ -111,9 +111,11 @@ function checkReferences(top: readonly Directive[], reader: DirectiveReader): vo
   const defined = new Set(all.flatMap(variablesDefinedBy));
   for (const directive of all) {
     const { name, args } = directive;
-    const [definer = '', nameIn] = references[name] ?? [];
+    const [definer = '', nameIn] = (Object.hasOwn(references, name) && references[name]) || [];
     const wanted = nameIn?.(args.join(' ')) ?? '';
-    const isDefined = named(all, definer).some((each) => each.args.some((word) => word.startsWith(wanted)));
+    const isWanted = (word: string): boolean =>
+      wanted.endsWith(':') ? word.startsWith(wanted) : word === wanted;
+    const isDefined = named(all, definer).some((each) => each.args.some(isWanted));
     if (wanted !== '' && !isDefined) reader.refuse('undefined', directive);
     const used = Array.from(args.join(' ').matchAll(/\$\{?(\w+)/g), ([, variable = '']) => variable);
     const unknown = used.find((each) => !defined.has(each.toLowerCase()) && !builtInVariable.test(each));
