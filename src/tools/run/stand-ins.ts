@@ -1,5 +1,6 @@
 // Implements `--stand-in`, which replaces a command that swarmlab does not simulate with the user's own bash.
-// Also suggests a stand-in when such a command makes a script fail.
+// Also suggests a stand-in when such a command makes a script fail. An omission is the record of one thing
+// that was not simulated: `shell.omit` adds one to the session's list, whose `latestCommand` is the newest.
 
 import { UsageError } from '../../lab/base/failure.ts';
 import { quoted } from '../../lab/base/shell-words.ts';
@@ -17,6 +18,7 @@ import type { Omission } from '../../simulation/model/not-simulated.ts';
 /** `$0` in the bash of a stand-in. */
 const standInName = '--stand-in';
 
+/** For `@HOST=MACHINE`, `program` is `@HOST` and `script` is the name of the machine. */
 interface StandIn {
   readonly program: string;
   /** Words that must all be among the arguments. */
@@ -81,12 +83,12 @@ export class StandIns {
   }
 
   /** Runs a program, or its stand-in. */
-  *run(shell: Shell, words: readonly string[], program: Fiber<number>): Fiber<number> {
+  *run(shell: Shell, words: readonly string[], original: Fiber<number>): Fiber<number> {
     const standIn = this.#standInFor(shell, words);
     const status = yield* this.#watch(
       shell,
       words,
-      standIn === undefined ? program : this.#replace(shell, words, standIn),
+      standIn === undefined ? original : this.#replace(shell, words, standIn),
     );
     // Forget the refusal once a docker command succeeds after the script has handled it. Also forget it after
     // any `lab` command, because a failed assertion needs no further explanation.
@@ -96,7 +98,7 @@ export class StandIns {
     return status;
   }
 
-  /** For a builtin. `command -v git` fails because of a program, which a stand-in provides. */
+  /** Runs a builtin. If `command -v git` fails, the suggested stand-in is for `git`, not for `command`. */
   runBuiltin(shell: Shell, [name = '', ...args]: readonly string[], builtin: Fiber<number>): Fiber<number> {
     const command = name === 'read' ? this.#answering(shell, [name, ...args], builtin) : builtin;
     return this.#watch(shell, ['command', 'type', 'hash'].includes(name) ? args.slice(-1) : [], command);
@@ -115,6 +117,7 @@ export class StandIns {
       return this.#replace(inner, words, standIn);
     });
     yield until(() => typist.status !== undefined);
+    // The stand-in has recorded an omission, which is not the reason if `read` now fails.
     this.#attributed = this.#list().latestCommand;
     shell.descriptors.set(0, new TextInput(`${answer.join('')}\n`));
     try {
@@ -124,6 +127,7 @@ export class StandIns {
     }
   }
 
+  /** Runs a command, and sets `refusal` if the command fails after it has recorded an omission. */
   *#watch(shell: Shell, words: readonly string[], command: Fiber<number>): Fiber<number> {
     const before = this.#list().latestCommand;
     const status = yield* command;
@@ -184,9 +188,10 @@ function advisedFor([name, ...args]: readonly string[]): string | undefined {
   if (name === 'curl' || name === 'wget')
     return [name, ...args.flatMap((arg) => hostOf(arg) ?? [])].join(' ');
   if (name !== 'docker' && name !== 'docker-compose' && name !== 'openssl') return name;
+  // Subcommands are the lowercase words that do not follow a flag: `compose` and `up` in `compose -p x up`.
   const commands = args.filter((arg, i) => /^[a-z]+$/.test(arg) && !/^-[^=]*$/.test(args[i - 1] ?? ''));
   if (commands.length === 0 || commands[0] === 'stack' || commands[0] === 'service') return undefined;
-  // The script needs the effect of these commands, so their own error messages suggest a stand-in.
+  // An empty stand-in would not help here. The error messages of these commands suggest a better one.
   if (commands.at(-1) === 'config' || commands[0] === 'login') return undefined;
   return [name, ...commands.slice(0, name === 'docker' && commands[0] !== 'run' ? 2 : 1)].join(' ');
 }

@@ -7,6 +7,10 @@
 // 4: what else must be tried before a property counts as held (cases/obligations.ts)
 // 5: faults while the workload runs (cases/workload.ts)
 // 6 and 7: more seeds for near misses (near-misses.ts), and random faults (random/source.ts)
+//
+// The run without faults gives the arrangement: the machines (`layout`), the managers that may lead
+// (`leaders`), and where the tasks run that the properties depend on (`needs`). A loss is a set of machines
+// that fail together, and the manager that leads at that time.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
@@ -114,6 +118,7 @@ async function observeRun(
       operator === 'sometimes' ? [] : text,
     );
     observed = { arrangement, timeline: timelineOf(length), properties };
+    // Some cases move the leadership before their fault. Check that the properties survive that move.
     const [, other] = arrangement.leaders;
     if (other !== undefined) yield* playStep(session, `lead ${other}`);
   };
@@ -132,7 +137,7 @@ function lossCases(
 ): Pick<CasePlan, 'stages'> & { readonly bound: Omit<Bound, 'kinds' | 'moments'> } {
   const { layout, options, leaders, needs } = arrangement;
   if (!kindsOf(options).includes('crash')) return { stages: [], bound: { size: 0, gaps: [] } };
-  const { bySize, isCut, isNarrowed } = distinctLosses(arrangement);
+  const { bySize, isCut: isOverBudget, isNarrowed } = distinctLosses(arrangement);
   const [singles = [], ...larger] = bySize.map((losses) => losses.toSorted(byHarmIn(arrangement)));
   const crash = (loss: Loss): PlannedCase => lossCase(arrangement, seed, loss, 'crash');
   // A case without a key is never skipped as equivalent to another.
@@ -142,12 +147,13 @@ function lossCases(
   // those left behind by the crash of one machine.
   const worst: Step = { worst: 'crash', size: maxPicksOf(layout.machines.length, options) };
   const movesTasks = (loss: Loss): boolean => needs.some((need) => tasksOn(need, loss.machines) > 0);
+  // A manager has two losses, as leader and as follower, which share their `machines`. One is enough here.
   const isRepeatAsLeader = (loss: Loss): boolean =>
     hitsLeader(loss) && singles.some((other) => other.machines === loss.machines && other !== loss);
   const firstLosses = singles.filter((loss) => movesTasks(loss) && !isRepeatAsLeader(loss));
   const afterLoss = (options.rounds === 1 ? [] : firstLosses).map((loss) => crash(loss));
   const placements = [
-    ...[...(isCut ? [seed] : []), ...otherSeeds].map((each) => ({
+    ...[...(isOverBudget ? [seed] : []), ...otherSeeds].map((each) => ({
       ...caseOfSteps(each, [worst]),
       key: each,
     })),
@@ -158,6 +164,7 @@ function lossCases(
   ];
 
   const sets = larger.map((losses) => losses.map((loss) => crash(loss)));
+  // Whole zones, and the sets that an obligation names, must run even if an equivalent set has run.
   const named = namedLosses(arrangement).map((loss) => required(crash(loss)));
   const isNamed = ({ name }: Case): boolean => named.some((other) => other.name === name);
   const unit = options.by ?? 'machine';
@@ -179,7 +186,7 @@ function lossCases(
       ...(options.duration !== undefined && { duration: arrangement.duration }),
       ...(isNarrowed && { isNarrowed }),
       ...(leaders.length > 1 && singles.some(hitsLeader) && { variesLeader: true }),
-      gaps: isCut ? [cutShortCaveat] : [],
+      gaps: isOverBudget ? [cutShortCaveat] : [],
     },
   };
 }
@@ -191,6 +198,7 @@ function lossCase(
   kind: FaultKind,
   service?: string,
 ): PlannedCase {
+  // With `by`, a size counts values of the label, such as zones, instead of machines.
   const size = arrangement.options.by === undefined ? loss.machines.length : 1;
   return {
     ...caseOfSteps(seed, lossSteps(arrangement, loss, kind, service)),

@@ -112,17 +112,19 @@ export function hasFailed({ properties, workload }: RunOutcome): boolean {
 }
 
 export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
-  const { run, faults, failed, broken, waitedForRepair } = checked;
+  const { run, faults, failed: commandFailures, broken, waitedForRepair } = checked;
   const { lostOwnMachine } = run;
+  // A script whose own machine was lost has stopped early, so its caveats and failed commands mean nothing.
+  const hasPassedWhole = broken === undefined && lostOwnMachine === undefined;
   const caveats = lostOwnMachine === undefined ? workloadCaveats(run) : [];
-  const commands = [...new Set(failed.map(({ location, line }) => location ?? line))];
+  const commands = [...new Set(commandFailures.map(({ location, line }) => location ?? line))];
   return {
     run: name,
     faults,
     properties: propertyOutcomes(checked),
     workload: workloadVerdict(checked),
     ...(lostOwnMachine !== undefined && { lostOwnMachine }),
-    ...((broken ?? lostOwnMachine) === undefined && commands.length > 0 && { failedCommands: commands }),
+    ...(hasPassedWhole && commands.length > 0 && { failedCommands: commands }),
     ...(caveats.length > 0 && { workloadCaveats: caveats }),
     ...assertedIn(checked),
     ...(waitedForRepair && { waitedForRepair }),

@@ -9,13 +9,14 @@ import { groupSequences, groupSets } from './set-groups.ts';
 
 /** A property, and one of the minimal sets that break it. */
 export interface Breakage {
+  /** The property, with the search's results for it. */
   readonly answer: PropertyTolerance;
   readonly example: Counterexample;
 }
 
 /**
- * Sets of one size that break the same properties for one reason. If that depends on where the tasks run, each
- * set breaks some of the properties.
+ * Sets of one size that break the same properties for one reason. The exception is a group that fails only
+ * with some placements of the tasks: each of its sets breaks at least one of the properties.
  */
 export interface CauseGroup {
   /** Such as `any 2 of manager1, manager2, manager3`. Empty for a failure without any fault. */
@@ -46,6 +47,7 @@ export function causesOf({ properties, search }: FileTolerance): readonly Group<
 /** Equal for breakages with the same cause. */
 function causeKey({ example }: Breakage): unknown {
   const { set, verdict, cause, causeKind, ownMachine } = example;
+  // All commands that failed because the script's own machine was lost have one cause.
   if (ownMachine !== undefined) return [verdict, ownMachine];
   // Compare by the text of the cause if no fault was injected, or the kind of cause is unknown.
   if (set.length === 0 || causeKind === undefined) return [verdict, cause];
@@ -59,7 +61,8 @@ function conditionKey({ example }: Breakage): unknown {
 
 /**
  * Leaves out a set that fails only with some placements if it adds nothing: smaller sets of the same cause
- * already name its property, and some of its machines.
+ * already name its property, and some of its machines. If losing worker1 can break web, then losing worker1
+ * and worker2 is not listed for db, provided that some other single machine can break db.
  */
 function withoutImplied(ofOneCause: readonly Breakage[]): readonly Breakage[] {
   return ofOneCause.filter(({ answer, example: { set, dependsOnPlacement } }) => {

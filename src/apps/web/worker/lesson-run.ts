@@ -5,6 +5,9 @@
 //   1. The commands of a block (a group of suggested commands) run. For a solution, the later blocks run too.
 //   2. The drive waits for the step's goal, unless the learner has a block left to run.
 //   3. It ends when the step is done, or at its deadline. The page then shows what the goal still needs.
+//
+// A step is `working` until its goal is reached, `showing` while the commands that show the result run, and
+// then `done`. It ends as `differs` if the learner's own commands have changed the answer to its question.
 
 import { second } from '../../../simulation/model/duration.ts';
 import { lessonTexts } from '../../../tools/lessons/catalogue/texts.ts';
@@ -46,7 +49,7 @@ const speeds = [2, 2, 5, 5, 10, 60, 60, 60];
 const fullSpeed = 600;
 /** Wall-clock milliseconds. */
 const speedUpInterval = 1_000;
-/** Virtual time between two evaluations of the goal. The checker uses the same, so both see the same run. */
+/** Virtual time between two evaluations of the goal. `learn --check` uses the same, to see the same run. */
 const pollInterval = second;
 /** Characters of output that are kept for each block. */
 const maxOutputLength = 8_000;
@@ -59,6 +62,7 @@ export interface LessonChoice {
   readonly name: string;
   readonly lesson: Lesson;
   readonly seed: string;
+  /** Whether it is played as an item of the final test. */
   readonly isTest: boolean;
 }
 
@@ -338,14 +342,14 @@ export class LessonRun {
     const player = this.#player;
     // While the result is shown, each poll runs one block.
     this.#recordOutputOf(player.state.phase === 'showing' ? player.nextBlock : undefined);
-    const hasChanged = await player.poll();
-    this.#pollAt = this.run.now + (hasChanged ? 0 : pollInterval);
+    const hasStepAdvanced = await player.poll();
+    this.#pollAt = this.run.now + (hasStepAdvanced ? 0 : pollInterval);
     if (this.#hasEnded) {
       this.#stop();
       if (this.provedAt !== undefined) this.#controls.seek(this.provedAt);
       return;
     }
-    if (hasChanged) {
+    if (hasStepAdvanced) {
       this.#startDrive('goal');
       return;
     }
@@ -357,8 +361,10 @@ export class LessonRun {
   /** Goes on with the next block, stops before it, or starts to wait for the goal. */
   #afterCommands(drive: Drive): void {
     const { nextBlock, waitLimit, isSolutionHidden } = this.#player;
+    // While the solution is hidden, the learner still has commands to find.
     const hasRunAll = nextBlock === undefined && !isSolutionHidden;
-    if (hasRunAll || drive.until === 'goal' || waitLimit === 0)
+    const isStuck = waitLimit === 0;
+    if (hasRunAll || drive.until === 'goal' || isStuck)
       this.#drive = { ...drive, deadline: this.run.now + waitLimit, isWaiting: true };
     else if (drive.until === 'solution') this.#runNext();
     else this.#stop();

@@ -70,7 +70,7 @@ function taskOf(event: Change<'task'>['event']): Task {
 
 /**
  * Returns undefined if no updater was recorded for the service, if it has neither an update status nor a running
- * updater, or if its tasks have been replaced since an update that went well.
+ * updater, if a command requested its rollback, or if its tasks have been replaced since a successful update.
  * @param summary the start of the line, which says how many tasks are running
  */
 export function explainUpdate(record: RunRecord, service: Service, summary: Message): Diagnosis | undefined {
@@ -256,8 +256,8 @@ function explainCompleted(
     },
     ...(crashes.length === 0 && { isWell: true }),
     ...(uncountedCrashes > 0 ? { next: msg('restartsAfterUpdate') } : { ifQuiet: msg('updateOver') }),
-    ...(counterfactual !== undefined && { ifOnly: counterfactual }),
     ...(counterfactual !== undefined && {
+      ifOnly: counterfactual,
       youCan: [{ text: msg('lengthenMonitor') }],
     }),
   };

@@ -1,4 +1,4 @@
-// Records which services and machines a scenario has queried at the current virtual time. A condition written
+// Records which services and machines a scenario has queried since time last passed. A condition written
 // in TypeScript does not name its subject, so a failure report looks for the cause among the recorded names.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
@@ -15,7 +15,7 @@ export function noteRead(world: SwarmWorld, names: readonly string[]): void {
 }
 
 /**
- * Returns the recorded names, newest first.
+ * Returns the names of the last instant at which any was queried, in reverse order of their first query.
  * @param read if given, it is called, and only the names that it queries are returned
  */
 export function namesRead(world: SwarmWorld, read?: () => unknown): readonly string[] {

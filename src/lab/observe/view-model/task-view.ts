@@ -79,7 +79,7 @@ function healthOf(container: Container): HealthViewModel | undefined {
   return {
     status: health.status,
     failures: [health.failures, healthCheck.retries],
-    command: container.healthCheck?.test.slice(1).join(' ') ?? '',
+    command: healthCheck.test.slice(1).join(' '),
   };
 }
 

@@ -63,6 +63,10 @@ const pollInterval = 100 * millisecond;
 /** The default time that a machine is off during a reboot, typical of a small server. */
 export const bootTime = 30 * second;
 
+/**
+ * Starts a shutdown, or merges a further request into the one in progress, as when `kill -9` follows
+ * `systemctl stop`. `beganAt` is set only for the orderly stop of a swarm node, which has recorded timings.
+ */
 export function beginShutdown(
   context: NodeContext,
   config: NodeConfig,
@@ -99,7 +103,7 @@ export function continueShutdown(context: NodeContext, config: NodeConfig, memor
     context.now() < shutdown.deadline && (shutdown.phase !== 'containers' || hasContainers());
   if (shutdown.phase === 'successor' && !isWaiting()) {
     shutdown.phase = 'containers';
-    // systemd does not limit the time that the daemon takes to start.
+    // The next daemon stops the containers while it starts, and systemd sets no time limit for a start.
     shutdown.deadline = shutdown.machine ? context.now() + stopTimeout : Number.MAX_SAFE_INTEGER;
   } else if (shutdown.phase === 'tasks') {
     shutdown.phase = 'containers';
@@ -118,10 +122,10 @@ export function continueShutdown(context: NodeContext, config: NodeConfig, memor
   if (beganAt !== undefined) {
     if (shutdown.phase === 'containers' && !hasContainers()) {
       shutdown.phase = 'exit';
-      const rest = randomDuration(daemonStopTime, (bound) =>
+      const exitTime = randomDuration(daemonStopTime, (bound) =>
         context.random(`shutdown/${context.host}`, bound),
       );
-      shutdown.deadline = Math.max(context.now(), beganAt + leastContainerStopTime) + rest;
+      shutdown.deadline = Math.max(context.now(), beganAt + leastContainerStopTime) + exitTime;
     }
     if (context.now() > beganAt + containerRemovalTime) withDaemon(context, config, memory, removeDrained);
   }
@@ -138,6 +142,7 @@ export function continueShutdown(context: NodeContext, config: NodeConfig, memor
 function downtime(context: NodeContext, config: NodeConfig, { machine, signal }: Shutdown): number {
   const start = randomDuration(daemonStartTime, (bound) => context.random(`startup/${context.host}`, bound));
   if (machine) return bootTimeOf(config) + start;
+  // After `KILL`, the restart delay has already passed in the phase `successor`.
   return start + (signal === 'TERM' ? restartDelay : 0);
 }
 

@@ -1,4 +1,4 @@
-// Creates the external networks, secrets and configs of a stack file.
+// Lists the external networks, secrets and configs of stack files, and the commands that create them.
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { SwarmContent } from '../../../lab/setup/cluster.ts';

@@ -31,7 +31,7 @@ import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
  * @throws StackRejection if docker rejects a stack
  */
 export async function describeServices(project: OpenProject): Promise<readonly StackService[]> {
-  const { session, terminals, rejected } = await typeStacks(project, project.stacks);
+  const { session, terminals, rejected } = await deployStacksOnly(project, project.stacks);
   if (rejected !== undefined) throw await rejectionOf(project, rejected);
   await terminals.advance(session.swarm.world.now + allocationTimeout, () => awaitsPorts(session));
   const services = routedServices(session.swarm, project);
@@ -50,7 +50,7 @@ export async function withoutRejected(project: Project): Promise<Project> {
   const { engine } = project.options;
   const settings = { ...readSettings(...project.settings), ...(engine !== undefined && { engine }) };
   const open = openProject(stackFilesOf(project), settings, project.cluster);
-  const { rejected } = await typeStacks(open, open.stacks);
+  const { rejected } = await deployStacksOnly(open, open.stacks);
   if (rejected === undefined) return project;
   const rejection = await rejectionOf(open, rejected);
   if (open.stacks.length === 1) throw withOtherMistakes(rejection, skippedEarlier);
@@ -67,13 +67,13 @@ export async function withoutRejected(project: Project): Promise<Project> {
   });
 }
 
-/** Types only the deployment commands: sets no programs or host paths, and does not wait for any task. */
-function typeStacks(project: OpenProject, stacks: readonly OpenStack[]): Promise<Deployment> {
+/** Runs only the deployment commands: sets no programs or host paths, and does not wait for any task. */
+function deployStacksOnly(project: OpenProject, stacks: readonly OpenStack[]): Promise<Deployment> {
   return typeDeployment(
     { ...project, stacks: stacks.map(({ realFiles, ...stack }) => stack) },
-    [],
-    '1',
-    () => [],
+    /* services */ [],
+    /* seed */ '1',
+    /* pathsOn */ () => [],
   );
 }
 
@@ -84,13 +84,13 @@ async function rejectionOf(
 ): Promise<StackRejection> {
   // Each step of the search for the cause deploys again, so omit the earlier stacks where possible.
   const needed = before.filter((other) => neededFrom(stack, other) !== undefined);
-  const failsWithoutOthers = (await typeStacks(project, [...needed, stack])).rejected?.error === error;
+  const failsWithoutOthers = (await deployStacksOnly(project, [...needed, stack])).rejected?.error === error;
   const search = searchCause(sourcesOf(stack), stack.contents, error);
   let step = search.next();
   while (!step.done) {
     const changed = { ...withTexts(stack, step.value.map(emitYaml)), contents: step.value };
     step = search.next(
-      (await typeStacks(project, [...(failsWithoutOthers ? needed : before), changed])).rejected?.error,
+      (await deployStacksOnly(project, [...(failsWithoutOthers ? needed : before), changed])).rejected?.error,
     );
   }
   return new StackRejection(step.value, error, stack.unset);
@@ -149,7 +149,10 @@ function hostPaths(services: readonly StackService[]): readonly string[] {
   return [...new Set(paths)].filter((path) => !hasPath({ volumes: new Map() }, path));
 }
 
-/** The services of a saved swarm start while it is formed, so their programs and paths must be part of it. */
+/**
+ * A project with services but no stacks is an export of a real swarm (`--swarm`). Its services start while
+ * the swarm is formed, so their programs and paths must be part of the cluster.
+ */
 function clusterFor(
   { setup: { cluster }, stacks }: OpenProject,
   services: readonly StackService[],
@@ -193,23 +196,23 @@ async function typeDeployment(
       }
     },
   });
-  const type = async (line: Pick<PlanLine, 'on' | 'type'>): Promise<void> => {
+  const enter = async (line: Pick<PlanLine, 'on' | 'type'>): Promise<void> => {
     failures.length = 0;
     terminals.type(line.on ?? machines[0]?.name ?? '', line.type);
     await terminals.advance(world.now + startupTimeout, () => terminals.isBusy);
   };
   const directories: Directories = new Map(machines.map(({ name }) => [name, pathsOn(name)]));
-  for (const line of directoryLines(directories)) await type(line);
-  for (const image of new Set(services.map(({ image }) => image))) await type({ type: pushLine(image) });
+  for (const line of directoryLines(directories)) await enter(line);
+  for (const image of new Set(services.map(({ image }) => image))) await enter({ type: pushLine(image) });
   definePrograms(session, services);
-  for (const line of objectLines(project)) await type({ type: line });
+  for (const line of objectLines(project)) await enter({ type: line });
   const shown = new ShownValues(stacks);
   for (const [i, stack] of stacks.entries()) {
-    for (const line of stackLines(stack, stacks[i - 1], shown.of(stack.stack))) await type({ type: line });
-    // The real values stay out of the plan.
+    for (const line of stackLines(stack, stacks[i - 1], shown.of(stack.stack))) await enter({ type: line });
+    // Set the real values of the variables without a command: commands are recorded, and may be shared.
     const shell = terminals.shellAt(machines[0]?.name ?? '');
     for (const [name, value] of stack.variables) shell?.variables.set(name, value);
-    await type({ type: deployLine(stack) });
+    await enter({ type: deployLine(stack) });
     const [failure] = failures;
     if (failure !== undefined)
       return { session, terminals, rejected: { stack, before: stacks.slice(0, i), error: errorOf(failure) } };

@@ -2,6 +2,9 @@
 // group is its kind. Each judge is a rule that returns a judgement: a violation, a reason why the service was
 // not tested, or undefined if it passed. The result has two views of those judgements: the cells of the table
 // (one for each service and trial group), and the findings (one for each service and cause).
+//
+// A service is not tested if there is nothing to test (`notApplicable`), if another finding prevents the test
+// (`blocked`), or for any other `reason`. The `cause` of a violation is the path of a key in the stack file.
 
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
@@ -70,7 +73,11 @@ export interface Evaluation {
   readonly findings: readonly Finding[];
 }
 
-/** @param results the deployment and the trials, the likeliest failure first */
+/**
+ * @param base the deployed project, from which each trial starts
+ * @param results the deployment and the trials, the likeliest failure first
+ * @param swarm the number of machines and the user's settings
+ */
 export function evaluate(
   base: SettledSwarm,
   results: readonly TrialResult[],
@@ -79,7 +86,7 @@ export function evaluate(
   const groups = new Set<TrialGroup>(results.map(({ trial }) => trial.group));
   const judged = base.services.map((service) => ({
     service,
-    trials: withRootCauses(
+    trials: mergeUpdateViolations(
       results
         .filter(({ trial }) => trial.judges?.includes(service.name) ?? true)
         .flatMap((result) =>
@@ -204,16 +211,21 @@ function lostQuorum({ trial, observed: { leaderless } }: TrialResult): boolean {
 }
 
 /**
- * Whether the trial lost the only manager. A user who sets one manager expects that, so it is not a finding
- * unless `--survive` asks for it.
+ * Whether the trial lost the only manager. A user who sets one manager expects that, so it is not a finding.
+ * It remains a finding in an imported swarm (`isReal`), in a trial of `--survive` (`asked for`), and after a
+ * power cut, from which the manager must recover.
  */
 function lostOnlyManager(result: TrialResult, { managers, isReal }: Surroundings): boolean {
   const { group } = result.trial;
   return managers === 1 && !isReal && group !== 'asked for' && group !== 'power cut' && lostQuorum(result);
 }
 
-/** Joins the violations that a good and a bad image cause for the same reason. */
-function withRootCauses(trials: readonly JudgedTrial[]): readonly JudgedTrial[] {
+/**
+ * One setting, such as a missing health check, can both lose requests in a normal update (`update-loses`) and
+ * let a bad image replace every replica (`bad-image-spreads`). Reports the two as one violation, unless the
+ * bad image spreads because of `failure_action: continue`, which needs its own fix.
+ */
+function mergeUpdateViolations(trials: readonly JudgedTrial[]): readonly JudgedTrial[] {
   const all = trials.flatMap(({ judgements }) => judgements.filter(isViolation));
   const loses = all.find(({ name }) => name === 'update-loses');
   const spreads = all.find(

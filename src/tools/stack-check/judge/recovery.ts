@@ -25,7 +25,8 @@ const machineFailures: readonly TrialGroup[] = [
 
 export function recovery(subject: Subject): Judgement {
   const { trial, seen } = subject;
-  // Without a machine failure, an update that did not complete is judged as an update.
+  // A service must also be back after an update. update.ts judges an update that is still running, and a
+  // plain update that has paused or rolled back.
   const isUpdated =
     trial.group === 'leader lost during an update'
       ? hasUpdateEnded(seen)
@@ -36,7 +37,11 @@ export function recovery(subject: Subject): Judgement {
   return notRecovered(subject) ?? longOutage(subject);
 }
 
-/** Whether a service is down only because its constraints allow no machine that is available. */
+/**
+ * Whether a service is down only because no machine that may run it is available. That is not the cause if a
+ * machine has rejected a task, if available machines lack room (`obstacle.lacks`), or after a power cut, when
+ * all machines are back. A global service gets no task for a lost machine, so none of its tasks is blocked.
+ */
 export function waitsForMachine({ service, trial, seen: { shortfall, rejection } }: Subject): boolean {
   if (shortfall === undefined || shortfall.ready > 0 || rejection !== '' || trial.group === 'power cut')
     return false;
@@ -76,6 +81,7 @@ function needlessPin({ service, all }: Subject): Violation | undefined {
     concern: 'back',
     breaks: msg('downWithMachine', name),
     why: msg('needlessPin', pin, name),
+    // The finding assumes that the pin is needless. The last argument is the user's reason for accepting it.
     guesses: acceptedGuess(service, 'machine-tied', msg('needsNoMachine', name), 'it needs that machine'),
     cause: ['deploy', 'placement', 'constraints', pin],
   };
@@ -122,17 +128,20 @@ function notRecovered(subject: Subject): Judgement {
       why: msg('restartWaits', formatDuration(delay)),
       cause: [...policy, 'delay'],
     };
-  const [store] = trial.group === 'power cut' ? storesNeededBy(service, all) : [];
+  const [database] = trial.group === 'power cut' ? storesNeededBy(service, all) : [];
   if (maxAttempts > 0) {
     return {
       ...neverBack,
       why: msg('restartGivesUp', maxAttempts),
-      guesses: store === undefined ? [] : earlyExitGuess(service, store),
+      guesses: database === undefined ? [] : earlyExitGuess(service, database),
       cause: [...policy, 'max_attempts'],
     };
   }
   // If a database or queue that the service needs has not recovered either, report only that one.
-  if (store !== undefined && storesNeededBy(service, all).some((each) => subject.others.get(each)?.shortfall))
+  if (
+    database !== undefined &&
+    storesNeededBy(service, all).some((each) => subject.others.get(each)?.shortfall)
+  )
     return blocked(msg('needNotBack'));
   return {
     ...neverBack,

@@ -1,4 +1,4 @@
-// The English captions of subjects. subject-text.ts picks one for a state.
+// The English captions above a lesson's picture. subject-text.ts picks one for the state of the pictured object.
 
 import { count, listOf } from '../../../../lab/base/wording.ts';
 import type {
@@ -17,7 +17,7 @@ export type Captions = typeof captions;
 export type TaskOutcome = 'failed' | 'complete' | 'stopped' | 'lost' | 'running' | 'starting';
 type Names = readonly string[];
 
-/** What is missing if a subject is. */
+/** The noun for a subject that does not exist, as in "There is no service web". */
 const nouns: Readonly<Record<SubjectKind, string>> = {
   service: 'service',
   image: 'service',
@@ -63,13 +63,6 @@ const outcomes: Readonly<Record<TaskOutcome, string>> = {
   lost: 'lost',
   running: 'running',
   starting: 'starting',
-};
-
-const beliefs: Readonly<Record<NodeStatus, string>> = {
-  ready: 'ready',
-  down: 'down',
-  unknown: 'unknown',
-  disconnected: 'disconnected',
 };
 
 const faults: Readonly<Record<Exclude<MachineViewModel['truth'], 'on'>, string>> = {
@@ -143,13 +136,13 @@ export const captions = {
 
   inNoSwarm: (name: string) => `${name} is in no swarm.`,
   nodeFault: (name: string, fault: keyof typeof faults, belief: NodeStatus) =>
-    `${name} ${faults[fault]}, and the managers list it as ${beliefs[belief]}.`,
+    `${name} ${faults[fault]}, and the managers list it as ${belief}.`,
   listedAgain: (name: string, times: number, old: NodeStatus, belief: NodeStatus) =>
-    `${name} is listed ${times} times: an old entry is ${beliefs[old]}, and the new one is ${beliefs[belief]}.`,
+    `${name} is listed ${times} times: an old entry is ${old}, and the new one is ${belief}.`,
   unavailable: (name: string, availability: keyof typeof availabilities) =>
     `${name} ${availabilities[availability]}.`,
   node: ({ name, role, leads }: MachineViewModel, belief: NodeStatus) =>
-    `${name} is a ${role}${leads ? ' and the leader' : ''}, and is ${beliefs[belief]}.`,
+    `${name} is a ${role}${leads ? ' and the leader' : ''}, and is ${belief}.`,
 
   volumeEmpty: (name: string, empty: Names) => `The volume ${name} is empty on ${listed(empty)}.`,
   volumeShared: (name: string, full: Names) =>

@@ -1,4 +1,5 @@
-// English messages for the headline, the table and the labels of a report.
+// English messages for the headline, the table and the labels of a report. An empty string stands for an
+// absent argument.
 
 import { count } from '../../../../lab/base/wording.ts';
 import type { Severity } from '../../../project/load/finding-records.ts';
@@ -89,6 +90,7 @@ export const report = {
   steps: (steps: readonly string[]) => steps.join(', and '),
   andMore: (n: number) => `and ${n} more`,
 
+  // The summary of the full report. Clauses are joined, as in "passed, on the conditions below".
   failed: (findings: number) => `failed with ${count(findings, 'finding')}`,
   passed: () => 'passed',
   withWarnings: (warnings: number, aboutData: number) =>
@@ -110,6 +112,7 @@ export const report = {
   caveatCounts: (caveats: readonly Caveat[]) =>
     `It has ${caveatCount(caveats)}: what it assumes or leaves out.`,
 
+  // The full report's table and sections. In `cell`, `n` is the seconds of an outage, or a finding's number.
   column: (group: TrialGroup) => columns[group],
   columnName: (group: TrialGroup) => columns[group].join(' ').trim(),
   wholeSwarm: () => '(swarm)',
@@ -122,6 +125,7 @@ export const report = {
   observedBy: (probe: keyof typeof probes) => probes[probe],
   probedThrough: (proxy: string) => `probed by name and through ${proxy}`,
 
+  // The rows of one finding.
   label: (label: Label): string => label,
   sameCause: (names: string) => `${names}, with the same cause`,
   becameError: () => 'it has become an error, and swarmlab.yml accepts only the warning',
@@ -139,6 +143,7 @@ export const report = {
     `remove the ${isLabel ? 'label' : 'bind mount at'} ${value} from ${service}${file && ` in ${file}`}`,
   toAccept: () => 'To accept a finding, merge its entry into the swarmlab.yml next to the stack file:',
 
+  // The default report: its headline, its questions with their answers, and its last line.
   verdictWord: (verdict: Verdict) => verdictTags[verdict].text,
   noErrors: () => 'no errors',
   errorsAndQuestions: (errors: number, warnings: number, questions: number) =>

@@ -12,14 +12,18 @@ export interface Note {
   readonly isFailure: boolean;
 }
 
-/** Without a focus, each step has a sentence beside the map, so only failures get a note. */
+/**
+ * @param counts how many requests took each path
+ * @param focus what a lesson step shows: the wrapping of a packet, or its route. Without a focus, a list
+ * beside the map describes each step, so only failures get a note
+ */
 export function notesOf(
   paths: readonly (readonly TraceStep[])[],
   counts: readonly number[],
   focus: Focus | undefined,
   labels: Labels,
 ): readonly Note[] {
-  // A port gets its check mark only for a request that has arrived.
+  // A `mesh` step puts a check mark on the published port, so leave it out if the request has failed.
   const steps = paths.flatMap((path) =>
     path.some(({ kind }) => kind === 'failure') ? path.filter(({ kind }) => kind !== 'mesh') : path,
   );
@@ -37,7 +41,9 @@ export function notesOf(
         { place: isOnWire ? wireKey : placeKey(step.to), text: `✕ ${labels.step(step)}`, isFailure: true },
       ];
     }
-    const [place, text] = (focus && (focus.showsPacket ? packetNote : routeNote)(step, labels)) ?? [];
+    if (focus === undefined) return [];
+    const noteOf = focus.showsPacket ? packetNote : routeNote;
+    const [place, text] = noteOf(step, labels) ?? [];
     const taken = step.kind === 'mesh' && paths.length > 1 ? takenBy(step.to.host) : 0;
     if (place === undefined || text === undefined) return [];
     return [{ place, text: taken > 0 ? `${text} · ${taken} ×` : text, isFailure: false }];
