@@ -76,6 +76,8 @@ async function play<R>(
       server.once('exit', () => reject(new Error('swarmlab play has ended')));
     });
     const opened = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+    // On a busy machine, a page with thousands of machines can take minutes to respond.
+    opened.setDefaultTimeout(300_000);
     try {
       return await use(opened, address);
     } finally {
@@ -136,9 +138,7 @@ function row(name: string, figure: string, value: number, kind: BenchRow['kind']
 /** Opens the page and waits until the plan has been loaded. */
 async function openAndLoad(opened: Page, address: string): Promise<void> {
   await opened.goto(address);
-  await opened.waitForFunction(() => document.querySelector('.track .term') !== null, undefined, {
-    timeout: 300_000,
-  });
+  await opened.waitForFunction(() => document.querySelector('.track .term') !== null);
 }
 
 /** Measures the time from a drag on the timeline until that moment is rendered. */
