@@ -60,10 +60,7 @@ export function takeFlights({ now, speed, flights }: Frame, at: number, isBack: 
   } else {
     counts.value = noCounts;
     const before = isBack ? [] : shownFlights.value.filter((each) => isUnderWay(each, { now, at }));
-    shownFlights.value = flights.reduce<readonly ShownFlight[]>(
-      (all, flight) => withFlight(all, flight, { speed, at }),
-      before,
-    );
+    shownFlights.value = withFlights(before, flights, { speed, at });
   }
 }
 
@@ -85,17 +82,29 @@ function countAll(flights: readonly Flight[], before: Counts): Counts {
   return counts;
 }
 
-function withFlight(
-  all: readonly ShownFlight[],
-  flight: Flight,
+/** Adds the new flights. Thousands of machines have thousands of messages in flight, so it uses indexes. */
+function withFlights(
+  before: readonly ShownFlight[],
+  flights: readonly Flight[],
   { speed, at }: { readonly speed: number; readonly at: number },
 ): readonly ShownFlight[] {
-  if (all.some((each) => each.flight.id === flight.id)) return all;
-  // Time is paused, or slow enough to draw real positions.
-  if (speed < slowSpeed) return [...all, { flight, begins: undefined }];
-  const request = all.findLast((each) => each.flight.from === flight.to && each.flight.to === flight.from);
-  const begins = Math.max(at, request?.begins === undefined ? 0 : request.begins + stretchedDuration);
-  return begins - at > longestWait ? all : [...all, { flight, begins }];
+  const byId = new Map<Flight['id'], ShownFlight>();
+  const lastBySender = new Map<string, Map<string, ShownFlight>>();
+  const add = (shown: ShownFlight): void => {
+    const { id, from, to } = shown.flight;
+    byId.set(id, shown);
+    lastBySender.set(from, (lastBySender.get(from) ?? new Map<string, ShownFlight>()).set(to, shown));
+  };
+  for (const shown of before) add(shown);
+  for (const flight of flights) {
+    if (byId.has(flight.id)) continue;
+    const request = lastBySender.get(flight.to)?.get(flight.from);
+    const begins = Math.max(at, request?.begins === undefined ? 0 : request.begins + stretchedDuration);
+    // While time is paused or slow, a message is drawn at its real position.
+    if (speed < slowSpeed) add({ flight, begins: undefined });
+    else if (begins - at <= longestWait) add({ flight, begins });
+  }
+  return [...byId.values()];
 }
 
 function isUnderWay({ flight, begins }: ShownFlight, { now, at }: Instant): boolean {

@@ -1,5 +1,6 @@
 // The services: how many tasks really run, what Docker reports where it differs, and the progress of updates.
 
+import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
 import type { ServiceViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import { serviceActions } from '../panels/actions.ts';
@@ -107,10 +108,13 @@ export function ServiceButton({ service, showsMode, showsImage }: ServiceProps):
   );
 }
 
+/** Counts are drawn in every frame, so this saves a search of all machines for each service. */
+const isAnyCutOff = computed(() => machines.value.some(({ truth }) => truth === 'cut'));
+
 function Count({ service }: { readonly service: ServiceViewModel }): JSX.Element {
   const t = texts.value;
   const { wanted, believed, completed } = service;
-  const running = containersOf(service, machines.value);
+  const running = isAnyCutOff.value ? containersOf(service, machines.value) : service.running;
   if (completed !== undefined) return <span>{t.completed(...completed)}</span>;
   return (
     <>
