@@ -129,7 +129,7 @@ function settledRuns(
     scheduleText({ faults: [{ kind: kindOf(plan.fault), targets, start: 0, ...plan.inTurn }] }),
   );
   const [last = [], earlier] = [failing.at(-1), steps.slice(0, -1)];
-  // After earlier failures, vary the leader only if a manager fails last. `undefined` keeps whoever leads.
+  // After earlier failures, vary the leader only if a manager fails last. `undefined` keeps the leader.
   const isVaried = earlier.length === 0 || last.some((name) => settled.leaders.includes(name));
   const leaders =
     isVaried && settled.leaders.length > 1 ? leadersFor(last, settled.leaders, seedIndex) : [undefined];
