@@ -135,7 +135,7 @@ export class StandIns {
     if (omission === undefined || omission === before || omission === this.#attributed) return status;
     this.#attributed = omission;
     if (status === 0 || shell.isInTrap || this.#hasStandIn(words, omission)) return status;
-    const standIn = isAboutHost(words, omission) ? undefined : advisedFor(words);
+    const standIn = isAboutHost(words, omission) ? undefined : advisedFor(words, omission);
     this.refusal = { omission, place: shell.place, standIn, effect: effectIn(shell) };
     return status;
   }
@@ -172,6 +172,13 @@ function effectIn({ conditionDepth, options }: Shell): Refusal['effect'] {
   return options.has('errexit') ? 'fatal' : 'ignored';
 }
 
+/** The programs that also accept a URL without a scheme, as in `curl example.com/ip`. */
+const httpClients = ['curl', 'wget'];
+
+function isUrlOf(host: string, word: string, program: string): boolean {
+  return (hostOf(word) ?? (httpClients.includes(program) && hostOf(`http://${word}`))) === host;
+}
+
 /** Returns only the host of a URL, because the rest may be a secret. */
 function hostOf(word: string): string | undefined {
   return /^https?:\/\/(?:[^/]*@)?([^/:?#]+)/.exec(word)?.[1];
@@ -179,14 +186,16 @@ function hostOf(word: string): string | undefined {
 
 function matches({ program, args }: StandIn, [name = '', ...given]: readonly string[]): boolean {
   if (name !== program && !name.endsWith(`/${program}`)) return false;
-  return args.every((arg) => given.some((word) => word === arg || hostOf(word) === arg));
+  return args.every((arg) => given.some((word) => word === arg || isUrlOf(arg, word, program)));
 }
 
 /** The stand-in to suggest. For docker, openssl and curl it is narrow, so their other uses keep working. */
-function advisedFor([name, ...args]: readonly string[]): string | undefined {
+function advisedFor([name, ...args]: readonly string[], { subject = '' }: Omission): string | undefined {
   if (name === 'which') return args.at(-1);
-  if (name === 'curl' || name === 'wget')
-    return [name, ...args.flatMap((arg) => hostOf(arg) ?? [])].join(' ');
+  if (name !== undefined && httpClients.includes(name))
+    return [name, ...args.flatMap((arg) => hostOf(arg) ?? (isUrlOf(subject, arg, name) ? subject : []))].join(
+      ' ',
+    );
   if (name !== 'docker' && name !== 'docker-compose' && name !== 'openssl') return name;
   // Subcommands are the lowercase words that do not follow a flag: `compose` and `up` in `compose -p x up`.
   const commands = args.filter((arg, i) => /^[a-z]+$/.test(arg) && !/^-[^=]*$/.test(args[i - 1] ?? ''));

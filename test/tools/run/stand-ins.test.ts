@@ -25,6 +25,8 @@ test.each([
   ['which terraform', 'terraform'],
   ['docker compose -f dev.yml up -d', 'docker compose up'],
   ['curl -s https://hooks.example.com/token', 'curl hooks.example.com'],
+  ['curl -s -o ip.txt example.com/ip', 'curl example.com'],
+  ['wget -qO- example.com:8080/ip', 'wget example.com'],
 ])('the advised stand-in gets past `%s`, with a caveat', async (line, standIn) => {
   const script = `#!/bin/bash -e\n${line}\ndocker info -f {{.Name}}\n${standIn}`;
   const [cause, advice] = (await run(script)).printed.trimEnd().split('\n').slice(-2);
