@@ -70,6 +70,11 @@ describe('the verdict follows from the cells', () => {
     expect(found(await check(text, [], { ingress: '10.11.0.0/27' }))).toEqual([]);
     expect(() => readSettings('ingress: large', 'x')).toThrow('must be an IPv4 subnet');
   });
+
+  test('an ingress subnet that docker rejects is blamed on the setting, not on the stack', async () => {
+    const checked = check("\n  web: { image: nginx, ports: ['80:80'] }", [], { ingress: '10.11.0.5/16' });
+    await expect(checked).rejects.toThrow(/10\.11\.0\.5\/16.*correct the setting "ingress"/s);
+  });
 });
 
 describe('labels', () => {

@@ -22,7 +22,7 @@ import { routedServices } from '../routes/routes.ts';
 import { programOf } from '../services/behaviour.ts';
 import type { StackService } from '../services/services.ts';
 import { boundDevice, type Storage } from '../services/storage.ts';
-import { type Directories, deployLine, directoryLines, objectLines, pushLine, stackLines } from './lines.ts';
+import { type Directories, deployLine, directoryLines, ingressLines, pushLine, stackLines } from './lines.ts';
 import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
 
 /**
@@ -181,7 +181,7 @@ async function typeDeployment(
   seed: string,
   pathsOn: PathsOn,
 ): Promise<Deployment> {
-  const { stacks } = project;
+  const { stacks, settings, setup } = project;
   const session = new Session({ seed, cluster: clusterFor(project, services, pathsOn), fresh: false });
   const { world, machines } = session.swarm;
   const failures: CommandFailure[] = [];
@@ -205,7 +205,13 @@ async function typeDeployment(
   for (const line of directoryLines(directories)) await enter(line);
   for (const image of new Set(services.map(({ image }) => image))) await enter({ type: pushLine(image) });
   definePrograms(session, services);
-  for (const line of objectLines(project)) await enter({ type: line });
+  for (const line of stacks.length > 0 ? ingressLines(settings) : []) {
+    await enter({ type: line });
+    if (failures[0] !== undefined)
+      throw new ScenarioFailure(`${errorOf(failures[0])}: correct the setting "ingress" in swarmlab.yml`);
+  }
+  // If an external object cannot be created, docker rejects only the stacks that use it.
+  for (const line of setup.lines) await enter({ type: line });
   const shown = new ShownValues(stacks);
   for (const [i, stack] of stacks.entries()) {
     for (const line of stackLines(stack, stacks[i - 1], shown.of(stack.stack))) await enter({ type: line });

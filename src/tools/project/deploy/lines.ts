@@ -4,7 +4,6 @@ import { quoted } from '../../../lab/base/shell-words.ts';
 import type { PlanLine } from '../../../lab/session/plan/plan.ts';
 import type { Settings } from '../load/settings.ts';
 import { folder, type OpenStack, sourcesOf } from '../load/stack-file.ts';
-import type { OpenProject } from '../project.ts';
 
 /** Directory paths by machine. */
 export type Directories = ReadonlyMap<string, readonly string[]>;
@@ -15,11 +14,6 @@ export function directoryLines(directories: Directories): readonly Line[] {
   return [...directories]
     .filter(([, paths]) => paths.length > 0)
     .map(([on, paths]) => ({ on, type: `mkdir -p ${paths.map(quoted).join(' ')}` }));
-}
-
-/** Creates the networks, secrets and configs that must exist before the first stack. */
-export function objectLines({ setup, settings, stacks }: OpenProject): readonly string[] {
-  return [...(stacks.length > 0 ? ingressLines(settings) : []), ...setup.lines];
 }
 
 /** Puts an image into its registry. */
@@ -52,7 +46,8 @@ export function stackLines(
   ];
 }
 
-function ingressLines({ ingress }: Settings): readonly string[] {
+/** Replaces the ingress network, if the settings give it a subnet. */
+export function ingressLines({ ingress }: Settings): readonly string[] {
   if (ingress === undefined) return [];
   return [
     'echo y | docker network rm ingress',
