@@ -126,3 +126,22 @@ test('the advice for a deadlocked update finishes it', async () => {
   `);
   expect(all).toBe('nginx:1.28 2/2\n');
 });
+
+test.each([
+  "--constraint 'node.labels.room == hall 2 (east)'",
+  "--constraint 'node.hostname == elsewhere'",
+  "--constraint 'node.role == managers'",
+  '--reserve-cpu 2',
+  '--reserve-memory 900g',
+  '--generic-resource gpu=1',
+])('the advised command, as typed, starts a task that is pending with %s', async (options) => {
+  const { all } = await runWith(`
+    lab cluster --managers 1 --workers 0
+    docker service create -q --name other --reserve-cpu 3.125 nginx > /dev/null
+    docker service create -d --name web ${options} nginx > /dev/null; sleep 30
+    eval "$(lab explain --json web.1 | jq -r '.suggestions[0].command')" > /dev/null &
+    sleep 60
+    docker service ls -f name=web --format '{{.Replicas}}'
+  `);
+  expect(all).toBe('1/1\n');
+});

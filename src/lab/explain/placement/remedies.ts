@@ -7,11 +7,11 @@ import { type Constraint, ConstraintError, parseConstraints } from '../../../sim
 import { removeLabel, setLabel } from '../../../simulation/model/labels.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import type { PortConfig, Resources, TaskSpec } from '../../../simulation/model/spec.ts';
+import { quoted } from '../../base/shell-words.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Fix } from '../diagnosis.ts';
 import { type Advice, changeNode, changeService, restoreHosts } from '../future/advice.ts';
 import type { RunRecord } from '../record.ts';
-import { decimal } from './filter-findings.ts';
 import type { SchedulerView } from './scheduler-view.ts';
 
 /** @param rejecting the nodes that only this filter rejects */
@@ -83,7 +83,7 @@ export function labelNode(record: RunRecord, service: Service, nodes: readonly N
   const labels = lacking && labelConstraints(lacking);
   if (node === undefined || labels === undefined || labels.length === 0) return undefined;
   const words = labels.map(({ label, operator, value }) =>
-    operator === '==' ? `--label-add ${label}=${value}` : `--label-rm ${label}`,
+    operator === '==' ? `--label-add ${quoted(`${label}=${value}`)}` : `--label-rm ${label}`,
   );
   const fix = {
     text: msg('labelNode'),
@@ -160,7 +160,7 @@ function lowerReservation(
         memoryBytes,
         generic,
         words: [
-          ...(nanoCpus < reservations.nanoCpus ? [`--reserve-cpu ${decimal(nanoCpus / 1e9)}`] : []),
+          ...(nanoCpus < reservations.nanoCpus ? [`--reserve-cpu ${nanoCpus / 1e9}`] : []),
           ...(memoryBytes < reservations.memoryBytes
             ? [`--reserve-memory ${Math.floor(memoryBytes / mebibyte)}m`]
             : []),
