@@ -216,3 +216,14 @@ networks: { other: {}, host: { external: true } }`,
     expect(found(result)).toEqual(['machine-tied stray']);
   });
 });
+
+test('a database that shares a machine by chance is no reason for a pin', async () => {
+  const pinned = [1, 2, 3].map(
+    (n) => `\n  w${n}: { image: nginx, deploy: { ${where(`node.hostname == manager${n}`)} } }`,
+  );
+  const db = "\n  db: { image: mongo, volumes: ['rows:/data/db'] }\nvolumes: { rows: {} }";
+  const tied = found(await check(pinned.join('') + db, ['machine drained'])).filter((each) =>
+    each.startsWith('machine-tied'),
+  );
+  expect(tied).toEqual(['machine-tied w1', 'machine-tied w2', 'machine-tied w3']);
+});

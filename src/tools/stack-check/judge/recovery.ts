@@ -56,14 +56,14 @@ export function waitsForMachine({ service, trial, seen: { shortfall, rejection }
 
 /**
  * Finds a service that is pinned to one machine for no visible reason. Valid reasons are local files, the
- * machine's address, and a neighbouring service's local data.
+ * machine's address, and the local data of a service that may only run on the same machine.
  */
 function needlessPin({ service, all }: Subject): Violation | undefined {
   const { name, spec, storage, port, hosts, usesHostNetwork } = service;
   const isNextToData = all.some(
     (other) =>
       shareNetwork(spec, other.spec) &&
-      other.hosts.every((host) => hosts.includes(host)) &&
+      other.allowedHosts.every((host) => hosts.includes(host)) &&
       other.storage.some(({ scope, holdsData }) => scope === 'local' && holdsData),
   );
   const pin = spec.task.placement.constraints.find((each) => /node\.(?:hostname|id)\s*==/.test(each));
