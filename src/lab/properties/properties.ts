@@ -145,6 +145,12 @@ export class Properties {
     return [...this.#results];
   }
 
+  /** How many properties held although another has failed. The story lists them only if none has failed. */
+  get heldBesideFailure(): number {
+    const failed = this.#failures.map(({ property }) => property);
+    return this.hasFailed ? this.#held.filter((text) => !failed.includes(text)).length : 0;
+  }
+
   get hasFailed(): boolean {
     return this.#failures.length > 0;
   }

@@ -115,6 +115,17 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
   };
 }
 
+/**
+ * The runs whose verdict a replay would repeat. A case does not monitor a property that an earlier case has
+ * broken, so its pass says nothing about that property.
+ */
+export function conclusiveRuns({ outcomes, properties }: CampaignSummary): readonly SeedOutcome[] {
+  const broken = properties.filter(({ failed }) => failed > 0);
+  const monitorsAll = (run: SeedOutcome): boolean =>
+    broken.every(({ property }) => run.properties.some((each) => each.property === property));
+  return outcomes.filter((run) => run.case === undefined || !run.passed || monitorsAll(run));
+}
+
 /** Orders saved counterexamples, then cases, then random runs, because a report shows the first failure. */
 function inOrder({ outcomes, cases = [] }: CampaignRuns): readonly SeedOutcome[] {
   const lines = outcomes.map((each) => withFailedCase(each, cases)).sort(bySeed);

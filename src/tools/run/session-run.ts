@@ -72,7 +72,7 @@ export function scriptOutcome(run: TestRun): ScriptOutcome {
     exitCode,
     seed: beginning.seed,
     ...properties.endOfRun,
-    promises: heldCount,
+    promises: heldCount + properties.heldBesideFailure,
     ...(timedOutWaits > 0 && { timedOutWaits }),
     ...(unchecked !== undefined && { unchecked }),
     ...notSimulated.member,

@@ -1,12 +1,13 @@
 // The cause and the remedy that a default report names, through each front end.
 
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Lab, tolerance, toleranceText } from '../../../src/testing.ts';
 import { shortReplay } from '../../../src/tools/report/repeat.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 import { unwrapped } from './unwrapped.ts';
 
-const { run, campaign, search } = commandsOnScripts();
+const { run, campaign, search, write } = commandsOnScripts();
 const small = 'lab cluster --managers 1 --workers 2';
 const create = (flags: string) => `docker service create -q --name web ${flags} nginx`;
 const pinned = '--constraint node.hostname==worker1';
@@ -250,7 +251,7 @@ test('a search folds the machines that fail in one way, and fails only with --re
   const lines = [small, create(pinned), create(pinned).replace('web', 'db').replace('worker1', 'worker2')];
   const flags = { spare: ['manager1'], verbose: false };
   const { out } = await search(lines, flags);
-  expect(unwrapped(out)).toMatch(/^RESULT .* db runs 0 of 1 .* likewise worker1: web\.running/);
+  expect(unwrapped(out)).toMatch(/^RESULT .* db runs 0 of 1 .* likewise worker1 violates: web\.running/);
   expect(out.match(/swarmlab run/g)).toHaveLength(1);
   expect((await search(lines, { ...flags, require: 1 })).out).toMatch(/^FAILED/);
 });
@@ -261,4 +262,24 @@ test('a pass is short, and says what it has left out', async () => {
   expect(out).toMatch(/^PASSED .*\n\n +held +web\.running/);
   expect(out).toMatch(/^ +not simulated .*git/m);
   expect(out.split('\n').length).toBeLessThanOrEqual(14);
+});
+
+describe('one of two properties is violated', () => {
+  const lines = [small, create(pinned).replace('web', 'cache'), create(onWorkers)];
+  const property = ['web.running >= 1 within 2m', 'cache.running >= 1 within 1m'];
+
+  test('a campaign shows no pass for a case that has skipped the violated property', async () => {
+    const html = write('skipped.html');
+    const { out } = await campaign(lines, { seeds: ['1'], spare: ['manager1'], property, html });
+    const [, faults = ''] = /The slowest run that passed:.*?--faults '(.*?)'/s.exec(out) ?? [];
+    expect((await run(lines, { property, faults })).text).not.toContain('violated');
+    expect(readFileSync(html, 'utf8')).toMatch(/The grid omits \d+ runs that skipped a property/);
+  });
+
+  test('run --keep-going gives the other property its verdict', async () => {
+    const flags = { property, faults: 'crash worker1,worker2 for 70s', keepGoing: true };
+    expect(unwrapped((await run(lines, flags)).text)).toMatch(/ held web\.running .* FAILED, 1 check held/);
+    const { properties } = JSON.parse((await run(lines, { ...flags, json: true })).out);
+    expect(properties).toMatchObject([{ verdict: 'held' }, { verdict: 'violated' }]);
+  });
 });

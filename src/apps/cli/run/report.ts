@@ -5,10 +5,12 @@ import { groupsOf } from '../../../lab/base/groups.ts';
 import { count } from '../../../lab/base/wording.ts';
 import { causeOfFailure, diagnose } from '../../../tools/fixes/diagnose.ts';
 import { causeKey, failureEntry } from '../../../tools/report/failure-entry.ts';
+import { heldRows, propertySection } from '../../../tools/report/properties.ts';
 import { namedTogether } from '../../../tools/report/property-names.ts';
 import { atMost, type Entry, numbered, row, verdictTags } from '../../../tools/report/report.ts';
 import { reportText } from '../../../tools/report/text.ts';
 import type { CheckedRun } from '../../../tools/run/check-test.ts';
+import type { Judgement } from '../../../tools/sweep/judge.ts';
 import { textOptionsOf } from '../text-options.ts';
 import type { RunFlags } from './flags.ts';
 import type { RunRequest } from './program.ts';
@@ -20,7 +22,8 @@ const maxProperties = 3;
 export async function failureReport(
   { file, program }: RunRequest,
   checked: CheckedRun,
-  { verbose }: RunFlags,
+  { properties }: Judgement,
+  { verbose, keepGoing }: RunFlags,
 ): Promise<string | undefined> {
   const { broken, run } = checked;
   if (broken === undefined) return undefined;
@@ -30,6 +33,8 @@ export async function failureReport(
     verdict: verdictTags.violated,
     headline,
     entries: numbered(causes.map((cause) => [cause])),
+    // Without `--keep-going`, the run has ended before the other properties got a verdict.
+    ...(keepGoing && { notes: heldRows(properties), sections: [propertySection(properties, 'seed')] }),
   };
   const parts = causes.length === 0 ? [] : [reportText(report, textOptionsOf(process.stderr, { verbose }))];
   // The events belong to the run and not to one cause. The code that explains them is slow to load.

@@ -65,7 +65,7 @@ export async function runOnce(request: RunRequest, flags: RunFlags, options: Che
 
   const review = await judgeRuns({ file, guesses: program.guesses }, [name], [outcome], flags);
   const result = reviewedResult(outcome.result, review);
-  const report = checked && isForReader ? await failureReport(request, checked, flags) : undefined;
+  const report = checked && isForReader ? await failureReport(request, checked, review, flags) : undefined;
   writer.endLine();
   if (hasStory) print('');
   printOutcome({ request, outcome, review, result, report, wallMilliseconds }, flags);
@@ -105,12 +105,19 @@ function printOutcome(run: FinishedRun, flags: RunFlags): void {
   }
 }
 
-function printVerdict({ request, review, result, wallMilliseconds }: FinishedRun, { json }: RunFlags): void {
+function printVerdict(
+  { request, outcome, review, result, wallMilliseconds }: FinishedRun,
+  { json, keepGoing }: RunFlags,
+): void {
   const { file, program } = request;
   const headline = (stream: NodeJS.WriteStream): string =>
     withCaveatCount(outcomeText(program.name, result, wallMilliseconds, painter(stream)), review.caveats);
   if (json) {
-    const more = { ...caveatsMember(review.caveats), wallMilliseconds: Math.round(wallMilliseconds) };
+    const more = {
+      ...(keepGoing && { properties: outcome.properties }),
+      ...caveatsMember(review.caveats),
+      wallMilliseconds: Math.round(wallMilliseconds),
+    };
     print(JSON.stringify({ ...resultJson(file, program, result), ...more }));
   } else if (isScenario(program)) print(headline(process.stdout));
   else printError(headline(process.stderr));
@@ -126,6 +133,7 @@ function printRemarks({ request: { program }, outcome, review, report }: Finishe
   const caveats = caveatLines(showsAllCaveats ? review.caveats : review.caveats.filter(mayCauseFailure));
   const lines = outcome.result.passed ? [...outageNotes(outcome), ...caveats, ...remarksOn(review)] : caveats;
   for (const line of lines) printError(line);
+  if (caveats.length < caveatLines(review.caveats).length) printError('For all caveats, add --verbose.');
 
   if (flags.seed !== undefined && flags.seed !== outcome.result.seed)
     printError(`warning: ${program.name} sets its own seed, so --seed is ignored`);

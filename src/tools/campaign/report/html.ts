@@ -13,7 +13,7 @@ import type { PropertyEvidence } from '../../sweep/evidence.ts';
 import { rounded } from '../../sweep/evidence-text.ts';
 import { hitTogether } from '../gaps.ts';
 import type { SeedOutcome } from '../outcome.ts';
-import type { CampaignSummary } from '../summary.ts';
+import { type CampaignSummary, conclusiveRuns } from '../summary.ts';
 
 export function campaignHtml(report: Report, summary: CampaignSummary): Promise<string> {
   const { run, problems, gaps } = summary;
@@ -73,12 +73,14 @@ export function countPairs(
   );
 }
 
-function pairSection({ run, outcomes }: CampaignSummary): Html {
+function pairSection(summary: CampaignSummary): Html {
   const heading = 'Machines that had faults together';
-  const names = run?.test?.inventory?.machines;
+  const names = summary.run?.test?.inventory?.machines;
   if (names === undefined)
     return section(heading, plate(notMeasured('the seeds share no swarm, or its machines are not recorded')));
-  const pairs = countPairs(outcomes);
+  const counted = conclusiveRuns(summary);
+  const omitted = summary.outcomes.length - counted.length;
+  const pairs = countPairs(counted);
   const cellOf = (one: string, other: string): PairCell => {
     const { runs = 0, failed = 0 } = pairs.get(pairKey(one, other)) ?? {};
     if (runs === 0) return { tone: 'unknown' };
@@ -94,6 +96,8 @@ function pairSection({ run, outcomes }: CampaignSummary): Html {
     note(
       'A cell counts the runs in which both machines had a fault of any kind at the same time; on the diagonal, in which one machine had a fault. A run counts for all its pairs, whichever fault made it fail. 2/8 means that 2 of 8 runs failed.',
     ),
+    omitted > 0 &&
+      note(`The grid omits ${count(omitted, 'run')} that skipped a property which had already failed.`),
     plate(
       html`<h3>${tried.length} of ${count(total, 'pair')} had faults together, ${failing.length} in a run that failed</h3>`,
       pairGrid({

@@ -76,7 +76,7 @@ export function campaignReport(
   const result = hasFailed
     ? `${failedSeeds.length} of ${count(Math.max(seeds.length, failedSeeds.length), 'seed')}, ${count(causes.length, 'cause')}`
     : `${count(outcomes.length, 'run')} with faults`;
-  const hasReplays = verdict === 'violated' || slowestRun(outcomes, replayOf).length > 0;
+  const hasReplays = verdict === 'violated' || slowestRun(summary, replayOf).length > 0;
   return {
     verdict: verdictTags[verdict],
     headline: `${run?.file ?? 'generated swarms'}: ${result}`,

@@ -8,7 +8,7 @@ import { codeRow, type Entry, listed, type Section } from '../../report/report.t
 import { rounded } from '../../sweep/evidence-text.ts';
 import type { CoverageTable } from '../coverage-table.ts';
 import type { SeedOutcome } from '../outcome.ts';
-import type { CampaignSummary } from '../summary.ts';
+import { type CampaignSummary, conclusiveRuns } from '../summary.ts';
 
 /** Returns the command line that repeats a run. */
 export type ReplayOf = (outcome: SeedOutcome) => string | undefined;
@@ -25,7 +25,7 @@ export function campaignSections(summary: CampaignSummary, replayOf: ReplayOf): 
   const placeOf = ({ broken }: SeedOutcome) => (broken ? [broken.location ?? broken.property] : []);
   return [
     propertySection(properties, 'seed'),
-    { heading: 'The slowest run that passed', kind: 'entries', items: slowestRun(outcomes, replayOf) },
+    { heading: 'The slowest run that passed', kind: 'entries', items: slowestRun(summary, replayOf) },
     listed('Other failures', tally(reachable, placeOf)),
     listed(
       `Failures while the script's own machine was unreachable (--spare ${unreachable[0]?.broken?.ownMachine} leaves it out)`,
@@ -53,8 +53,8 @@ function faultGrid({ columns, rows }: CoverageTable): Section {
   };
 }
 
-export function slowestRun(outcomes: readonly SeedOutcome[], replayOf: ReplayOf): readonly Entry[] {
-  return outcomes
+export function slowestRun(summary: CampaignSummary, replayOf: ReplayOf): readonly Entry[] {
+  return conclusiveRuns(summary)
     .filter(({ passed }) => passed)
     .flatMap((outcome) =>
       outcome.properties.flatMap((each) =>

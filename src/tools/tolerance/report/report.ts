@@ -125,7 +125,7 @@ interface EntryContext extends SearchContext {
  * groups.
  */
 function causeEntries([first, ...others]: Group<CauseGroup>, context: EntryContext): readonly Entry[] {
-  const similar = others.map((group) => `${setsText(group)}: ${propertyNames(group)}`);
+  const similar = others.map((group) => `${setsText(group)} violates: ${propertyNames(group)}`);
   return [
     entryOf(first, onlyAt('short', listRows('likewise', atMost(maxListed, similar))), context),
     ...others.map((group) => entryOf(group, [], context)),
