@@ -172,8 +172,11 @@ export function lastOf(max: number, lines: readonly string[]): readonly string[]
  */
 export function numbered(causes: readonly (readonly Entry[])[]): readonly Entry[] {
   return causes.flatMap((entries, i) => {
-    const tag: Tag = { text: `cause ${i + 1}`, tone: 'bad' };
-    const tagged = causes.length === 1 ? entries : entries.map((entry) => ({ ...entry, tag }));
+    const tagOf = (place: number): Tag => ({
+      text: `${place > 0 ? 'also ' : ''}cause ${i + 1}`,
+      tone: 'bad',
+    });
+    const tagged = causes.length === 1 ? entries : entries.map((entry, j) => ({ ...entry, tag: tagOf(j) }));
     return [...tagged.slice(0, 1), ...onlyAt('full', tagged.slice(1))];
   });
 }

@@ -28,7 +28,7 @@ export function observedText(evidence: PropertyEvidence, noun = 'seed', namedBy 
   const { operator, verdict, wasTrue, held, failed, notJudged, exposed } = evidence;
   if (operator === 'sometimes') return wasTrue ? 'reached' : 'never reached';
   const margin = marginOf(evidence);
-  const lacksEvidence = verdict === 'not tested' && failed + notJudged === 0;
+  const lacksEvidence = verdict === 'not tested' && failed === 0;
   const counts = Object.entries({
     failed,
     [lacksEvidence ? 'not violated' : 'held']: held,

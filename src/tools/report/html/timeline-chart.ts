@@ -284,7 +284,7 @@ function replicaLane(service: string, spans: readonly Span<Replicas>[], axis: Ax
     label: `replicas of ${service}`,
     summary:
       deviation(worst) === 0
-        ? 'always as desired'
+        ? 'unaffected by faults'
         : `${direction} to ${worst.running} of ${worst.desired} running`,
     content: merged(spans, axis, deviation).map(draw),
   };

@@ -154,7 +154,7 @@ export const report = {
   questionNumber: (n: number) => `question ${n}`,
   asAbove: () => 'as above',
   mayStayStopped: (names: string) =>
-    `${names} can stay stopped after an engine restart: most servers exit with 0, which the restart condition on-failure does not restart. Use any`,
+    `${names} can stay stopped after an engine restart: most servers exit with 0, which the restart condition on-failure does not restart. Set restart_policy: { condition: any }`,
   question: (assumption: string) => `Assumed: ${assumption}. Is that right?`,
   machines: (managers: number, workers: number) =>
     managers + workers === 1

@@ -163,7 +163,7 @@ export const report: typeof english = {
   questionNumber: (n) => `待确认 ${n}`,
   asAbove: () => '同上',
   mayStayStopped: (names) =>
-    zh`引擎重启后，${names} 可能一直停止：多数服务器以 0 退出，而重启条件 on-failure 不会重启它们。请改用 any`,
+    zh`引擎重启后，${names} 可能一直停止：多数服务器以 0 退出，而重启条件 on-failure 不会重启它们。请设置 restart_policy: { condition: any }`,
   question: (assumption) => zh`假设：${assumption}。是否属实？`,
   machines: (managers, workers) =>
     managers + workers === 1 ? '一台机器' : zh`${managers} 个管理节点和 ${workers} 个工作节点`,
