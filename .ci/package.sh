@@ -104,7 +104,7 @@ use_documented_install() {
   npx vitest run examples/
   example_of docs/guides/testing.md file=delay.mts >delay.mts
   exits_with 1 node --import "$(node -p "require.resolve('tsx', { paths: [fs.realpathSync('node_modules/swarmlab')] })")" delay.mts >report 2>&1
-  grep -F 'Counterexample: [3, the plan' report
+  grep -F 'Counterexample: [3, generated faults]' report
   uses_own_fast_check
   run_own_scenario
 }
