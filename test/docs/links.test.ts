@@ -98,7 +98,8 @@ test.each([...new Set([...pagePaths(), ...inDocs])])('the links and source paths
 test('the tour of the core names only files and functions that exist', () => {
   const prose = proseOf('docs/dev/core.md');
   const files = new Set(prose.match(/(?<=`)(?:sim|raft|manager)\/[\w/-]+\.ts(?=`)/g));
-  expect(files.size).toBe(21);
+  const table = prose.match(/^\|.*/gm)?.join() ?? '';
+  expect([...files].filter((file) => table.includes(file))).toHaveLength(21);
   const code = [...files].map((file) => readFileSync(`src/simulation/${file}`, 'utf8')).join('\n');
   const functions = prose.match(/(?<=`)[a-z]+(?:[A-Z][a-z]+)+(?=`)/g) ?? [];
   expect(functions.length).toBeGreaterThan(15);
