@@ -13,4 +13,4 @@ function deploy(lab: Lab): void {
 test('a deployment ends within five minutes, although a worker fails', async () => {
   const faults = { kinds: ['crash', 'reboot'], targets: ['workers'], concurrent: 1, rounds: 1 } as const;
   await holds('eventually image web web:2').assert(plans({ setup: deploy, faults }), { numRuns: 20 });
-}, 300_000);
+}, 60_000);

@@ -18,4 +18,4 @@ test('the swarm runs as many replicas as the model', async () => {
     return assertScenario({ title: 'Replicas', cluster, script });
   });
   await fc.assert(property, { numRuns: 30 });
-}, 300_000);
+}, 60_000);

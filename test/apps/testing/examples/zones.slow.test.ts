@@ -19,4 +19,4 @@ test('every zone keeps a replica', async () => {
   const property = holds({ name: 'both zones run', when: 'always', within: '2m', holds: inEveryZone });
   const faults = { kinds: ['crash', 'drain'], targets: ['workers'], concurrent: 1 } as const;
   await property.assert(plans({ cluster, setup, faults }), { numRuns: 20 });
-}, 300_000);
+}, 60_000);
