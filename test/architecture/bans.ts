@@ -55,6 +55,8 @@ export const mayAwait: readonly string[] = [
   'src/tools/fixes/diagnose.ts',
   'src/tools/fixes/find-fix.ts',
   'src/tools/run/client.ts',
+  'src/tools/run/optional-step.ts',
+  'src/tools/run/write-plan.ts',
   'src/tools/run/plan-workload.ts',
   'src/tools/run/plan.ts',
 

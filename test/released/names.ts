@@ -1,6 +1,7 @@
 // The names that users' programs rely on: exports, commands and flags. `npx tsx test/released/names.ts` adds the new
 // ones to names.json, under the current version.
 
+import { randomUUID } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import process from 'node:process';
@@ -39,23 +40,27 @@ function declaredExports(file: string): string[] {
 }
 
 /** The command runs when its module is loaded, so this takes the place of its parser for that moment. */
-export async function cliNames(file: string): Promise<Names> {
+export async function cliDefinition(file = join(sources, 'cli.ts')): Promise<Command> {
   const { parseAsync } = Command.prototype;
   const { on } = process.stdout;
-  let names: Names = {};
+  let definition = new Command();
   Command.prototype.parseAsync = async function (this: Command) {
-    names = commandNames('command swarmlab', this);
+    definition = this;
     return this;
   };
   // The command would leave a listener that ends this process.
   process.stdout.on = () => process.stdout;
   try {
-    await import(`${file}?names`);
+    await import(`${file}?${randomUUID()}`);
   } finally {
     Command.prototype.parseAsync = parseAsync;
     process.stdout.on = on;
   }
-  return names;
+  return definition;
+}
+
+export async function cliNames(file: string): Promise<Names> {
+  return commandNames('command swarmlab', await cliDefinition(file));
 }
 
 function commandNames(path: string, { options, commands }: Command): Names {

@@ -3,8 +3,9 @@
 import process from 'node:process';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { type CampaignOptions, type CampaignSpec, runJob } from '../../tools/campaign/spec.ts';
+import { runValues } from '../../tools/io/hiding/masks.ts';
 import type { Job } from '../../tools/jobs/job.ts';
-import type { JobReply } from '../../tools/jobs/job-process.ts';
+import type { JobMessage, JobReply } from '../../tools/jobs/job-process.ts';
 import type { SearchSpec } from '../../tools/tolerance/runs.ts';
 
 /** The self-test has options, but no workload or project. */
@@ -26,12 +27,15 @@ async function replyTo(job: AnyJob): Promise<JobReply<unknown>> {
   }
 }
 
+let sentValues = 0;
 let previous = Promise.resolve();
 process.on('message', (job: AnyJob) => {
   previous = previous.then(async () => {
     const reply = await replyTo(job);
+    const message: JobMessage<unknown> = { reply, values: runValues().slice(sentValues) };
+    sentValues += message.values.length;
     // The parent process may be gone.
-    if (process.connected) process.send?.(reply, undefined, undefined, () => {});
+    if (process.connected) process.send?.(message, undefined, undefined, () => {});
   });
 });
 // Ignore these signals, which may reach every process of a terminal or a service. The parent ends this

@@ -12,6 +12,7 @@ import { type SeenValues, watchValues, withoutValues } from '../../tools/report/
 import type { PlaygroundLink } from '../../tools/report/playground-link.ts';
 import { underSchedule } from '../../tools/report/rerun.ts';
 import type { Subject } from '../../tools/run/check-test.ts';
+import { stepErrorText } from '../../tools/run/optional-step.ts';
 import { planToVerdict } from '../../tools/run/plan.ts';
 import { causesOf } from '../../tools/tolerance/cause-groups.ts';
 import type { Counterexample, ToleranceReport } from '../../tools/tolerance/result.ts';
@@ -32,7 +33,13 @@ export async function linkToRun(
   { seed, faults }: { readonly seed: string; readonly faults: string },
 ): Promise<PlaygroundLink> {
   if (subject === undefined) return { missing: 'the file that was tested could not be run here' };
-  const { run } = await underSchedule(subject, seed, faults)({});
+  const checked = await underSchedule(
+    subject,
+    seed,
+    faults,
+  )({}).catch((error) => stepErrorText('repeat the run', error));
+  if (typeof checked === 'string') return { missing: checked };
+  const { run } = checked;
   const plan = run.plan();
   if (plan === undefined) return { missing: 'the session was saved without its commands' };
   const { skipsRepair = false } = subject;
@@ -66,8 +73,9 @@ export async function linkToPlan(
       return { missing: 'the run takes another course without the values of its files and variables' };
     return { url: `${address}#${await linkText({ plan, digest, release })}` };
   } catch (error) {
-    if (error instanceof ScenarioFailure) return { missing: error.message };
-    throw error;
+    return {
+      missing: error instanceof ScenarioFailure ? error.message : stepErrorText('repeat the run', error),
+    };
   }
 }
 

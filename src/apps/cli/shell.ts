@@ -10,6 +10,7 @@ import { withEngine } from '../../lab/setup/cluster.ts';
 import { greeting } from '../../lab/shell/greeting.ts';
 import { InteractiveShell } from '../../lab/shell/shell-loop.ts';
 import { mirrorFolder } from '../../tools/io/folder.ts';
+import { hideValuesIn } from '../../tools/io/hiding/watch.ts';
 import { HistoryFile } from '../../tools/io/history-file.ts';
 import { printError } from '../../tools/io/output.ts';
 import type { OutputFile } from '../../tools/io/output-file.ts';
@@ -18,7 +19,7 @@ import { withRealFolder } from '../../tools/io/save-folder.ts';
 import { loadSession, saveSession, sessionOutput } from '../../tools/io/session-file.ts';
 import { clusterFromFile } from '../../tools/io/swarm-file.ts';
 import { TerminalConsole } from '../../tools/io/terminal-console.ts';
-import { writePlan } from '../../tools/io/write-plan.ts';
+import { writePlan } from '../../tools/run/write-plan.ts';
 
 export interface ShellFlags {
   /** Virtual seconds per real second; Infinity for no limit. */
@@ -49,6 +50,7 @@ export async function runShell(beginning: Beginning, flags: ShellFlags): Promise
   try {
     const cluster = from === undefined ? beginning.cluster : clusterFromFile(from);
     session = new Session({ ...beginning, cluster: withEngine(cluster, flags.engine) });
+    if (plan !== undefined) hideValuesIn(session);
     save = sessionOutput(flags.save);
     if (load !== undefined) loadSession(session, load);
     if (project !== undefined)
@@ -82,7 +84,7 @@ export async function runShell(beginning: Beginning, flags: ShellFlags): Promise
   if (save !== undefined) saveWhenKilled(session, save);
   const exitCode = await shell.run();
   const isSaved = save === undefined || saveSession(session, save, 'shell');
-  const isWritten = plan === undefined || tryWritePlan(plan, session);
+  const isWritten = plan === undefined || (await tryWritePlan(plan, session));
   const isPassed = reportProperties(session, exitCode);
   return isSaved && isWritten && isPassed ? exitCode : exitCode || 1;
 }
@@ -95,9 +97,9 @@ function reportProperties({ properties }: Session, exitCode: number): boolean {
 }
 
 /** Writes the session's commands as a plan. On failure, prints the error and returns false. */
-function tryWritePlan(file: string, session: Session): boolean {
+async function tryWritePlan(file: string, session: Session): Promise<boolean> {
   try {
-    writePlan(file, session.plan);
+    await writePlan(file, session.plan);
     return true;
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;

@@ -25,7 +25,7 @@ import { judge } from '../../tools/sweep/judge.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, reviewed } from '../../tools/sweep/review.ts';
-import { errorText, runReport, withPage } from './error-text.ts';
+import { errorText, runReport, throwMasked, withPage } from './error-text.ts';
 import { type AbortOptions, checkSignal, namedTarget, openSystem, type TestTarget } from './open-system.ts';
 import { TestProgress } from './progress.ts';
 import { printCaveats, problemsText } from './review-text.ts';
@@ -72,8 +72,15 @@ export async function assertScenario<Result = void>(
   target: TestTarget<Result>,
   given: ScenarioOptions = {},
 ): Promise<void> {
-  // Created before the first `await`, so that its stack has the line of the caller.
-  const verdictError = new ScenarioFailure();
+  // The error is created before the first `await`, so that its stack has the line of the caller.
+  await assertSeeds(target, given, new ScenarioFailure()).catch(throwMasked);
+}
+
+async function assertSeeds<Result>(
+  target: TestTarget<Result>,
+  given: ScenarioOptions,
+  verdictError: Error,
+): Promise<void> {
   checkOptions('assertScenario', given);
   const { name, file, workload } = namedTarget('assertScenario', target, given);
   const { seeds = [1], repair = true, keepGoing = false, strict = false, invariants = false } = given;

@@ -2,12 +2,13 @@
 // first line is never wrapped, because test runners list that line and users' tests match it.
 
 import type { RunFailure } from '../../tools/fixes/diagnose.ts';
-import { masked } from '../../tools/io/masks.ts';
+import { masked } from '../../tools/io/hiding/masks.ts';
 import { columnsOf, wantsVerboseErrors } from '../../tools/io/output.ts';
 import { failureEntry } from '../../tools/report/failure-entry.ts';
 import { codeRow, type Entry, type Report, type Row, verdictTags } from '../../tools/report/report.ts';
 import type { Run } from '../../tools/report/rerun.ts';
 import { reportText, type TextOptions } from '../../tools/report/text.ts';
+import { optionalStep } from '../../tools/run/optional-step.ts';
 
 /** A test has no command-line flags, so this environment variable replaces `--verbose`. */
 export const verboseHint = 'SWARMLAB_VERBOSE=1';
@@ -19,6 +20,20 @@ export function errorTextOptions(isVerbose: boolean): TextOptions {
 
 export function errorText(observed: string, report: Report): string {
   return masked(`${observed}\n\n${reportText(report, errorTextOptions(wantsVerboseErrors()))}`);
+}
+
+/** Throws an error again, without hidden values in the texts that a test runner prints. */
+export function throwMasked(error: unknown): never {
+  const chain = new Set([error]);
+  for (const each of chain) {
+    if (!(each instanceof Error)) continue;
+    for (const key of ['stack', 'message'] as const) {
+      const text = each[key] ?? '';
+      if (masked(text) !== text) Reflect.defineProperty(each, key, { value: masked(text), writable: true });
+    }
+    chain.add(each.cause);
+  }
+  throw error;
 }
 
 interface RunDetails extends Pick<Entry, 'log'> {
@@ -51,5 +66,7 @@ export async function withPage<Failure extends RunFailure>(
   title: string,
   run: Run,
 ): Promise<Failure> {
-  return await (await import('../../tools/report/html/failure-page.ts')).withPage(diagnosed, title, run);
+  return await optionalStep('draw the page', diagnosed, async () =>
+    (await import('../../tools/report/html/failure-page.ts')).withPage(diagnosed, title, run),
+  );
 }

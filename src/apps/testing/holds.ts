@@ -16,6 +16,7 @@ import { count } from '../../lab/base/wording.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { fromSaved, savedOutcome } from '../../tools/campaign/saved.ts';
+import { masked } from '../../tools/io/hiding/masks.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
 import { stackOptionsIn } from '../../tools/project/system.ts';
 import type { Deployments } from '../../tools/project/workload.ts';
@@ -33,6 +34,7 @@ import { type Judgement, judge } from '../../tools/sweep/judge.ts';
 import { openObligations } from '../../tools/sweep/obligations.ts';
 import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, type Review, reviewed } from '../../tools/sweep/review.ts';
+import { throwMasked } from './error-text.ts';
 import { fc } from './fast-check.ts';
 import type { AbortOptions } from './open-system.ts';
 import { hasGeneratedFaults, planToRun, systemPlanOf, withFaultsBeside } from './plan-faults.ts';
@@ -108,16 +110,17 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   const custom = objects.flatMap((each) => (isOptions(each) ? [] : Lab.propertyOf(each)));
   const expectations = { lines, custom, invariants: settings.some(({ invariants }) => invariants === true) };
   const tests = new PlanTests(expectations, Object.assign({}, ...settings));
-  const predicate = Object.assign((plan: TestPlan) => tests.assertOne(plan), {
-    assert: tests.assert.bind(tests),
-    assertEveryRequest: tests.assertEveryRequest.bind(tests),
+  const predicate = Object.assign((plan: TestPlan) => tests.assertOne(plan).catch(throwMasked), {
+    assert: (...args: Parameters<PlanTests['assert']>) => tests.assert(...args).catch(throwMasked),
+    assertEveryRequest: (...args: Parameters<PlanTests['assertEveryRequest']>) =>
+      tests.assertEveryRequest(...args).catch(throwMasked),
   });
   const initial = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '', caveats: [] } as const;
   return Object.defineProperties(Object.assign(predicate, initial), {
     runs: { get: () => tests.runs },
     faults: { get: () => tests.judgeAll().faults },
     verdict: { get: () => tests.judgeAll().verdict },
-    summary: { get: () => summaryText(tests) },
+    summary: { get: () => masked(summaryText(tests)) },
     caveats: { get: () => tests.judgeAll().caveats },
   });
 }

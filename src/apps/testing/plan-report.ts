@@ -8,9 +8,10 @@ import { scheduleReport } from '../../tools/campaign/report/counterexample-text.
 import { savedScriptCommand } from '../../tools/campaign/report/plan-text.ts';
 import { diagnose } from '../../tools/fixes/diagnose.ts';
 import { failureLine } from '../../tools/report/failure-entry.ts';
-import { codeRow, lastOf, row } from '../../tools/report/report.ts';
+import { codeRow, lastOf, listRows, row } from '../../tools/report/report.ts';
 import { type Run, underSchedule } from '../../tools/report/rerun.ts';
 import { checkSubject } from '../../tools/run/check-test.ts';
+import { stepErrorText } from '../../tools/run/optional-step.ts';
 import type { Review } from '../../tools/sweep/review.ts';
 import { clientReport } from '../client/report.ts';
 import type { SearchResult } from '../client/search.ts';
@@ -34,12 +35,17 @@ export async function planError(counterexample: PlanCounterexample): Promise<Err
     : underSchedule(subject, seed, faults);
   await subject.expectations.progress.step('looking for a fix');
   const diagnosed = isPaced(plan)
-    ? counterexample
+    ? { failure, checked }
     : await diagnose(subject, checked, failure, plan.faults?.options);
   const lines = hasOnlyLines ? plan.lines.flatMap(({ type }) => type.split('\n')) : [];
+  const kept = await saveCounterexample(counterexample).then(
+    (isSaved) => isSaved && `in ${plan.regressions}`,
+    (error: unknown) => stepErrorText('save the counterexample', error),
+  );
   const rows = [
+    ...listRows('note', counterexample.stepErrors ?? []),
     ...codeRow('script', lastOf(maxScriptLines, lines).join('\n')),
-    ...row('kept', (await saveCounterexample(counterexample)) && `in ${plan.regressions}`),
+    ...row('kept', kept),
   ];
   const name = `${file} with seed ${seed}`;
   const log = (): string => scheduleReport(counterexample, replay);

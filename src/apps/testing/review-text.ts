@@ -1,6 +1,6 @@
 // Formats caveats for failed and passed tests.
 
-import { masked } from '../../tools/io/masks.ts';
+import { masked } from '../../tools/io/hiding/masks.ts';
 import { printErrorOnce } from '../../tools/io/output.ts';
 import { caveatLines } from '../../tools/report/caveats.ts';
 import { withCaveatCount } from '../../tools/sweep/caveat-text.ts';

@@ -11,6 +11,7 @@ import { isSameFailure, type PropertyFailure } from '../../lab/properties/failur
 import { equalData } from '../../simulation/model/equal.ts';
 import { type Counterexample, counterexampleOf } from '../../tools/campaign/counterexample.ts';
 import type { CheckedRun } from '../../tools/run/check-test.ts';
+import { optionalStep, type StepErrors } from '../../tools/run/optional-step.ts';
 import { planCases } from '../../tools/search/plan.ts';
 import { kindsOf } from '../../tools/search/random/rounds.ts';
 import { CaseRunner } from '../../tools/search/runner.ts';
@@ -19,7 +20,7 @@ import type { TestPlan } from './plan-options.ts';
 import { isPaced, runPlanOnce } from './plan-run.ts';
 import { hasClient, type PlanSubject, subjectOf } from './plan-subject.ts';
 
-export interface PlanCounterexample extends Counterexample {
+export interface PlanCounterexample extends Counterexample, StepErrors {
   readonly plan: TestPlan;
   readonly subject: PlanSubject;
   /** The same seed and faults gave another result the second time. */
@@ -42,6 +43,11 @@ export async function shrunk(
   const first = { plan, subject, checked, failure, schedule: faults.schedule };
   // Do not shrink a run that has timed out, or that has no faults apart from its own command lines.
   if (!faults.hasSource || checked.run.failure?.hasTimedOut) return first;
+  return await optionalStep<PlanCounterexample>('shrink the faults', first, () => smallestOf(first));
+}
+
+async function smallestOf(first: PlanCounterexample): Promise<PlanCounterexample> {
+  const { plan, subject } = first;
   // A plan with a `schedule` comes from the option `replay`, and gets no runs for shrinking.
   const runLimit = plan.schedule === undefined ? maxRuns[isPaced(plan) ? 'paced' : 'other'] : 0;
   let runs = 0;

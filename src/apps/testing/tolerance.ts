@@ -6,6 +6,7 @@ import { Lab } from '../../lab/api/lab.ts';
 import { inFile, ScenarioFailure } from '../../lab/base/failure.ts';
 import { boolean, type Check, checkedLater, list, options, seed, text } from '../../lab/base/validate.ts';
 import { parseFaultKind, timeText } from '../../lab/session/faults/schedule.ts';
+import { masked } from '../../tools/io/hiding/masks.ts';
 import { printError, printErrorOnce } from '../../tools/io/output.ts';
 import { type SystemOptions, systemChecks } from '../../tools/project/system.ts';
 import { caveatLines } from '../../tools/report/caveats.ts';
@@ -27,7 +28,7 @@ import { reviewedReport } from '../../tools/tolerance/review.ts';
 import type { Runner } from '../../tools/tolerance/runs.ts';
 import { EverySet } from '../../tools/tolerance/search.ts';
 import type { SearchOptions } from '../../tools/tolerance/search-options.ts';
-import { errorText, errorTextOptions, runReport, withPage } from './error-text.ts';
+import { errorText, errorTextOptions, runReport, throwMasked, withPage } from './error-text.ts';
 import {
   type AbortOptions,
   checkSignal,
@@ -100,13 +101,13 @@ export async function tolerance<Result = void>(
       const caveatOptions = withSettings(given, given.project ?? target.file ?? given.swarm);
       answers.push([await search(target, given, progress), caveatOptions]);
     } catch (error) {
-      throw inFile(target.name, error);
+      throwMasked(inFile(target.name, error));
     }
   }
   const { report, problems, warnings } = reviewedReport(answers);
   if (problems.length > 0) {
     const caveats = report.files.flatMap((file) => caveatLines(file.caveats ?? []));
-    throw new ScenarioFailure([...problems, ...caveats, ...warnings].join('\n'));
+    throw new ScenarioFailure(masked([...problems, ...caveats, ...warnings].join('\n')));
   }
   for (const file of report.files) printCaveatsOf(file);
   for (const line of warnings) printError(line);
@@ -126,7 +127,7 @@ export function toleranceText(
   { verbose = false }: { readonly verbose?: boolean } = {},
 ): string {
   const more = 'toleranceText(report, { verbose: true })';
-  return searchText(report, { failures, more }, errorTextOptions(verbose));
+  return masked(searchText(report, { failures, more }, errorTextOptions(verbose)));
 }
 
 function printCaveatsOf({ file, caveats = [] }: FileTolerance): void {

@@ -133,7 +133,7 @@ export class DockerClients {
    * @throws Rejection with docker's error message if the command fails
    */
   run(host: string, line: string | readonly string[], input?: Input): string {
-    return this.#command(host, textOf(line), input, () => {
+    return this.#command(host, line, input, () => {
       const words = wordsOf(line);
       const { exitCode, stdout, stderr } = this.#output(host, words, input);
       const errorOutput = trimNewlines(stderr);
@@ -150,7 +150,7 @@ export class DockerClients {
    * @throws Rejection if it fails before the stream starts
    */
   stream(host: string, line: readonly string[], input?: Input): string {
-    return this.#command(host, textOf(line), undefined, () => {
+    return this.#command(host, line, undefined, () => {
       const { exitCode, stderr, both } = this.#output(host, wordsOf(line), input);
       const brokeAfterStart = /^error from daemon in stream: /m.test(stderr);
       if (exitCode === 1 && !brokeAfterStart) throw new Rejection(trimNewlines(stderr));
@@ -163,7 +163,7 @@ export class DockerClients {
    * @throws Rejection with docker's error message
    */
   read<R>(host: string, line: readonly string[], read: (client: ApiClient) => Fiber<R>): R {
-    return this.#command(host, textOf(line), undefined, () => {
+    return this.#command(host, line, undefined, () => {
       const address = { address: defaultAddress, endpoint: this.engine(host), failure: undefined };
       try {
         const listed = this.#drive(read(createClient(address, undefined)));
@@ -188,10 +188,12 @@ export class DockerClients {
   }
 
   /** Runs `act` as a command, and adds the command and any error to the story. */
-  #command<R>(host: string, line: string, input: Input | undefined, act: () => R): R {
+  #command<R>(host: string, given: string | readonly string[], input: Input | undefined, act: () => R): R {
+    const line = textOf(given);
     if (this.#isReadOnly) return this.#readOnlyCommand(host, line, act);
     const isFrozen = () => this.swarm.world.isPaused(host);
     const { session, context } = this.#driver;
+    this.#reportValues(wordsOf(given), input);
     session.addStoryCommand(host, line);
     context.recorder?.docker(host, line, input?.stdin ?? '', input?.env ?? {});
     this.#driver.runUntil(() => false, clientStartupTime);
@@ -209,6 +211,14 @@ export class DockerClients {
       context.recorder?.endDocker();
       this.#driver.checkLimits();
     }
+  }
+
+  #reportValues(words: readonly string[], { stdin = '', env = {} }: Input = {}): void {
+    const { valueWatcher } = this.#driver.session;
+    for (const [name, value] of Object.entries(env))
+      valueWatcher?.variable(name, value, /* isFromFile */ true);
+    valueWatcher?.command(words);
+    valueWatcher?.input(words, stdin);
   }
 
   /** Wraps a service's listed tasks for the script, so that relying on an outdated state adds a caveat. */

@@ -51,6 +51,8 @@ export interface System {
   readonly onFailure?: ((failure: CommandFailure) => void) | undefined;
   /** Receives the error message of a program that has failed, also if the script handles or hides it. */
   readonly onError?: ((failure: CommandFailure) => void) | undefined;
+  /** Receives each assignment of a text to a variable. */
+  readonly onAssign?: (name: string, value: string, isSourced: boolean) => void;
   /** Receives what `set -x` would print, without the script noticing. */
   readonly onTrace?: ((text: string) => void) | undefined;
 }

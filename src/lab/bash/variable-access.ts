@@ -175,6 +175,7 @@ export function* setVariable(
   const made = combined(shell, target, append ? itemsOf(target.value).get(key) : undefined, value);
   if (subscript === undefined) assign(base, target, made);
   else setItem(target, base, key, made);
+  shell.system.onAssign?.(base, made, shell.frames[0]?.name === 'source');
   if (shell.options.has('allexport')) target.exported = true;
 }
 

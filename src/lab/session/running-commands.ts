@@ -37,6 +37,7 @@ export class RunningCommands {
   /** Wraps a fiber, so that each of its steps runs as a part of the command that `sender` describes. */
   run<R>(sender: Sender, fiber: Fiber<R>): Fiber<R> {
     for (const other of this.#waiters) if (other.stoppedAt !== undefined) this.#waiters.delete(other);
+    this.#session.valueWatcher?.command(sender.words);
     this.onStart(sender);
     return this.#steps({ sender }, fiber);
   }

@@ -36,6 +36,7 @@ import { CommandHistory } from './plan/command-history.ts';
 import type { Plan } from './plan/plan.ts';
 import { RunningCommands } from './running-commands.ts';
 import { openSession, sessionText } from './saved-session.ts';
+import type { ValueWatcher } from './value-watcher.ts';
 
 export type { WorldSetup as Beginning } from '../setup/world-setup.ts';
 
@@ -61,6 +62,7 @@ export class Session implements PropertyHost {
   view: View = standardView;
   /** Changes the cluster of every new world, whatever `lab cluster` says. */
   amendCluster: (cluster: ClusterRequest) => ClusterRequest = (cluster) => cluster;
+  valueWatcher: ValueWatcher | undefined;
   readonly #invariants: boolean;
   readonly #trace: ((line: string) => void) | undefined;
   readonly #onStart: SessionOptions['onStart'];

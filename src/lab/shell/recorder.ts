@@ -48,6 +48,7 @@ export class Recorder {
       const before = journal.length;
       const input = new RecordingInput(call.input);
       const files = filesOf(call);
+      for (const text of files.values()) session.valueWatcher?.input(call.args, text);
       let status = 0;
       try {
         status = yield* program({ ...call, input });

@@ -119,6 +119,9 @@ export class LabSystem implements System {
     return reason && omissionText(reason);
   };
 
+  onAssign = (name: string, value: string, isSourced: boolean): void =>
+    this.session.valueWatcher?.variable(name, value, isSourced);
+
   history = (): readonly string[] => this.#history();
 
   takeInterrupt = (): boolean => this.#interrupt.take();

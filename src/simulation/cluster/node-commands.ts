@@ -33,6 +33,8 @@ export class NodeCommands extends SwarmView {
   protected lastCommand = 0;
   /** Changes the definition of each service that a client creates or updates, to try out a fix. */
   amendService: ((spec: ServiceSpec, isNew: boolean) => ServiceSpec) | undefined;
+  /** Called with each command that expects an answer, before it enters the world. */
+  onCommand: ((command: NodeCommand) => void) | undefined;
 
   protected constructor(world: World<SwarmTypes>) {
     super(world);
@@ -77,11 +79,9 @@ export class NodeCommands extends SwarmView {
   /** Sends a node a command. Returns the ID of its answer. */
   sendCommand(host: string, command: WithoutCommand<CommandWithAnswer>): number {
     this.lastCommand += 1;
-    this.world.inject({
-      kind: 'command',
-      host,
-      body: { ...this.#amended(command), command: this.lastCommand },
-    });
+    const body = { ...this.#amended(command), command: this.lastCommand };
+    this.onCommand?.(body);
+    this.world.inject({ kind: 'command', host, body });
     return this.lastCommand;
   }
 

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { inFile } from '../../lab/base/failure.ts';
 import { release } from '../../lab/base/release.ts';
-import { masked } from '../io/masks.ts';
+import { masked } from '../io/hiding/masks.ts';
 import { withShownValues } from '../project/hide-values.ts';
 import type { StackOptions } from '../project/load/files.ts';
 import { openSource, optionsOf, readSource, type SourceSpec } from '../project/source.ts';
@@ -66,10 +66,10 @@ export function sourceHash(spec: SourceSpec): string {
   return hashOf(project === undefined ? content : [withShownValues(project), content]);
 }
 
-/** Hashes data with its secret values masked, so that nobody can test guesses of a secret against the hash. */
+/** Hashes data with a project's hidden values masked, so that nobody can test guesses of a secret against the hash. */
 export function hashOf(data: unknown): string {
   return createHash('sha256')
-    .update(masked(JSON.stringify(data)))
+    .update(masked(JSON.stringify(data), 'project'))
     .digest('hex')
     .slice(0, 12);
 }

@@ -6,6 +6,7 @@ import { causeAmong } from '../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { CheckedRun, Subject } from '../run/check-test.ts';
+import { optionalStep, type StepErrors } from '../run/optional-step.ts';
 import type { CommandError } from '../run/workload.ts';
 import type { FaultOptions } from '../search/fault-options.ts';
 import { findCulprit } from './culprit.ts';
@@ -16,7 +17,7 @@ export interface Search extends FaultOptions {
   readonly seeds?: readonly string[];
 }
 
-export interface RunFailure {
+export interface RunFailure extends StepErrors {
   readonly failure: PropertyFailure;
   /** The failed run, with its session. Absent if the run cannot be repeated here. */
   readonly checked?: CheckedRun | undefined;
@@ -35,12 +36,14 @@ export async function diagnose(
   failure: PropertyFailure,
   search?: Search,
 ): Promise<RunFailure> {
-  const culprit = await findCulprit(subject, checked, failure);
-  if (culprit !== undefined || causeOfFailure(checked, failure) === undefined)
-    return { failure, checked, culprit };
-  // Imported late, because find-fix.ts loads the search code, which a passing run does not need.
-  const { findFix } = await import('./find-fix.ts');
-  return { failure, checked, fix: await findFix(subject, checked, failure, search) };
+  return await optionalStep<RunFailure>('look for a fix', { failure, checked }, async () => {
+    const culprit = await findCulprit(subject, checked, failure);
+    if (culprit !== undefined || causeOfFailure(checked, failure) === undefined)
+      return { failure, checked, culprit };
+    // Imported late, because find-fix.ts loads the search code, which a passing run does not need.
+    const { findFix } = await import('./find-fix.ts');
+    return { failure, checked, fix: await findFix(subject, checked, failure, search) };
+  });
 }
 
 /**
@@ -58,8 +61,10 @@ export function causeOfFailure(
   // Compare only the ends, because the location of an assertion names its script without the folder.
   const command = failed.findLast((each) => each.location?.endsWith(location));
   const awaited = commands.waiting.map(({ service }) => service);
-  return causeAmong(swarm, [
-    ...awaited,
-    ...(command?.words.flatMap((word) => word.split(/[ .]/)) ?? namesRead(swarm.world)),
-  ]);
+  return causes.attempt(() =>
+    causeAmong(swarm, [
+      ...awaited,
+      ...(command?.words.flatMap((word) => word.split(/[ .]/)) ?? namesRead(swarm.world)),
+    ]),
+  );
 }

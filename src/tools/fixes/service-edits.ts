@@ -5,7 +5,7 @@
 import { count } from '../../lab/base/wording.ts';
 import type { Slip } from '../../lab/observe/cause/cause.ts';
 import { stackOf } from '../../lab/observe/view-model/service-view.ts';
-import type { ClusterRequest } from '../../lab/setup/cluster.ts';
+import { type ClusterRequest, namesOf, withMachines } from '../../lab/setup/cluster.ts';
 import { usableConstraints } from '../../simulation/model/constraint.ts';
 import { defaultRestartDelay, defaultUpdateConfig } from '../../simulation/model/defaults.ts';
 import { formatDuration, minute, second } from '../../simulation/model/duration.ts';
@@ -345,16 +345,13 @@ export class ServiceEdits {
     return {
       setting: `labels of ${machine}`,
       text: `give ${machine} the label ${wanted.map((pair) => pair.join('=')).join(' and ')}`,
-      cluster: ({ nodes = {}, ...cluster }) => ({
-        ...cluster,
-        nodes: {
-          ...nodes,
-          [machine]: {
-            ...nodes[machine],
-            labels: { ...nodes[machine]?.labels, ...Object.fromEntries(wanted) },
-          },
-        },
-      }),
+      cluster: (cluster) => {
+        // A script starts in a default cluster before its `lab cluster`, and that may lack the machine.
+        if (!namesOf(cluster).some(({ name }) => name === machine)) return cluster;
+        const settings = cluster.nodes?.[machine];
+        const labels = { ...settings?.labels, ...Object.fromEntries(wanted) };
+        return withMachines(cluster, { nodes: { [machine]: { ...settings, labels } } });
+      },
     };
   }
 

@@ -16,7 +16,7 @@ import process from 'node:process';
 import { gunzipSync, constants as zlibConstants } from 'node:zlib';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { fileText } from '../../lab/base/file-text.ts';
-import { masked } from './masks.ts';
+import { masked, mayHaveSecret } from './hiding/masks.ts';
 import { mayReplace, type OutputKind } from './output-kinds.ts';
 import { errorCode, linkTarget, replaceFile } from './replace-file.ts';
 
@@ -52,16 +52,19 @@ export class OutputFile {
   }
 
   /**
-   * @param content a text loses the hidden values of variables. Bytes, as of a user's own file, are written as they are
+   * @param content a text loses its hidden values. Bytes, as of a user's own file, are written as they are
    * @throws ScenarioFailure if the write fails. The earlier file is then unchanged
    */
   write(content: string | Uint8Array): void {
-    const data = typeof content === 'string' && !this.#kind.hasRealValues ? masked(content) : content;
+    const { keepsValues, mode } = this.#kind;
+    const isMasked = typeof content === 'string' && keepsValues !== 'all';
+    const data = isMasked ? masked(content, keepsValues === 'run' ? 'project' : 'all') : content;
+    const isPrivate = keepsValues !== undefined && typeof data === 'string' && mayHaveSecret(data);
     this.#attempt(() => {
       const standard = standardStreamAt(this.path);
       if (standard !== undefined) standard.write(data);
       else if (this.isStream) writeFileSync(this.path, data, { flag: 'a' });
-      else replaceFile(this.path, data, this.#kind.mode);
+      else replaceFile(this.path, data, mode, isPrivate);
     });
   }
 

@@ -10,8 +10,11 @@ export interface OutputKind {
   readonly extension?: RegExp;
   /** The mode of a new file. */
   readonly mode?: number;
-  /** Hidden values (masks.ts) are not masked in this file, because it must load exactly as it was saved. */
-  readonly hasRealValues?: true;
+  /**
+   * The values that are not masked, because the file could not do its job without them: `all`, or those of the
+   * `run`. If it has any, only its owner may read it. Default: every hidden value is masked.
+   */
+  readonly keepsValues?: 'all' | 'run';
 }
 
 /** One of swarmlab's JSON formats, which name themselves. */
@@ -39,13 +42,22 @@ export const outputKinds = {
     content: /^\{.{0,200}(?:"\$schema":\s*"[^"]*sarif|"version":\s*"2\.1\.0",\s*"runs")/s,
     extension: /\.sarif$/i,
   },
-  trace: { name: 'a trace', example: 'trace.jsonl', content: /^\{"at":\d+,"seq":/, extension: /\.jsonl$/i },
-  session: { ...jsonFormat('session', 'a saved session'), hasRealValues: true, mode: 0o600 },
+  // A trace has every message, and so also the passwords that are too ordinary to be masked.
+  trace: {
+    name: 'a trace',
+    example: 'trace.jsonl',
+    content: /^\{"at":\d+,"seq":/,
+    extension: /\.jsonl$/i,
+    mode: 0o600,
+  },
+  session: { ...jsonFormat('session', 'a saved session'), keepsValues: 'all', mode: 0o600 },
   regressions: jsonFormat('regressions', 'a file of counterexamples'),
   progress: jsonFormat('progress', 'a file of progress'),
   plan: {
     name: 'a plan',
     example: 'plan.json',
+    // `writePlan` masks the lines if the plan runs alike without their values.
+    keepsValues: 'run',
     content: /^\{\s*"swarmlab":\s*"plan"|^#!.*\r?\n# swarmlab run FILE /,
     extension: /\.json$/i,
   },
@@ -54,6 +66,7 @@ export const outputKinds = {
     example: 'confirm.sh',
     content: /^#!.{0,200}exported by swarmlab/s,
     mode: 0o755,
+    keepsValues: 'run',
   },
   stack: { name: 'a stack file', example: 'fixed.yml', content: /^\{?[ \t]*["']?services["']?\s*:/m },
   // Any content matches: the file has a fixed name, and is parsed before it is changed.

@@ -6,7 +6,7 @@ import type { Outcome } from '../../lab/api/scenario.ts';
 import { colourCodes, type Paint } from '../../lab/base/screen.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
-import { masked } from './masks.ts';
+import { masked } from './hiding/masks.ts';
 
 export function painter(stream: NodeJS.WriteStream): Paint {
   const { NO_COLOR } = process.env;
@@ -53,7 +53,7 @@ export class StreamWriter {
   #write(stream: NodeJS.WriteStream, text: string): void {
     if (text === '') return;
     this.#isAtLineStart = text.endsWith('\n');
-    stream.write(bytesOfText(masked(text)));
+    stream.write(bytesOfText(masked(text, 'project')));
   }
 }
 
@@ -70,7 +70,7 @@ export class Progress {
     const width = 20;
     const full = Math.round(width * Math.min(share, 1));
     const bar = '\u2588'.repeat(full) + '\u2591'.repeat(width - full);
-    this.#stream.write(`\r${`${bar} ${text}`.slice(0, this.#stream.columns - 1)}\u001b[K`);
+    this.#stream.write(`\r${`${bar} ${masked(text)}`.slice(0, this.#stream.columns - 1)}\u001b[K`);
   }
 
   end(): void {
@@ -80,6 +80,11 @@ export class Progress {
 
 export function print(text: string): void {
   process.stdout.write(`${masked(text)}\n`);
+}
+
+/** Prints a text that contains a plan. */
+export function printReplayable(text: string): void {
+  process.stdout.write(`${masked(text, 'replay')}\n`);
 }
 
 export function printError(text: string): void {

@@ -19,14 +19,21 @@ import process from 'node:process';
  * Writes a temporary file beside the target, and renames it. An existing file keeps its mode and owner, and a
  * symbolic link stays a link.
  * @param newMode the mode of a file that does not exist yet, before the umask
+ * @param isPrivate whether to take all access from users other than the owner, also for an existing file
  */
-export function replaceFile(path: string, content: string | Uint8Array, newMode = 0o666): void {
+export function replaceFile(
+  path: string,
+  content: string | Uint8Array,
+  newMode = 0o666,
+  isPrivate = false,
+): void {
   const existing = statSync(path, { throwIfNoEntry: false });
   const target = linkTarget(path);
   const temporary = join(dirname(target), `.swarmlab-${process.pid}-${process.hrtime.bigint()}`);
+  const mode = (existing?.mode ?? newMode) & (isPrivate ? ~0o077 : ~0);
   try {
-    writeFileSync(temporary, content, { flag: 'wx', flush: true, mode: existing?.mode ?? newMode });
-    if (existing !== undefined) copyAccess(existing, temporary);
+    writeFileSync(temporary, content, { flag: 'wx', flush: true, mode });
+    if (existing !== undefined) copyAccess({ ...existing, mode }, temporary);
     renameSync(temporary, target);
   } catch (error) {
     // A single file that is mounted into a container can only be written in place.
@@ -43,7 +50,7 @@ export function linkTarget(path: string): string {
   return linkTarget(resolve(realpathSync(dirname(path)), readlinkSync(path)));
 }
 
-function copyAccess({ mode, uid, gid }: Stats, path: string): void {
+function copyAccess({ mode, uid, gid }: Pick<Stats, 'mode' | 'uid' | 'gid'>, path: string): void {
   try {
     chmodSync(path, mode);
     chownSync(path, uid, gid);

@@ -2,12 +2,13 @@
 // private folder under the system's temporary folder, so that nothing is added to the user's project.
 
 import { createHash } from 'node:crypto';
-import { lstatSync, mkdirSync, mkdtempSync } from 'node:fs';
+import { lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { masked } from './masks.ts';
+import { masked } from './hiding/masks.ts';
+import { outputKinds } from './output-kinds.ts';
 import { replaceFile } from './replace-file.ts';
 
 /**
@@ -15,9 +16,12 @@ import { replaceFile } from './replace-file.ts';
  * @returns the path of the file
  * @throws Error if the file cannot be written
  */
-export function saveTemporary(property: string, text: string, extension: string): string {
-  const path = join(privateFolder(), `${fileName(property, text)}.${extension}`);
-  replaceFile(path, masked(text));
+export function saveTemporary(property: string, text: string, extension: 'html' | 'sh'): string {
+  const folder = privateFolder();
+  const content = masked(text, extension === 'sh' ? 'replay' : 'all');
+  const path = join(folder, `${fileName(masked(property), content)}.${extension}`);
+  replaceFile(path, content);
+  removeOldPages(folder);
   return path;
 }
 
@@ -31,6 +35,23 @@ function fileName(property: string, content: string): string {
   const words = property.slice(0, 60).match(/[A-Za-z0-9]+/g) ?? ['property'];
   const hash = createHash('sha256').update(`${property}\n${content}`).digest('hex');
   return `${words.join('-')}-${hash.slice(0, 12)}`;
+}
+
+/** One week, in milliseconds. */
+const maxPageAge = 7 * 24 * 60 * 60 * 1000;
+
+/** A file counts as a page of swarmlab only if both its name and its content say so. */
+function removeOldPages(folder: string): void {
+  for (const name of readdirSync(folder).filter((each) => /^[A-Za-z0-9-]+-[0-9a-f]{12}\.html$/.test(each))) {
+    const path = join(folder, name);
+    try {
+      const stats = lstatSync(path);
+      const isOld = stats.isFile() && Date.now() - stats.mtimeMs > maxPageAge;
+      if (isOld && outputKinds.html.content.test(readFileSync(path, 'utf8'))) rmSync(path);
+    } catch {
+      // A test in another process may have removed it first.
+    }
+  }
 }
 
 /** For each usual folder that is not private, the folder that this process has created in its place. */

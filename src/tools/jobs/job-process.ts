@@ -6,6 +6,7 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { assert } from '../../simulation/sim/assert.ts';
+import { addRunValue, type RunValue } from '../io/hiding/masks.ts';
 import type { Job } from './job.ts';
 
 /** The child's program: a source file in a checkout, and a separate entry point in the package. */
@@ -19,6 +20,12 @@ const program = ['../../apps/cli/job-program.ts', '../cli/job-program.js']
 const youngGeneration = '--max-semi-space-size=64';
 
 export type JobReply<Outcome> = { readonly outcomes: readonly Outcome[] } | { readonly error: string };
+
+export interface JobMessage<Outcome> {
+  readonly reply: JobReply<Outcome>;
+  /** The values to hide that the child has found since its last message. The reply may quote them. */
+  readonly values: readonly RunValue[];
+}
 
 /** Runs jobs one after the other. The child process starts with the first. */
 export class JobProcess<Outcome> {
@@ -46,7 +53,10 @@ export class JobProcess<Outcome> {
       detached: process.platform !== 'win32',
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
-    child.on('message', (reply: JobReply<Outcome>) => this.#waiting.shift()?.settle(reply));
+    child.on('message', ({ reply, values }: JobMessage<Outcome>) => {
+      for (const value of values) addRunValue(value);
+      this.#waiting.shift()?.settle(reply);
+    });
     const onEnd = (how: string): void => {
       if (this.#child !== child) return;
       this.#child = undefined;

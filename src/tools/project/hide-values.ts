@@ -1,6 +1,6 @@
 // A project as it may leave the process: without the hidden values of its variables.
 
-import type { Mask } from '../io/masks.ts';
+import { addProjectMasks } from '../io/hiding/masks.ts';
 import { ShownValues } from './load/shown-values.ts';
 import { openStack } from './load/stack-file.ts';
 import { type Project, stackFilesOf } from './project.ts';
@@ -14,12 +14,12 @@ export function withShownValues(project: Project): Project {
   return { ...project, stacks };
 }
 
-/** A text that reports show for another reason, as part of a path or a machine's name, is not masked. */
-export function masksOf(project: Project): readonly Mask[] {
-  if (project.stacks.every(({ env }) => env.length === 0)) return [];
-  const { stacks, ...rest } = withShownValues(project);
-  const shownAnyway = JSON.stringify([rest, stacks.map(({ realFiles, ...stack }) => stack)]).toLowerCase();
-  return shownValuesOf(project).masks.filter(({ text }) => !shownAnyway.includes(text.toLowerCase()));
+/** From now on, the process prints and writes none of the project's hidden values. */
+export function hideValuesOf(project: Project): void {
+  const hasVariables = project.stacks.some(({ env }) => env.length > 0);
+  const { stacks, ...rest } = hasVariables ? withShownValues(project) : project;
+  const shownText = JSON.stringify([rest, stacks.map(({ realFiles, ...stack }) => stack)]);
+  addProjectMasks(hasVariables ? shownValuesOf(project).masks : [], shownText);
 }
 
 function shownValuesOf(project: Project): ShownValues {

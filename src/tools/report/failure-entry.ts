@@ -43,7 +43,12 @@ export function failureEntry(
 ): Entry {
   const { checked } = found;
   const diagnosis = diagnosisOf(found);
-  const ending = [...codeRow('timeline', found.page), ...codeRow('repeat', repeat && shortReplay(repeat))];
+  const errors = [...(found.stepErrors ?? []), ...(checked?.causes.errors ?? [])];
+  const ending = [
+    ...listRows('note', errors),
+    ...codeRow('timeline', found.page),
+    ...codeRow('repeat', repeat && shortReplay(repeat)),
+  ];
   const circumstances =
     checked === undefined ? [] : [...faultRowsOf(checked, found.failure), ...clientRows(checked)];
   return {
@@ -84,9 +89,19 @@ function diagnosisOf({ failure, checked }: RunFailure): Diagnosis {
     return { title, why: `Its commands go to ${ownMachine}, which the fault made unreachable.` };
   const cause = checked && causeOfFailure(checked, failure);
   if (checked === undefined || cause === undefined) return { title };
+  return checked.causes.attempt(() => diagnosisOfCause(cause, title, checked, failure)) ?? { title };
+}
+
+function diagnosisOfCause(
+  cause: Cause,
+  title: string,
+  checked: CheckedRun,
+  failure: PropertyFailure,
+): Diagnosis {
   if (cause.kind === 'unknown') return { title, why: unknownText(cause.service.spec.name, checked, failure) };
   const { line, details } = causeText(cause);
-  if (location !== undefined) return { title, why: render(msg('sentences', [line, ...details]), english) };
+  if (failure.location !== undefined)
+    return { title, why: render(msg('sentences', [line, ...details]), english) };
   return { title: render(line, english), why: render(msg('sentences', details), english), key: keyOf(cause) };
 }
 

@@ -15,9 +15,8 @@ import {
 import { emitYaml } from '../../simulation/docker/compose/yaml/emit.ts';
 import { readYaml } from '../../simulation/docker/compose/yaml/read.ts';
 import { failureText } from '../../simulation/docker/failure.ts';
-import { secretName } from '../project/load/shown-values.ts';
+import { Placeholders, placeholder, secretName } from '../io/hiding/rules.ts';
 import { isPrivateUse, usesIn } from '../project/load/variable-uses.ts';
-import { placeholder } from '../project/load/variables.ts';
 
 /** A proxy routes by these, and reports show its routes. */
 const routeName = /^(?:TRAEFIK_(?:ENTRYPOINTS|PROVIDERS_(?:DOCKER|SWARM))|VIRTUAL_|CADDY_INGRESS)/;
@@ -52,8 +51,7 @@ export function withoutValues(plan: Plan, variables: ReadonlySet<string>): Plan 
 class Hider {
   readonly #variables: ReadonlySet<string>;
   readonly #stacks: Mapping[] = [];
-  /** Values that differ keep doing so, because a change of one starts an update. */
-  readonly #standIns = new Map<string, string>();
+  readonly #placeholders = new Placeholders();
   readonly #passwords = new Set<string>();
 
   constructor(variables: ReadonlySet<string>) {
@@ -80,7 +78,7 @@ class Hider {
     return [...this.#passwords]
       .filter((password) => !ordinaryWord.test(password))
       .sort((one, other) => other.length - one.length)
-      .reduce((text, password) => text.replaceAll(password, this.#standIn(password)), line);
+      .reduce((text, password) => text.replaceAll(password, this.#placeholders.of(password)), line);
   }
 
   /** @param before the earlier words of its command */
@@ -114,20 +112,15 @@ class Hider {
   }
 
   #value(name: string, value: string): string {
-    return secretName.test(name) && !value.startsWith('$') ? this.#password(value) : this.#standIn(value);
+    return secretName.test(name) && !value.startsWith('$')
+      ? this.#password(value)
+      : this.#placeholders.of(value);
   }
 
   #password(value: string): string {
     if (emptyOfMeaning.test(value)) return value;
     this.#passwords.add(value);
-    return this.#standIn(value);
-  }
-
-  #standIn(value: string): string {
-    const { size } = this.#standIns;
-    const standIn = this.#standIns.get(value) ?? (size === 0 ? placeholder : `${placeholder}-${size + 1}`);
-    this.#standIns.set(value, standIn);
-    return standIn;
+    return this.#placeholders.of(value);
   }
 
   /** Of a stack file only the values and comments go, and of any other all but the names of variables. */

@@ -7,7 +7,7 @@
 
 import { type Colour, noColour, type Paint } from '../../lab/base/screen.ts';
 import { widthOf, wrapped } from '../../lab/base/wrap.ts';
-import { masked } from '../io/masks.ts';
+import { masked } from '../io/hiding/masks.ts';
 import { linkLine } from './playground-link.ts';
 import { printable } from './printable.ts';
 import {

@@ -95,10 +95,11 @@ export async function checkTest(
       session.onWorldReplaced(() => counter.watch(session.swarm));
       if (maxEvents !== undefined) stopAfter(session, maxEvents);
       // The swarm goes on changing after a violation, so the cause is read at once.
-      session.properties.onFailure = (failure, probed) => {
-        reported.set(failure, reportedCause(failure, probed, session));
-        if (probed !== undefined) causes.add(failure, probed, session);
-      };
+      session.properties.onFailure = (failure, probed) =>
+        causes.attempt(() => {
+          reported.set(failure, reportedCause(failure, probed, session));
+          if (probed !== undefined) causes.add(failure, probed, session);
+        });
       options.onSession?.(session);
       causes.watch(session);
     },

@@ -107,6 +107,8 @@ class ScriptExecution implements Execution {
     this.#script = script;
     this.#session = session;
     this.#io = io;
+    for (const [name, value] of script.variables ?? [])
+      session.valueWatcher?.variable(name, value, /* isFromFile */ true);
     const recorder = new Recorder(session);
     const onFailure = (failure: CommandFailure): void => {
       recorder.onFailure(failure);

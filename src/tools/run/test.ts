@@ -10,6 +10,7 @@ import type { FaultSource } from '../../lab/session/faults/injector.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { Session, type SessionOptions } from '../../lab/session/session.ts';
 import { assert } from '../../simulation/sim/assert.ts';
+import { hideValuesIn } from '../io/hiding/watch.ts';
 import { strictProblem } from './not-simulated.ts';
 import type { Execution } from './workload.ts';
 import { mustStop, type Workload, type WorkloadFailure, type WorkloadIo } from './workload.ts';
@@ -110,6 +111,7 @@ function* stepsOf(
     { ...setup, fresh: setup.fresh || replacesWorld, seed: workload.seed ?? test.seed },
     { ...options, faults, keepsSeed: faults !== undefined && workload.seed === undefined },
   );
+  hideValuesIn(session);
   const { keepsGoing = false } = options;
   session.properties.keepsGoing = keepsGoing;
   options.onSession?.(session);

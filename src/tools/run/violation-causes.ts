@@ -11,6 +11,7 @@ import { isAboutManagers } from '../../lab/properties/dependencies.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { ProbedCondition } from '../../lab/properties/properties.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { stepErrorText } from './optional-step.ts';
 
 /** The current cause. Undefined if the condition is about no service, and the managers are not to blame. */
 export function violationCause(
@@ -64,6 +65,19 @@ export class ViolationCauses {
     readonly causes: ReadonlyMap<string, Cause | undefined>;
   }[] = [];
 
+  /** One sentence for each error that `attempt` has caught. */
+  readonly errors = new Set<string>();
+
+  /** Calls code that explains a failure. Returns undefined if it throws, because its error must not replace the failure. */
+  attempt<Result>(explain: () => Result): Result | undefined {
+    try {
+      return explain();
+    } catch (error) {
+      this.errors.add(stepErrorText('explain the failure', error));
+      return undefined;
+    }
+  }
+
   /** Wraps the listeners of the session's faults, so call it after the other listeners are set. */
   watch(session: Session): void {
     const { faults } = session;
@@ -73,7 +87,7 @@ export class ViolationCauses {
       beforeFault(fault);
     };
     faults.onLine = (line, isRepair) => {
-      if (isRepair) this.#noteCauses(session);
+      if (isRepair) this.attempt(() => this.#noteCauses(session));
       onLine(line, isRepair);
     };
   }

@@ -4,6 +4,7 @@
 import { release } from '../../lab/base/release.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { hashOf, sourceHash } from '../campaign/setup.ts';
+import { masked } from '../io/hiding/masks.ts';
 import type { ShardFormat, ShardOutcome, SummaryLine } from '../sweep/merge.ts';
 import { held, isFailure, type Observation, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
 import type { Shard, ShardRecord } from '../sweep/shard.ts';
@@ -54,7 +55,8 @@ export function shardJson(
     })),
     ...(searches.some(({ problems }) => problems.length > 0) && { isUnfinished: true as const }),
   };
-  return { ...content, checksum: hashOf(content) };
+  // The checksum covers the content as it is printed.
+  return { ...content, checksum: hashOf(JSON.parse(masked(JSON.stringify(content)))) };
 }
 
 function runJson(outcome: RunOutcome, plan: SearchPlan): RunJson {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { quoted } from '../../../src/lab/base/shell-words.ts';
-import { addMasks, masked } from '../../../src/tools/io/masks.ts';
+import { addProjectMasks, masked } from '../../../src/tools/io/hiding/masks.ts';
 import { ShownValues } from '../../../src/tools/project/load/shown-values.ts';
 import { openStack } from '../../../src/tools/project/load/stack-file.ts';
 
@@ -35,7 +35,7 @@ test.each([
 });
 
 test('a password that reports use as a word is masked only after its key', () => {
-  addMasks(shownValues('SHOP_PW', 'worker1').masks);
+  addProjectMasks(shownValues('SHOP_PW', 'worker1').masks, '');
   expect(masked('worker1 SHOP_PW=worker1 SHOP_PW=worker10')).toBe(
     'worker1 SHOP_PW=redacted SHOP_PW=worker10',
   );
@@ -46,13 +46,13 @@ test.each([
   ['URL', 'postgres://shop:admin@db', 'postgres://shop:redacted@db'],
   ['API_TOKEN', 'qzFneCEtAW', 'redacted'],
 ])('the credential in %s=%s is masked without its key', (name, value, shown) => {
-  addMasks(shownValues(name, value).masks);
+  addProjectMasks(shownValues(name, value).masks, '');
   expect(masked(`["o","${value}"] abc admin`)).toBe(`["o","${shown}"] abc admin`);
 });
 
 test('a value that is partly shown leaves JSON and XML valid', () => {
   const value = '["one",\n"a=1&b=2"]';
-  addMasks([...shownValues('LIST', value).masks, ...shownValues('QUERY', 'a=one&b=2').masks]);
+  addProjectMasks([...shownValues('LIST', value).masks, ...shownValues('QUERY', 'a=one&b=2').masks], '');
   expect(JSON.parse(masked(JSON.stringify(`LIST=${value}`)))).toBe('LIST=["redacted",\n"a=1&b=2"]');
   expect(masked('QUERY=a=one&amp;b=2')).toBe('QUERY=a=redacted&amp;b=2');
 });
@@ -80,7 +80,7 @@ test('a file that docker rejects is reported without its secret', () => {
 
 test('a mask finds its text in JSON, HTML, a shell word and wrapped lines', () => {
   const text = `Qz7"a\\b'c <d`;
-  addMasks([{ text, replacement: 'redacted' }]);
+  addProjectMasks([{ text, replacement: 'redacted' }], '');
   const forms = [JSON.stringify(quoted(text)), 'Qz7&quot;a\\b&#39;c &lt;d', text.replace(' ', '\n   ')];
-  expect(forms.map(masked)).toEqual([`"'redacted'"`, 'redacted', 'redacted']);
+  expect(forms.map((each) => masked(each))).toEqual([`"'redacted'"`, 'redacted', 'redacted']);
 });

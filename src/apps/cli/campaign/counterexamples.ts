@@ -9,6 +9,7 @@ import type { SeedFailure } from '../../../tools/campaign/report/report.ts';
 import { Progress } from '../../../tools/io/output.ts';
 import type { PlaygroundLink } from '../../../tools/report/playground-link.ts';
 import type { Run } from '../../../tools/report/rerun.ts';
+import { optionalStep } from '../../../tools/run/optional-step.ts';
 
 /**
  * Repeats and shrinks failed runs. A run is either a user's workload with a fault schedule, or a generated
@@ -67,7 +68,12 @@ export async function counterexamplesOf(
       return share < 1 && !isInterrupted;
     };
     const original = { failure, outcome, replay: replayOf(outcome) };
-    const found = shrinking === 'skip' ? original : await replayer.shrink(original, mayContinue);
+    const found =
+      shrinking === 'skip'
+        ? original
+        : await optionalStep<SeedFailure>('shrink the faults', original, () =>
+            replayer.shrink(original, mayContinue),
+          );
     progress.end();
     const link = playground === undefined ? undefined : await replayer.link(playground, found.outcome);
     all.push({ ...found, replay: replayOf(found.outcome), run: replayer.run(found), link });

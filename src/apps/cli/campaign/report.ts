@@ -16,6 +16,7 @@ import { print, printError } from '../../../tools/io/output.ts';
 import type { OutputFile } from '../../../tools/io/output-file.ts';
 import { linkParagraphs, reportText } from '../../../tools/report/text.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
+import { stepErrorText } from '../../../tools/run/optional-step.ts';
 import { type CaveatOptions, reviewed } from '../../../tools/sweep/review.ts';
 import type { HtmlFile } from '../html-file.ts';
 import { textOptionsOf } from '../text-options.ts';
@@ -89,7 +90,12 @@ async function unsaved(
     const { seed, schedule: faults, broken } = outcome;
     if (isSaved(outcome) || faults === undefined || broken?.verdict === 'not tested') continue;
     const found = { property: broken?.property ?? '', seed, faults };
-    all.push(subject === undefined ? found : await withMeaning(subject, found));
+    try {
+      all.push(subject === undefined ? found : await withMeaning(subject, found));
+    } catch (error) {
+      printError(`note: ${stepErrorText('repeat the run', error)}`);
+      all.push(found);
+    }
   }
   return all;
 }

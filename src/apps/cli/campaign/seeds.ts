@@ -10,7 +10,7 @@ import type { PreparedCampaign } from '../../../tools/campaign/setup.ts';
 import { type CampaignOptions, seedResults } from '../../../tools/campaign/spec.ts';
 import { campaignStrategy, type SeedRunner } from '../../../tools/campaign/strategy.ts';
 import { summaryOf } from '../../../tools/campaign/summary.ts';
-import { print, printError } from '../../../tools/io/output.ts';
+import { printError, printReplayable } from '../../../tools/io/output.ts';
 import type { Job } from '../../../tools/jobs/job.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
 import { emptyPlan, planCases } from '../../../tools/search/plan.ts';
@@ -83,7 +83,7 @@ export async function runSeeds(
       }
       // The cases have run first. If one with this seed has failed, it replaces a random run that passed.
       const line = withFailedCase(outcome, search.counted(caseOutcomes));
-      if (json === true) print(outcomeLine({ ...line, campaign: record.campaign }));
+      if (json === true) printReplayable(outcomeLine({ ...line, campaign: record.campaign }));
       tally.add(line);
       return { progress: json !== true && tally.text(elapsed) };
     },

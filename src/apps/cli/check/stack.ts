@@ -30,9 +30,10 @@ import { serviceCalled } from '../../../tools/project/services/names.ts';
 import { fenced, reportMarkdown } from '../../../tools/report/markdown.ts';
 import { printable } from '../../../tools/report/printable.ts';
 import { linkParagraphs, reportBody, reportHead, reportText } from '../../../tools/report/text.ts';
+import { stepErrorText } from '../../../tools/run/optional-step.ts';
 import { type CheckSettings, checkStack } from '../../../tools/stack-check/check.ts';
 import { estimateOf } from '../../../tools/stack-check/estimate.ts';
-import { fixStack } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
+import { fixStack, withoutFixes } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
 import type { ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
 import { unusedAcceptanceText } from '../../../tools/stack-check/report/content.ts';
 import { unifiedDiff } from '../../../tools/stack-check/report/diff.ts';
@@ -202,6 +203,10 @@ async function runCheck(
     const withFixes = await fixStack(input.stacks, result, {
       ...settings,
       onTrial: progress.startSearch(result),
+    }).catch((error: unknown) => {
+      progress.end();
+      printError(`note: ${stepErrorText('look for a fix', error)}`);
+      return withoutFixes(input.stacks, result);
     });
     progress.end();
     const texts = [withFixes.fixedText, ...(withFixes.fixedOverrides ?? [])];

@@ -13,6 +13,7 @@ import { storyFormatter } from '../../../lab/observe/story/story-text.ts';
 import { explainSession } from '../../../lab/operations/explain.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import { limitHeapGrowth } from '../../../tools/io/heap-growth.ts';
+import { masked } from '../../../tools/io/hiding/masks.ts';
 import { outcomeText, painter, print, printError, StreamWriter } from '../../../tools/io/output.ts';
 import { startProgress } from '../../../tools/io/run-progress.ts';
 import { messageOf } from '../../../tools/io/session-file.ts';
@@ -146,10 +147,10 @@ function mayCauseFailure({ kind, id }: Caveat): boolean {
 
 async function savePlan(path: string, { run }: CheckedRun, program: Runnable): Promise<void> {
   // Exporting a script needs the bash parser, which is slow to load.
-  const { writePlan } = await import('../../../tools/io/write-plan.ts');
+  const { writePlan } = await import('../../../tools/run/write-plan.ts');
   // A run that began with a saved world has no plan from the start, only the lines of its session.
   const plan = run.plan() ?? run.session.plan;
-  writePlan(path, program.recorded?.(plan) ?? plan);
+  await writePlan(path, program.recorded?.(plan) ?? plan);
 }
 
 /** What is printed during the run. */
@@ -166,7 +167,8 @@ function outputOf(program: Runnable, { json, quiet }: RunFlags, { out, err }: St
   // A pipe has no width, and some terminals do not report theirs.
   const columns = process.stdout.columns || Number.POSITIVE_INFINITY;
   return {
-    onLine: (line: StoryLine) => print(json ? JSON.stringify(line) : wrapped(lineText(line), columns)),
+    onLine: (line: StoryLine) =>
+      print(json ? JSON.stringify(line) : wrapped(masked(lineText(line)), columns)),
   };
 }
 

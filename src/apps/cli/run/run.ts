@@ -4,6 +4,8 @@ import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { asUsageError, inFile, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import { encodeBase64 } from '../../../simulation/model/encoding/base64.ts';
+import { placeholder } from '../../../tools/io/hiding/rules.ts';
 import { print } from '../../../tools/io/output.ts';
 import { OutputFile } from '../../../tools/io/output-file.ts';
 import { outputKinds } from '../../../tools/io/output-kinds.ts';
@@ -74,5 +76,10 @@ async function withTrace(
   run: (options: Pick<CheckOptions, 'trace'>) => Promise<number>,
 ): Promise<number> {
   if (path === undefined) return await run({});
-  return await new OutputFile('--trace', path, outputKinds.trace).writeLines((trace) => run({ trace }));
+  return await new OutputFile('--trace', path, outputKinds.trace).writeLines((trace) =>
+    run({ trace: (line) => trace(line.replace(encodedValue, `$1${encodeBase64(placeholder)}`)) }),
+  );
 }
+
+/** The content of a secret or config, or the credentials of a registry. No mask finds a password in base 64. */
+const encodedValue = /("(?:data|auth|registryAuth)":")[\w+/=-]+(?=")/g;

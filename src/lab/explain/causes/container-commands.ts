@@ -17,7 +17,9 @@ export function commandOutcome(record: RunRecord, seq: number): Message | undefi
   const { container, role, command, exitCode } = note;
   const words = command.length > 1 ? command.map(quoted) : command;
   const line = words.join(' ').replace(/\s+/g, ' ');
-  const shown = line.length > maxCommandLength ? `${line.slice(0, maxCommandLength)}...` : line;
+  // Cut between words, because a part of a password would not be recognized and hidden.
+  const shown =
+    line.length > maxCommandLength ? `${line.slice(0, maxCommandLength).replace(/ \S*$/, ' ')}...` : line;
   const task = record.taskNameOf(container);
   if (role === 'command') return msg('commandExits', task, shown, exitCode);
   return exitCode < 0

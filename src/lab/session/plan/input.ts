@@ -20,7 +20,8 @@ export function quotedForTerminal(word: string): string {
 
 /** A command with its standard input. */
 export function withInput(command: string, text: string): string {
-  if (!isPrintable(text) || keyLine.test(text)) return `printf %b ${quoted(escaped(text))} | ${command}`;
+  const escaped = escapedInput(text);
+  if (escaped !== undefined) return `printf %b ${quoted(escaped)} | ${command}`;
   if (!text.endsWith('\n')) return `printf %s ${quoted(text)} | ${command}`;
   return withHeredoc(command, text, 'END');
 }
@@ -44,8 +45,9 @@ export function withHeredoc(command: string, text: string, word: string, after =
   return `${command} <<'${delimiter}'${after}\n${text}${delimiter}`;
 }
 
-/** The argument of `printf %b` that prints a text. */
-function escaped(text: string): string {
+/** The argument of `printf %b` that prints a text. Undefined if a terminal can take the text as it is. */
+export function escapedInput(text: string): string | undefined {
+  if (isPrintable(text) && !keyLine.test(text)) return undefined;
   const hex = (byte: number): string => `\\x${byte.toString(16).padStart(2, '0')}`;
   return text
     .replaceAll('\\', '\\\\')

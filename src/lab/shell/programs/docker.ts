@@ -153,12 +153,22 @@ export function composeProgram(context: ProgramContext, system: LabSystem): Shel
 
 export function labProgram(context: ProgramContext): ShellProgram {
   const { session, skipsLab, holdsLabUntil, withRealFiles = (terminal) => terminal } = context;
-  return withFailureReport('lab', context, function* (args, terminal) {
+  const program = withFailureReport('lab', context, function* (args, terminal) {
     if (skipsLab?.(args)) return 0;
     const start = holdsLabUntil?.(args) ?? 0;
     if (start > session.swarm.world.now) yield* sleepUntil(start);
     return yield* lab(args, session, withRealFiles(withWordWrap(terminal)));
   });
+  return (call) => {
+    const { valueWatcher } = session;
+    if (valueWatcher === undefined) return program(call);
+    // Output that the script reads stays exact, because it can decide the course of the run.
+    const masking = (output: Call['output']): Call['output'] =>
+      output instanceof Printer && output.screen === undefined
+        ? new Printer((text) => output.print(valueWatcher.masked(text)))
+        : output;
+    return program({ ...call, output: masking(call.output), errors: masking(call.errors) });
+  };
 }
 
 /**
@@ -253,6 +263,7 @@ function terminalProgram(
 ): ShellProgram {
   return function* (call) {
     const input = readsInput(call.args) && !call.input.isTerminal ? yield* call.input.all() : '';
+    session.valueWatcher?.input(call.args, input);
     const { proc } = call.shell;
     const outerHandler = proc.onSignal;
     let isSignalled = false;

@@ -6,7 +6,7 @@ import { UsageError } from '../../../lab/base/failure.ts';
 import { listOf } from '../../../lab/base/wording.ts';
 import { Session } from '../../../lab/session/session.ts';
 import { second } from '../../../simulation/model/duration.ts';
-import { masked } from '../../io/masks.ts';
+import { masked } from '../../io/hiding/masks.ts';
 import { withShownValues } from '../../project/hide-values.ts';
 import type { Project } from '../../project/project.ts';
 import { Deployments } from '../../project/workload.ts';
@@ -55,9 +55,12 @@ async function behaviourOf(project: Project): Promise<string> {
   await deployments.enter(session, [], true);
   const { world } = session.swarm;
   world.runUntil(world.now + comparedTime);
-  return masked(JSON.stringify([session.plan, await deployments.defaultProperties(), world.handled]));
+  return masked(
+    JSON.stringify([session.plan, await deployments.defaultProperties(), world.handled]),
+    'project',
+  );
 }
 
 function maskedTexts(texts: Texts): Texts {
-  return texts.map(([path, text]) => [path, masked(text)]);
+  return texts.map(([path, text]) => [path, masked(text, 'project')]);
 }

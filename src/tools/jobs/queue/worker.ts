@@ -5,6 +5,7 @@ import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
 import { release } from '../../../lab/base/release.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
+import { masked } from '../../io/hiding/masks.ts';
 import { print, printError } from '../../io/output.ts';
 import { type Job, requireOwnScenario } from '../job.ts';
 import { JobProcess } from '../job-process.ts';
@@ -78,7 +79,7 @@ async function takeShards(
       scenarios.set(process, workload.hash);
     }
     const outcomes = await process.run(job).finally(() => free.push(process));
-    return outcomes.map((outcome) => JSON.stringify(outcome)).join('\n');
+    return outcomes.map((outcome) => masked(JSON.stringify(outcome), 'replay')).join('\n');
   };
   const worker = new bullmq.Worker<Job, string>(queueName, run, {
     ...settings,

@@ -3,10 +3,9 @@
 import { relative, resolve, sep } from 'node:path';
 import { inFile, ScenarioFailure } from '../../../lab/base/failure.ts';
 import { withEngine } from '../../../lab/setup/cluster.ts';
-import { addMasks } from '../../io/masks.ts';
 import { printErrorOnce } from '../../io/output.ts';
 import { clusterFromFile } from '../../io/swarm-file.ts';
-import { masksOf } from '../hide-values.ts';
+import { hideValuesOf } from '../hide-values.ts';
 import type { Project } from '../project.ts';
 import { folderIn } from './file-tree.ts';
 import { disk, isProject, type StackOptions } from './files.ts';
@@ -22,7 +21,7 @@ export function readProject(paths: readonly string[], given: StackOptions, how: 
     ...(swarm !== undefined && { cluster: withEngine(clusterFromFile(swarm, '--swarm'), engine) }),
     onChoice: (lines) => printErrorOnce(lines.join('\n')),
   });
-  addMasks(masksOf(project));
+  hideValuesOf(project);
   return project;
 }
 

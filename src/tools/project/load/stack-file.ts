@@ -12,11 +12,11 @@ import { type DockerHost, emptyConfig } from '../../../simulation/docker/process
 import { ConstraintError, parseConstraints } from '../../../simulation/model/constraint.ts';
 import { ParseFailure } from '../../../simulation/model/failure.ts';
 import { parseImage } from '../../../simulation/model/images/image.ts';
+import { placeholder, secretName } from '../../io/hiding/rules.ts';
 import type { ProxyFiles } from '../proxy-files/types.ts';
 import type { ImageSettings } from '../services/images.ts';
 import { invisibleMistake, StackRejection, searchCause, syntaxErrorPlace } from './rejection.ts';
-import { secretName } from './shown-values.ts';
-import { placeholder, resolveVariables, type UnsetVariable } from './variables.ts';
+import { resolveVariables, type UnsetVariable } from './variables.ts';
 import { namesIn, type Source } from './written.ts';
 
 export interface StackFile extends Source {

@@ -20,9 +20,6 @@ interface StackPlace {
   readonly ownVariables?: readonly string[];
 }
 
-/** Stands for a value that is not known, or must not be shown. */
-export const placeholder = 'redacted';
-
 /**
  * @param contents the files before interpolation
  * @param predefined variables that the simulated shell sets, unless `env` does

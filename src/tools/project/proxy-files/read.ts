@@ -6,9 +6,10 @@ import { isExternal } from '../../../simulation/docker/compose/convert/namespace
 import { mappingsAt, pairsAt, stringAt, stringsAt } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { attempt } from '../../../simulation/model/failure.ts';
+import { placeholder } from '../../io/hiding/rules.ts';
 import type { FileTree } from '../load/file-tree.ts';
 import type { OpenStack } from '../load/stack-file.ts';
-import { placeholder, wordOf } from '../load/variables.ts';
+import { wordOf } from '../load/variables.ts';
 import { profileOf } from '../services/images.ts';
 import { isIn } from '../services/storage.ts';
 import { readCaddyfile } from './caddy/read.ts';

@@ -1,6 +1,5 @@
 // Runs a counterexample again and draws its timeline.
 
-import type { CheckedRun } from '../../run/check-test.ts';
 import type { FailedRun } from '../rerun.ts';
 import type { Html } from './html.ts';
 import { notMeasured } from './page.ts';
@@ -8,21 +7,24 @@ import { recordTimeline, type Timeline } from './timeline.ts';
 import { timelineChart } from './timeline-chart.ts';
 
 /** If the run cannot be repeated, the result says why in place of the chart. */
-export async function rerunChart({ run, isExpected }: FailedRun): Promise<Html> {
-  if (run === undefined)
-    return withoutTimeline('the results are merged, and the file that was tested could not be run here');
-  let timeline: (() => Timeline) | undefined;
-  let checked: CheckedRun;
+export async function rerunChart(failed: FailedRun): Promise<Html> {
   try {
-    checked = await run({
-      onSession: (session) => {
-        timeline = recordTimeline(session);
-      },
-    });
+    return await chartOf(failed);
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     return withoutTimeline(`the run could not be repeated: ${error.message}`);
   }
+}
+
+async function chartOf({ run, isExpected }: FailedRun): Promise<Html> {
+  if (run === undefined)
+    return withoutTimeline('the results are merged, and the file that was tested could not be run here');
+  let timeline: (() => Timeline) | undefined;
+  const checked = await run({
+    onSession: (session) => {
+      timeline = recordTimeline(session);
+    },
+  });
   const { session } = checked.run;
   const failure = [checked.broken ?? [], session.properties.failures, checked.workloadFailure ?? []]
     .flat()

@@ -30,9 +30,6 @@ export async function fixStack(
   const shownFixes = new Map(
     distinctFixes(fixedOccurrences).map((fix) => [fix, files.length > 0 ? fix : asCommands(fix)]),
   );
-  const [fixedText = '', ...fixedOverrides] = fixedFiles(files, distinctFixes(fixedOccurrences))
-    .flatMap(sourcesOf)
-    .map(({ text }) => text);
   return {
     ...result,
     findings: regrouped(
@@ -41,9 +38,18 @@ export async function fixStack(
         each.fix ? { ...each, fix: shownFixes.get(each.fix) ?? each.fix } : each,
       ),
     ),
-    fixedText,
-    ...(fixedOverrides.length > 0 && { fixedOverrides }),
+    ...fixedTexts(fixedFiles(files, distinctFixes(fixedOccurrences))),
   };
+}
+
+/** The result if the search for fixes has failed. */
+export function withoutFixes(stacks: StackFile | readonly StackFile[], result: StackResult): ResultWithFixes {
+  return { ...result, ...fixedTexts([stacks].flat()) };
+}
+
+function fixedTexts(files: readonly StackFile[]): Pick<ResultWithFixes, 'fixedText' | 'fixedOverrides'> {
+  const [fixedText = '', ...fixedOverrides] = files.flatMap(sourcesOf).map(({ text }) => text);
+  return { fixedText, ...(fixedOverrides.length > 0 && { fixedOverrides }) };
 }
 
 function distinctFixes(findings: readonly FindingWithFix[]): readonly Fix[] {

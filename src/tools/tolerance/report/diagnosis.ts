@@ -3,7 +3,9 @@
 
 import { isSameFailure, type PropertyFailure } from '../../../lab/properties/failure.ts';
 import { diagnose, type RunFailure } from '../../fixes/diagnose.ts';
+import { printErrorOnce } from '../../io/output.ts';
 import { shortReplay } from '../../report/repeat.ts';
+import { stepErrorText } from '../../run/optional-step.ts';
 import { caseOf } from '../../search/case.ts';
 import { causesOf } from '../cause-groups.ts';
 import { workloadProperty } from '../plan.ts';
@@ -25,23 +27,38 @@ export async function diagnosed(
   const all: (readonly [Counterexample, DiagnosedRun])[] = [];
   for (const [{ breakages }] of causesOf(file).slice(0, maxDiagnosed)) {
     const [{ answer, example }] = breakages;
-    const checked = await runner.check(caseOf(example.seed, example.faults));
-    const failure =
-      answer.property === workloadProperty
-        ? checked.workloadFailure
-        : checked.run.session.properties.failures.find(({ property }) => property === answer.property);
-    if (failure === undefined) continue;
-    const { fault, by } = file.search;
-    const options = {
-      kinds: [fault],
-      concurrent: Math.max(1, example.set.length),
-      rounds: 1,
-      ...(by !== undefined && { by }),
-    };
-    const found = await diagnose(runner.subject, checked, failure, options);
-    all.push([example, { ...found, failsAlone: await failsAlone(runner, example, failure) }]);
+    try {
+      const found = await diagnoseExample(file, runner, answer.property, example);
+      if (found !== undefined) all.push([example, found]);
+    } catch (error) {
+      printErrorOnce(`note: ${stepErrorText('explain the failure', error)}`);
+    }
   }
   return all;
+}
+
+/** @returns undefined if the property does not fail again */
+async function diagnoseExample(
+  file: FileTolerance,
+  runner: Runner,
+  violated: string,
+  example: Counterexample,
+): Promise<DiagnosedRun | undefined> {
+  const checked = await runner.check(caseOf(example.seed, example.faults));
+  const failure =
+    violated === workloadProperty
+      ? checked.workloadFailure
+      : checked.run.session.properties.failures.find(({ property }) => property === violated);
+  if (failure === undefined) return undefined;
+  const { fault, by } = file.search;
+  const options = {
+    kinds: [fault],
+    concurrent: Math.max(1, example.set.length),
+    rounds: 1,
+    ...(by !== undefined && { by }),
+  };
+  const found = await diagnose(runner.subject, checked, failure, options);
+  return { ...found, failsAlone: await failsAlone(runner, example, failure) };
 }
 
 /**

@@ -12,9 +12,9 @@ import { readPlan } from '../../../../src/lab/session/plan/read.ts';
 import type { ClusterRequest } from '../../../../src/lab/setup/cluster.ts';
 import { bytesOfText } from '../../../../src/simulation/model/encoding/bytes.ts';
 import { mirrorFolder } from '../../../../src/tools/io/folder.ts';
-import { writePlan } from '../../../../src/tools/io/write-plan.ts';
 import { runPlan } from '../../../../src/tools/run/plan.ts';
 import type { ScriptOptions, ScriptOutcome } from '../../../../src/tools/run/session-run.ts';
+import { writePlan } from '../../../../src/tools/run/write-plan.ts';
 import { runScript } from '../../../run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-export-'));
@@ -236,11 +236,14 @@ test('a plan recorded from a script keeps the bytes of input, files and argument
   for (const bytes of contents) expect(first.out).toContain(`"Data":"${bytes.toString('base64')}"`);
   const { until = '', ...open } = first.plan;
   const plan = { ...open, lines: [...open.lines, { at: until, type: inspect }] };
-  const written = (name: string): string => {
-    writePlan(join(folder, name), plan);
+  const written = async (name: string) => {
+    await writePlan(join(folder, name), plan);
     return readFileSync(join(folder, name), 'utf8');
   };
-  const [json, script] = [await play(readPlan(written('out.json'))), await playScript(written('out.sh'))];
+  const [json, script] = [
+    await play(readPlan(await written('out.json'))),
+    await playScript(await written('out.sh')),
+  ];
   expect([specs(json.out), specs(script.out)]).toEqual([specs(first.out), specs(first.out)]);
   expect(script.digest).toBe(json.digest);
 });

@@ -1,0 +1,83 @@
+// Hides values in every text that swarmlab prints or writes. The values belong to the process, as its streams do.
+// A project registers its values when it is read, and a run registers a value when it first uses it (watch.ts).
+
+import { type Mask, MaskList } from './mask-list.ts';
+import { Placeholders, placeholder } from './rules.ts';
+
+/** A value that a run has used. It is plain data, so that a child process can pass it to its parent. */
+export interface RunValue extends Pick<Mask, 'text' | 'prefix'> {
+  /**
+   * A `hidden` value is masked. An `ordinary` credential, such as `admin`, cannot be told from other text. A `name`
+   * describes the swarm, so reports show it even if a variable has the same value.
+   */
+  readonly kind: 'hidden' | 'ordinary' | 'name';
+}
+
+/**
+ * - `all`: every hidden value.
+ * - `replay`: all but join tokens and unlock keys. They follow from the seed, and a replay needs them.
+ * - `project`: only a project's variables. The result does not depend on what the process has run.
+ */
+export type MaskScope = 'all' | 'replay' | 'project';
+
+const swarmToken = /(SWMTKN-1-)[0-9a-z]{50}-[0-9a-z]{25}|(SWMKEY-1-)[A-Za-z0-9+/]{43}/g;
+
+class Registry {
+  readonly projectMasks = new MaskList();
+  /** The projects as reports show them, in lower case. */
+  readonly projectTexts = new Set<string>();
+  readonly runMasks = new MaskList();
+  readonly runValues = new Map<string, RunValue>();
+  readonly names: string[] = [];
+  readonly placeholders = new Placeholders();
+}
+
+let registry = new Registry();
+
+/** For a process that runs unrelated commands, one after the other. */
+export function forgetValues(): void {
+  registry = new Registry();
+}
+
+/** @param shownText what reports show of the project anyway. No part of it is masked */
+export function addProjectMasks(masks: readonly Mask[], shownText: string): void {
+  const shown = shownText.toLowerCase();
+  registry.projectTexts.add(shown);
+  for (const mask of masks) if (!shown.includes(mask.text.toLowerCase())) registry.projectMasks.add(mask);
+}
+
+export function addRunValue(value: RunValue): void {
+  const { kind, text, prefix } = value;
+  const key = `${kind}\0${prefix ?? ''}\0${text}`;
+  if (registry.runValues.has(key)) return;
+  registry.runValues.set(key, value);
+  if (kind === 'name') registry.names.push(text.toLowerCase());
+  if (kind !== 'hidden') return;
+  const replacement = registry.placeholders.of(text);
+  registry.runMasks.add({ text, replacement, ...(prefix !== undefined && { prefix, isExact: true }) });
+}
+
+/** In the order in which they were added. */
+export function runValues(): readonly RunValue[] {
+  return [...registry.runValues.values()];
+}
+
+export function masked(text: string, scope: MaskScope = 'all'): string {
+  const withoutProject = registry.projectMasks.apply(text);
+  if (scope === 'project') return withoutProject;
+  const rest = registry.runMasks.apply(withoutProject, isShownAnyway);
+  return scope === 'replay' ? rest : rest.replace(swarmToken, `$1$2${placeholder}`);
+}
+
+function isShownAnyway({ text, prefix }: Mask): boolean {
+  const whole = `${prefix ?? ''}${text}`.toLowerCase();
+  const hasIt = (shown: string): boolean => shown.includes(whole);
+  return registry.names.some(hasIt) || [...registry.projectTexts].some(hasIt);
+}
+
+/** Whether a text has a hidden value, or a credential that is too ordinary to be masked. */
+export function mayHaveSecret(text: string): boolean {
+  return (
+    masked(text) !== text || runValues().some((each) => each.kind === 'ordinary' && text.includes(each.text))
+  );
+}

@@ -1,0 +1,75 @@
+// Tells credentials from settings. `docs/reference/files.md` states these rules for users.
+
+/** Stands for a value that is not known, or must not be shown. */
+export const placeholder = 'redacted';
+
+/** Gives different values different placeholders, because they may name different things or start an update. */
+export class Placeholders {
+  readonly #byValue = new Map<string, string>();
+
+  of(value: string): string {
+    const { size } = this.#byValue;
+    const text = this.#byValue.get(value) ?? (size === 0 ? placeholder : `${placeholder}-${size + 1}`);
+    this.#byValue.set(value, text);
+    return text;
+  }
+}
+
+export const secretName =
+  /(?:PASS(?:WORD|WD|PHRASE)?|(?:^|_)PW|_PWD|SECRET|TOKEN|KEY|SALT|CREDENTIALS?|AUTH_CONFIG)$/i;
+
+/** A value consists of words, and of the signs of lists, URLs and command lines between them. */
+export const word = /[^\s,;=&?:/@"'`|()[\]]+/g;
+/** Words that say nothing about the user, and that programs and health checks act on. */
+export const commonWord = new RegExp(
+  String.raw`^(?:true|false|yes|no|on|off|none|ro|rw|bind|soft|hard|nolock|localhost|sqlite3?|(?:ba)?sh|sleep|exit|curl|wget|CMD(?:-SHELL)?|${placeholder}(?:-\d+)?)$`,
+  'i',
+);
+/** A port, a count, a size, a duration, a version or an IP address. */
+const quantity = /^\d{1,5}(?:\.\d{1,3}){0,3}(?:[kmgt]i?b?|ms|[sh%])?$/i;
+const flagName = /^(?:--[a-z][\w.-]*|-[a-z]|-Xm[sx]\d+[kmg]?|-XX)$/i;
+/** A folder, a file or an option as people name them, and not as a generator does. */
+const plainName = /^\.?(?:[a-z]{1,16}\d{0,2}(?:[._-]|$)){1,3}$/;
+
+export const urlPassword = /(?<=\/\/[^\s:/@]*:)[^\s,]+(?=@)/g;
+
+/** Whether a report may have this text for another reason, as it has English words, numbers and the names of machines. */
+export function isOrdinary(text: string): boolean {
+  return /^(?:.{0,5}|\p{L}{0,12}|[\d.]{0,13}|[a-z]{1,9}[ _-][a-z]{1,7}|(?:worker|manager)\d+)$/su.test(text);
+}
+
+/** No word of a report mixes its cases as a generated password does. */
+export function isMixedCase(text: string): boolean {
+  return text.length > 5 && /\p{Ll}/u.test(text) && /.\p{Lu}/u.test(text);
+}
+
+/** Whether a word could be a generated key, unlike `docker-compose.prod.yml`, `LOG_LEVEL` and `v1.2.3`. */
+export function looksGenerated(text: string): boolean {
+  const isPlain = (part: string): boolean => /^\d{0,4}(?:[A-Z]?[a-z]{0,16}|[A-Z]{1,16})\d{0,4}$/.test(part);
+  return !isOrdinary(text) && !text.split(/[^a-z\d]/i).every(isPlain);
+}
+
+/** Whether a text ends as `password=` or `--requirepass ` does. */
+export function announcesSecret(text: string): boolean {
+  const [, key = ''] = /(\w+)(?:=|:? )["']?$/.exec(text.slice(-80)) ?? [];
+  return secretName.test(key);
+}
+
+export function isPath(value: string): boolean {
+  const [start = '', ...steps] = value.split('/');
+  return /^\.{0,2}$/.test(start) && steps.length > 0 && steps.every((step) => plainName.test(step));
+}
+
+/** Whether a word configures a program, as opposed to identifying or authenticating someone. */
+export function isSetting(before: string, text: string, after: string): boolean {
+  const isUserInfo = /^[^\s,/]*@/.test(after);
+  if (isUserInfo) return false;
+  if (commonWord.test(text) || quantity.test(text) || flagName.test(text)) return true;
+  if (before.endsWith('-XX:') || after.startsWith('://')) return true;
+  const isHost =
+    /(?:\/\/(?:\S*@)?|(?:host(?:name)?|addr(?:ess)?|domain)s?=)$/i.test(before) || /^:\d{2,5}\b/.test(after);
+  if (isHost) return /^[a-z0-9._-]+$/.test(text);
+  const isKey = /^=[^=]/.test(after);
+  const isInPath = /(?:^|[\s=,"'])(?:\w+:\/\/)?\.{0,2}\/(?:[^\s/]+\/)*$/.test(before);
+  return (isKey && plainName.test(text.toLowerCase())) || (isInPath && plainName.test(text));
+}

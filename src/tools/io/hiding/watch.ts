@@ -1,0 +1,184 @@
+// Finds the values to hide among those that a run uses: in its variables, its command lines and their input, and the
+// requests that reach an engine.
+
+import { escapedInput } from '../../../lab/session/plan/input.ts';
+import type { Session } from '../../../lab/session/session.ts';
+import type { ValueWatcher } from '../../../lab/session/value-watcher.ts';
+import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
+import { decodeBase64, encodeBase64 } from '../../../simulation/model/encoding/base64.ts';
+import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
+import type { ServiceSpec } from '../../../simulation/model/spec.ts';
+import { addRunValue, masked } from './masks.ts';
+import {
+  commonWord,
+  isMixedCase,
+  isOrdinary,
+  isPath,
+  isSetting,
+  looksGenerated,
+  secretName,
+  urlPassword,
+  word,
+} from './rules.ts';
+
+/** From now on, the process prints and writes none of the hidden values that this session uses. */
+export function hideValuesIn(session: Session): void {
+  const finder = new ValueFinder();
+  session.valueWatcher = finder;
+  const watchWorld = (): void => {
+    const { swarm } = session;
+    swarm.onCommand = (command) => finder.request(command);
+    addNames(swarm.world.hostNames());
+    // A world that was loaded or copied has had commands already.
+    for (const { input, sender } of swarm.world.journal) {
+      if (sender !== undefined) finder.command(sender.words);
+      if (input.kind === 'command') finder.request(input.body);
+    }
+  };
+  watchWorld();
+  session.onWorldReplaced(watchWorld);
+}
+
+class ValueFinder implements ValueWatcher {
+  /** The text may be that of `lab plan`. */
+  readonly masked = (text: string): string => masked(text, 'replay');
+  /** The values that env files and sourced files have set. */
+  readonly #fileValues = new Set<string>();
+
+  variable(name: string, value: string, isFromFile: boolean): void {
+    if (secretName.test(name)) hideNamedValue(name, '=', value);
+    if (!isFromFile) return;
+    this.#fileValues.add(value);
+    hideCredentialsIn(value);
+    hideGeneratedWords(value, `${name}=`);
+  }
+
+  command(words: readonly string[]): void {
+    const isLogin = words.includes('login');
+    for (const [i, text] of words.entries()) {
+      const [, flag = words[i - 1] ?? '', separator = ' ', value = text] = flagWithValue.exec(text) ?? [];
+      if (/^(?:-e|--env|--env-add|--build-arg)$/.test(flag)) this.#environment(value);
+      else if (isLogin && flag === '-p') hideCredential(value, [flag + separator]);
+      else if (flag.startsWith('--') && secretName.test(flag) && !value.startsWith('-'))
+        hideNamedValue(flag, separator, value);
+      else hideCredentialsIn(text);
+    }
+  }
+
+  input(words: readonly string[], text: string): void {
+    if (/(?:^| )(?:secret create|login)(?: |$)/.test(words.join(' '))) hideContent(text);
+    else hideCredentialsIn(text);
+  }
+
+  request(command: SwarmTypes['body']): void {
+    if (command.kind === 'node.create-container') {
+      const { image, env, entrypoint, cmd } = command.config;
+      this.#container(image, env, [...entrypoint, ...cmd]);
+    }
+    if (command.kind === 'node.pull') addNames([command.image]);
+    if (command.kind !== 'node.call') return;
+    const { call } = command;
+    if ('spec' in call && 'name' in call.spec) addNames([call.spec.name]);
+    if (call.method === 'service.create' || call.method === 'service.update') this.#service(call.spec);
+    if (call.method === 'secret.create')
+      hideContent(attempt(ParseFailure, () => decodeBase64(call.spec.data)) ?? '');
+  }
+
+  #service({ labels, task }: ServiceSpec): void {
+    const { image, mounts, env, command, args } = task.container;
+    addNames([...task.placement.constraints, ...mounts.flatMap(({ source, target }) => [source, target])]);
+    this.command(labels.map((label) => label.join('=')));
+    this.#container(image, env, [...command, ...args]);
+  }
+
+  #container(image: string, env: readonly string[], command: readonly string[]): void {
+    addNames([image]);
+    for (const entry of env) this.#environment(entry);
+    this.command(command);
+  }
+
+  /** @param entry a variable of a container, as `NAME=value` */
+  #environment(entry: string): void {
+    const [, name = '', value = ''] = /^([^=]*)=(.*)$/s.exec(entry) ?? [];
+    if (secretName.test(name)) {
+      hideNamedValue(name, '=', value);
+      return;
+    }
+    hideCredentialsIn(value);
+    hideGeneratedWords(value, `${name}=`);
+    // A plain word that the workload itself has written, as in `MODE=production`, helps to understand a report.
+    const isHidden = (text: string): boolean => this.#fileValues.has(value) || !isOrdinary(text);
+    if (isLiteral(value) && privateWords(value, `${name}=`).some(isHidden))
+      addRunValue({ kind: 'hidden', text: value, prefix: `${name}=` });
+  }
+}
+
+/** `--password=VALUE`, `-p=VALUE` or `-pVALUE`. */
+const flagWithValue = /^(--[\w-]+(?==)|-[ep])(=?)(.+)$/s;
+/** The start of `name=value`, `name: value` or `--name value`. The value may be quoted. */
+const setting =
+  /(?<![\w-])([\w-]+)(=(?!=)|"?: +|":|(?<=--[\w-]+) +)(?="([^"\n]*)"|'([^'\n]*)'|([^\s,;&"'-][^\s,;&"']*))/g;
+/** These names are used for much besides credentials, as in `--label key=value` and `--secret NAME`. */
+const vagueName = /^-*(?:key|secret)$/;
+/** The most words of one value that get masks of their own. Each mask slows all output down. */
+const maxWords = 100;
+/** What precedes a command's input, or the content of a file, in a command line. */
+const inputPrefixes = ["<<'END'\n", 'printf %s ', 'printf %b ', 'printf ', 'echo ', 'echo -n ', '<<< '];
+
+function addNames(names: readonly string[]): void {
+  for (const text of names) addRunValue({ kind: 'name', text });
+}
+
+/** False for a reference to a variable, a template, and a token of the swarm, which `masked` knows by its form. */
+function isLiteral(value: string): boolean {
+  return !/^(?:\$[{(]|\$[A-Z_][A-Z\d_]*$|SWM(?:TKN|KEY)-1-)|\{\{.*\}\}/.test(value);
+}
+
+/** @param prefixes the texts after which even an ordinary word is known to be this credential */
+function hideCredential(text: string, prefixes: readonly string[]): void {
+  if (text.length < 2 || commonWord.test(text) || !isLiteral(text)) return;
+  addRunValue({ kind: isOrdinary(text) && !isMixedCase(text) ? 'ordinary' : 'hidden', text });
+  for (const prefix of prefixes) addRunValue({ kind: 'hidden', text, prefix });
+}
+
+/** Hides the value of a variable, key or flag that is named like a credential. */
+function hideNamedValue(name: string, separator: string, value: string): void {
+  if (vagueName.test(name)) hideGeneratedWords(value);
+  else if (!isPath(value)) hideCredential(value, [name + separator]);
+}
+
+function hideCredentialsIn(text: string): void {
+  for (const { 0: password, index } of text.matchAll(urlPassword))
+    hideCredential(password, [text.slice(text.lastIndexOf('//', index - 1), index)]);
+  for (const [, name = '', separator = '', ...values] of text.matchAll(setting))
+    if (secretName.test(name)) hideNamedValue(name, separator, values.join(''));
+}
+
+/** Hides the content of a secret: whole, in the encodings that plans use, and in its distinctive parts. */
+function hideContent(content: string): void {
+  for (const text of [content.trim(), escapedInput(content) ?? '']) hideCredential(text, inputPrefixes);
+  if (content.trim().length > 1)
+    addRunValue({ kind: 'hidden', text: encodeBase64(content), prefix: '"Data":' });
+  hideCredentialsIn(content);
+  hideGeneratedWords(content);
+}
+
+function hideGeneratedWords(value: string, context = ''): void {
+  if (!isLiteral(value)) return;
+  for (const text of privateWords(value, context).filter(looksGenerated))
+    addRunValue({ kind: 'hidden', text });
+}
+
+/**
+ * The words of a value that are not settings such as ports and host names.
+ * @param context the text before the value
+ */
+function privateWords(value: string, context: string): readonly string[] {
+  return [...value.matchAll(word)]
+    .slice(0, maxWords)
+    .filter(
+      ({ 0: text, index }) =>
+        !isSetting(context + value.slice(0, index), text, value.slice(index + text.length)),
+    )
+    .map(([text]) => text);
+}
