@@ -55,6 +55,7 @@ export default defineConfig({
         index: 'src/index.ts',
         testing: 'src/apps/testing/entry-import.ts',
         'testing-require': 'src/apps/testing/entry-require.ts',
+        'testing-sync': 'src/apps/testing/entry-sync.ts',
         server: 'src/server.ts',
         'raft/index': 'src/simulation/raft/index.ts',
         'cli/job-program': 'src/apps/cli/job-program.ts',

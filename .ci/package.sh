@@ -22,7 +22,7 @@ check_size() {
   kilobytes=$(du --summarize --block-size=1000 node_modules | cut -f 1)
   echo "installed: $kilobytes kB on disk, of at most 30000"
   # Only entry points lie at the top.
-  (($(find node_modules/swarmlab/dist -maxdepth 1 -name '*.js' | wc -l) == 5))
+  (($(find node_modules/swarmlab/dist -maxdepth 1 -name '*.js' | wc -l) == 6))
   ((kilobytes <= 30000))
 }
 
@@ -109,12 +109,14 @@ use_documented_install() {
   run_own_scenario
 }
 
-# The global settings of the project's fast-check apply, with `import` and with `require`.
+# The global settings of the project's fast-check apply, with `import`, with `require`, and with both in turn.
 uses_own_fast_check() {
   local test="fc.configureGlobal({ numRuns: 2 });
     const property = holds('eventually all converged');
     property.assert(plans({ managers: [3], workers: [0] })).then(() => process.exit(property.runs === 2 ? 0 : 1));"
   node --input-type=module -e "import * as fc from 'fast-check'; import { holds, plans } from 'swarmlab/testing'; $test"
+  echo "import { holds, plans } from 'swarmlab/testing'; import * as fc from 'fast-check'; $test" >imports.mjs
+  node -e "require('./imports.mjs')"
   node -e "const fc = require('fast-check'); const { holds, plans } = require('swarmlab/testing'); $test"
 }
 

@@ -1,5 +1,6 @@
-// The main entry point of the library: `runScenario`, and the types of scenarios and the lab object.
+// The main entry point of the library: `createLab`, `runScenario`, and the types of scenarios and the lab object.
 
+export { type CreatedLab, createLab, type LabOptions } from './apps/testing/create-lab.ts';
 export type { LabProperty } from './lab/api/custom-property.ts';
 export type { FaultTiming } from './lab/api/faults.ts';
 export type { Lab } from './lab/api/lab.ts';
@@ -29,7 +30,19 @@ export type {
   Suggestion,
 } from './lab/explain/explanation.ts';
 export { explanationText } from './lab/explain/text.ts';
+export type {
+  CommitEvent,
+  FaultEvent,
+  LabEvent,
+  LabEventKind,
+  LabEvents,
+  LeaderEvent,
+  NodeEvent,
+  TaskEvent,
+  UpdateEvent,
+} from './lab/observe/events/lab-event.ts';
 export type { LogEntryView } from './lab/observe/raft/log.ts';
+export type { RaftStateView } from './lab/observe/raft/raft-state.ts';
 export type { StoryKind, StoryLine } from './lab/observe/story/story.ts';
 export type { Reply, RequestOptions, Traffic, TrafficOptions } from './lab/observe/traffic.ts';
 export type { RaftMessageViewModel as RaftMessageView } from './lab/observe/view-model/view-model.ts';

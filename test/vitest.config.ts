@@ -26,7 +26,11 @@ class SlowFirst extends BaseSequencer {
 export default defineConfig({
   resolve: {
     // As an installed package is imported, but from the sources.
-    alias: { 'swarmlab/server': `${sources}server.ts`, 'swarmlab/testing': `${sources}testing.ts` },
+    alias: {
+      'swarmlab/server': `${sources}server.ts`,
+      'swarmlab/testing': `${sources}testing.ts`,
+      swarmlab: `${sources}index.ts`,
+    },
   },
   test: {
     include: ['test/**/*.test.ts'],

@@ -10,6 +10,7 @@ import { benchCheck, benchSites } from './check.ts';
 import { benchFlaws } from './flaws.ts';
 import { benchInvariants } from './invariants.ts';
 import { benchOverlay, benchSwarm3k, growthSuites } from './large.ts';
+import { benchLibrary } from './library.ts';
 import { benchPage } from './page.ts';
 import { benchRaft } from './raft.ts';
 import { releaseSuites } from './releases.ts';
@@ -33,6 +34,7 @@ const suites: ReadonlyMap<string, () => Promise<BenchRow[]>> = new Map([
   ['swarm', benchSwarm],
   ['traffic', benchTraffic],
   ['waiting', benchWaiting],
+  ['library', benchLibrary],
   ['serve', benchServe],
   ['scale', benchScale],
   ['swarm3k', benchSwarm3k],

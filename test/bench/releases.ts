@@ -15,7 +15,7 @@ interface Comparison {
   readonly rounds?: number;
 }
 
-const [release030, release060] = ['7aa0c83', '795f84e4'];
+const [release030, release060, release080] = ['7aa0c83', '795f84e4', '8be397ae'];
 const swarmlab = [process.execPath, 'dist/cli.js'];
 const sites = resolve('test/bench/eight-sites.yml');
 
@@ -40,6 +40,11 @@ const comparisons: Readonly<Record<string, Comparison>> = {
   counterexample: search('campaign', '--seeds 2 --verbose'),
   start: { commit: release060, command: () => ['npm', 'start'], rounds: 3 },
   check: { commit: release060, command: () => [...swarmlab, 'check', sites] },
+  scenario: {
+    commit: release080,
+    command: () => [...swarmlab, 'run', 'sim-scenarios/random-faults.ts', '--seeds', '1..20'],
+    rounds: 3,
+  },
   large: { commit: release030, command: largeSwarm },
 };
 

@@ -66,12 +66,12 @@ export async function benchWaiting(): Promise<BenchRow[]> {
   ];
 }
 
-function row(name: string, ratio: number): BenchRow {
+export function row(name: string, ratio: number): BenchRow {
   return { name, figure: '-', ratio: `${ratio.toFixed(1)} times`, value: ratio, kind: 'relative cost' };
 }
 
 /** The median ratio of two timings. They alternate, so that machine load affects both equally. */
-function compare(measured: () => number, reference: () => number): number {
+export function compare(measured: () => number, reference: () => number): number {
   const ratios = Array.from({ length: warmUp + rounds }, () => measured() / reference()).slice(warmUp);
   return ratios.sort((a, b) => a - b)[(rounds - 1) / 2] ?? Number.NaN;
 }

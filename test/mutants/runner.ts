@@ -58,6 +58,7 @@ export async function runTests(cpuLimits: ReadonlyMap<string, number>, edited: F
     alias: {
       'swarmlab/server': join(root, 'src/server.ts'),
       'swarmlab/testing': join(root, 'src/testing.ts'),
+      swarmlab: join(root, 'src/index.ts'),
     },
     server: { deps: { external: [new RegExp(`^${join(root, 'src/').replace(/\W/g, '\\$&')}`)] } },
     execArgv: [`--import=${new URL('load-sources.js', import.meta.url)}`, ...heapFlags],

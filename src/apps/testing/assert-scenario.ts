@@ -4,6 +4,7 @@
 import type { LabProperty } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
 import { Rejection, ScenarioFailure } from '../../lab/base/failure.ts';
+import { isError } from '../../lab/base/is-error.ts';
 import { literalOf } from '../../lab/base/literal.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import type { Seed } from '../../lab/base/validate.ts';
@@ -25,7 +26,8 @@ import { judge } from '../../tools/sweep/judge.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, reviewed } from '../../tools/sweep/review.ts';
-import { errorText, runReport, throwMasked, withPage } from './error-text.ts';
+import { awaitedTest } from './awaited.ts';
+import { errorText, runReport, withPage } from './error-text.ts';
 import { type AbortOptions, checkSignal, namedTarget, openSystem, type TestTarget } from './open-system.ts';
 import { TestProgress } from './progress.ts';
 import { printCaveats, problemsText } from './review-text.ts';
@@ -68,12 +70,13 @@ const checkOptions = options<ScenarioOptions>({
  * script has thrown, or with the violation of a property. The message also has the seed, the last events, and
  * how to repeat the run.
  */
-export async function assertScenario<Result = void>(
+export function assertScenario<Result = void>(
   target: TestTarget<Result>,
   given: ScenarioOptions = {},
 ): Promise<void> {
   // The error is created before the first `await`, so that its stack has the line of the caller.
-  await assertSeeds(target, given, new ScenarioFailure()).catch(throwMasked);
+  const verdictError = new ScenarioFailure();
+  return awaitedTest('assertScenario', () => assertSeeds(target, given, verdictError));
 }
 
 async function assertSeeds<Result>(
@@ -144,7 +147,7 @@ function errorOf(
   const hint = row('hint', thrown instanceof Rejection && thrown.remedy);
   const log = (): string => eventLog(session, violation?.subject);
   const report = runReport(headline, diagnosed, { repeat, rows: hint, log });
-  if (!(thrown instanceof Error) || Object.isFrozen(thrown) || violation !== undefined)
+  if (!isError(thrown) || Object.isFrozen(thrown) || violation !== undefined)
     return appendToMessage(
       verdictError,
       errorText(problemLines(run).join('\n') || failureLine(diagnosed.failure), report),

@@ -1,8 +1,8 @@
-// The entry point of `swarmlab/testing` for `import`. It switches to the fast-check of the user's project.
+// The entry point of `swarmlab/testing` for a loader that cannot `require` an ES module, such as Jest's. It switches to
+// the fast-check of the user's project.
 
-import { useFastCheck } from './fast-check.ts';
+import { importFastCheck } from './fast-check.ts';
 
 export * from '../../testing.ts';
 
-// If the import fails, the bundled copy of fast-check stays in use.
-await import('fast-check').then(useFastCheck, () => undefined);
+await importFastCheck();

@@ -1,6 +1,7 @@
 // Formats the error message of a failed `swarmlab/testing` test: what was observed, and then the report. The
 // first line is never wrapped, because test runners list that line and users' tests match it.
 
+import { isError } from '../../lab/base/is-error.ts';
 import type { RunFailure } from '../../tools/fixes/diagnose.ts';
 import { masked } from '../../tools/io/hiding/masks.ts';
 import { columnsOf, wantsVerboseErrors } from '../../tools/io/output.ts';
@@ -26,7 +27,7 @@ export function errorText(observed: string, report: Report): string {
 export function throwMasked(error: unknown): never {
   const chain = new Set([error]);
   for (const each of chain) {
-    if (!(each instanceof Error)) continue;
+    if (!isError(each)) continue;
     for (const key of ['stack', 'message'] as const) {
       const text = each[key] ?? '';
       if (masked(text) !== text) Reflect.defineProperty(each, key, { value: masked(text), writable: true });

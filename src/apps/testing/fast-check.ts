@@ -54,3 +54,12 @@ export let fc: typeof bundled = bundled;
 export function useFastCheck(installed: typeof bundled): void {
   fc = installed;
 }
+
+/** Resolves when `fc` is final. */
+export let fastCheckLoaded: Promise<void> = Promise.resolve();
+
+/** Switches to the module that the project gets from `import`. If that import fails, `fc` stays as it is. */
+export function importFastCheck(): Promise<void> {
+  fastCheckLoaded = import('fast-check').then(useFastCheck, () => undefined);
+  return fastCheckLoaded;
+}

@@ -11,9 +11,11 @@
 import type { Arbitrary } from 'fast-check';
 import type { LabProperty } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
+import { groupsOf } from '../../lab/base/groups.ts';
 import { boolean, options } from '../../lab/base/validate.ts';
 import { count } from '../../lab/base/wording.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
+import { allInvariants } from '../../simulation/invariants/all.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { fromSaved, savedOutcome } from '../../tools/campaign/saved.ts';
 import { masked } from '../../tools/io/hiding/masks.ts';
@@ -34,7 +36,7 @@ import { type Judgement, judge } from '../../tools/sweep/judge.ts';
 import { openObligations } from '../../tools/sweep/obligations.ts';
 import { outcomeOf, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, type Review, reviewed } from '../../tools/sweep/review.ts';
-import { throwMasked } from './error-text.ts';
+import { awaitedTest } from './awaited.ts';
 import { fc } from './fast-check.ts';
 import type { AbortOptions } from './open-system.ts';
 import { hasGeneratedFaults, planToRun, systemPlanOf, withFaultsBeside } from './plan-faults.ts';
@@ -110,17 +112,21 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   const custom = objects.flatMap((each) => (isOptions(each) ? [] : Lab.propertyOf(each)));
   const expectations = { lines, custom, invariants: settings.some(({ invariants }) => invariants === true) };
   const tests = new PlanTests(expectations, Object.assign({}, ...settings));
-  const predicate = Object.assign((plan: TestPlan) => tests.assertOne(plan).catch(throwMasked), {
-    assert: (...args: Parameters<PlanTests['assert']>) => tests.assert(...args).catch(throwMasked),
-    assertEveryRequest: (...args: Parameters<PlanTests['assertEveryRequest']>) =>
-      tests.assertEveryRequest(...args).catch(throwMasked),
-  });
+  const predicate = Object.assign(
+    (plan: TestPlan) => awaitedTest('holds(...)', () => tests.assertOne(plan)),
+    {
+      assert: (...args: Parameters<PlanTests['assert']>) =>
+        awaitedTest('holds(...).assert', () => tests.assert(...args)),
+      assertEveryRequest: (...args: Parameters<PlanTests['assertEveryRequest']>) =>
+        awaitedTest('holds(...).assertEveryRequest', () => tests.assertEveryRequest(...args)),
+    },
+  );
   const initial = { runs: 0, faults: noFaults, verdict: 'not tested', summary: '', caveats: [] } as const;
   return Object.defineProperties(Object.assign(predicate, initial), {
     runs: { get: () => tests.runs },
     faults: { get: () => tests.judgeAll().faults },
     verdict: { get: () => tests.judgeAll().verdict },
-    summary: { get: () => masked(summaryText(tests)) },
+    summary: { get: () => masked(summaryText(tests, expectations.invariants)) },
     caveats: { get: () => tests.judgeAll().caveats },
   });
 }
@@ -336,13 +342,14 @@ function judgeRuns(outcomes: readonly RunOutcome[], isUnderFaults: boolean): Jud
   return judge({ runs: outcomes.map(({ run }) => run), isUnderFaults }, outcomes);
 }
 
-function summaryText(tests: PlanTests): string {
+function summaryText(tests: PlanTests, checksInvariants: boolean): string {
   const { verdict, outcomes, faults, properties, problems, caveats } = tests.judgeAll();
   const bound = verdict === 'held' ? tests.search.bound : undefined;
   const excused = outcomes.filter(({ lostOwnMachine }) => lostOwnMachine !== undefined).length;
   return [
     `Faults injected: ${faultCountsText(faults)}`,
     ...properties.map((each) => evidenceText(each, 'run')),
+    ...(checksInvariants && outcomes.length > 0 ? [invariantsText()] : []),
     ...(bound ? [`${boundText(bound, count(tests.runs, 'random plan'), outcomes.length)}.`] : []),
     ...(excused > 0
       ? [`In ${count(excused, 'run')}, a command failed only because its own machine was down or cut off.`]
@@ -350,6 +357,15 @@ function summaryText(tests: PlanTests): string {
     ...new Set([...problems, ...tests.leftOut.problems].map(({ message }) => message)),
     ...caveatLines(caveats),
   ].join('\n');
+}
+
+function invariantsText(): string {
+  const areas = groupsOf(
+    allInvariants.map(({ id }) => id.split('/')),
+    ([area]) => area,
+  );
+  const lines = areas.map((ids) => `  ${ids[0][0]}: ${ids.map(([, name]) => name).join(', ')}`);
+  return ["Checked the simulator's own invariants:", ...lines].join('\n');
 }
 
 function isOptions(given: LabProperty | HoldsOptions): given is HoldsOptions {

@@ -8,7 +8,7 @@ import { rejectMisspelt } from '../../lab/base/validate.ts';
 import { systemChecks } from '../../tools/project/system.ts';
 import { caveatChecks } from '../../tools/sweep/caveat-options.ts';
 import { withChainedValues, withSmallerValues } from './chained-values.ts';
-import { fc } from './fast-check.ts';
+import { fastCheckLoaded, fc } from './fast-check.ts';
 import { type AbortOptions, checkSignal } from './open-system.ts';
 import { planToRun, systemPlanOf } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
@@ -40,6 +40,7 @@ export async function searchPlans(
   run: RunPlan,
   search: SearchSystem,
 ): Promise<void> {
+  await fastCheckLoaded;
   checkParameters(parameters);
   if (signal !== undefined) checkSignal('assert.signal', signal);
   const plans = withChainedValues(given);
@@ -79,7 +80,10 @@ async function withReportAsCause(error: unknown): Promise<unknown> {
   const cause = error.cause instanceof FailedPlan ? await error.cause.describe() : error.cause;
   return framelessError(
     cause,
-    error.message.replace(/\nShrunk 0 time.*|\n+Hint: Enable verbose mode.*$/g, ''),
+    error.message.replace(
+      /\nShrunk 0 time.*|\n+Hint: (?:Enable verbose mode|Increase the verbosity).*$/g,
+      '',
+    ),
   );
 }
 

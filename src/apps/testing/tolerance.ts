@@ -28,7 +28,8 @@ import { reviewedReport } from '../../tools/tolerance/review.ts';
 import type { Runner } from '../../tools/tolerance/runs.ts';
 import { EverySet } from '../../tools/tolerance/search.ts';
 import type { SearchOptions } from '../../tools/tolerance/search-options.ts';
-import { errorText, errorTextOptions, runReport, throwMasked, withPage } from './error-text.ts';
+import { awaitedTest } from './awaited.ts';
+import { errorText, errorTextOptions, runReport, withPage } from './error-text.ts';
 import {
   type AbortOptions,
   checkSignal,
@@ -82,9 +83,16 @@ const checkOptions = options<ToleranceOptions>({
  * @throws Error if a file or an option would make the search test nothing or take too long, or if `strict` or
  * `failOn` does not allow a caveat
  */
-export async function tolerance<Result = void>(
+export function tolerance<Result = void>(
   targets: TestTarget<Result> | readonly TestTarget[],
   given: ToleranceOptions = {},
+): Promise<ToleranceReport> {
+  return awaitedTest('tolerance', () => searchAll(targets, given));
+}
+
+async function searchAll<Result>(
+  targets: TestTarget<Result> | readonly TestTarget[],
+  given: ToleranceOptions,
 ): Promise<ToleranceReport> {
   checkOptions('tolerance', given);
   if (given.seeds?.length === 0)
@@ -101,13 +109,13 @@ export async function tolerance<Result = void>(
       const caveatOptions = withSettings(given, given.project ?? target.file ?? given.swarm);
       answers.push([await search(target, given, progress), caveatOptions]);
     } catch (error) {
-      throwMasked(inFile(target.name, error));
+      throw inFile(target.name, error);
     }
   }
   const { report, problems, warnings } = reviewedReport(answers);
   if (problems.length > 0) {
     const caveats = report.files.flatMap((file) => caveatLines(file.caveats ?? []));
-    throw new ScenarioFailure(masked([...problems, ...caveats, ...warnings].join('\n')));
+    throw new ScenarioFailure([...problems, ...caveats, ...warnings].join('\n'));
   }
   for (const file of report.files) printCaveatsOf(file);
   for (const line of warnings) printError(line);

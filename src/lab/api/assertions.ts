@@ -1,15 +1,17 @@
 // The part of the lab object that gives a run its verdict: assertions and properties.
 
-import { ScenarioFailure } from '../base/failure.ts';
-import { boolean, text } from '../base/validate.ts';
-import { endProperty, expectCondition, stateProperty } from '../operations/conditions.ts';
+import { AssertionFailure, ScenarioFailure } from '../base/failure.ts';
+import { boolean, callback, text } from '../base/validate.ts';
+import { endProperty, expectCondition, expectInstantly, stateProperty } from '../operations/conditions.ts';
+import type { Probe } from '../properties/conditions/probe.ts';
 import type { LabProperty } from './custom-property.ts';
 import { customProperty } from './custom-property.ts';
 import { isDeepEqual, NotEqual, valueText } from './equality.ts';
+import { invariantProbe } from './invariant.ts';
 import type { Lab } from './lab.ts';
-import { LabRaft } from './raft.ts';
+import { LabListeners } from './listeners.ts';
 
-export class LabAssertions extends LabRaft {
+export class LabAssertions extends LabListeners {
   /**
    * Asserts a built-in condition: `lab.expect('web responds')`. One about requests takes the time to send them.
    * @throws ScenarioFailure if it is false
@@ -30,7 +32,7 @@ export class LabAssertions extends LabRaft {
       throw new ScenarioFailure('lab.expect takes one value: compare two with lab.expectEqual');
     boolean(`the value of lab.expect(${JSON.stringify(description)})`, values[0]);
     this.#assertValue(description, () => {
-      if (!values[0]) throw new ScenarioFailure(`at ${this.time}: expected that ${description}`);
+      if (!values[0]) throw new AssertionFailure(`at ${this.time}: expected that ${description}`);
       return description;
     });
   }
@@ -83,6 +85,21 @@ export class LabAssertions extends LabRaft {
   }
 
   /**
+   * States something that must be true now and after every event, with no allowance for a start:
+   * `lab.invariant('web is up', () => lab.alive('web').length > 0)`. The run fails at the first violation.
+   * @param check returns a boolean, or throws as `expect` does. It may only read
+   */
+  invariant(this: Lab, name: string, check: ((lab: Lab) => boolean) | ((lab: Lab) => void)): void {
+    text('the first argument of lab.invariant', name);
+    callback('the second argument of lab.invariant', check);
+    const { driver, clients } = this;
+    const createProbe = (): Probe => invariantProbe(name, () => check(this), driver, clients);
+    driver.call(({ properties }) =>
+      properties.add({ text: name, operator: 'always', within: 0, createProbe }, true),
+    );
+  }
+
+  /**
    * Stops checking a property, once an outage that is in progress has ended.
    * @param property its text or name, or `all` for every one but those with `eventually`
    */
@@ -94,12 +111,21 @@ export class LabAssertions extends LabRaft {
 
   #expectCondition(condition: string, isNegated: boolean): void {
     text('a condition', condition);
+    if (this.driver.isObserving) {
+      expectInstantly(this.driver.session, condition, isNegated);
+      return;
+    }
     this.#assert(isNegated ? `not ${condition}` : condition, () =>
       this.driver.run(expectCondition, [condition], { isNegated }, this.driver),
     );
   }
 
   #assertValue(name: string, check: () => string): void {
+    // In an invariant or a listener, an assertion is a part of that check, and is not recorded by itself.
+    if (this.driver.isObserving) {
+      check();
+      return;
+    }
     this.#assert(name, check);
     this.driver.session.properties.assertions.add({ text: name });
   }

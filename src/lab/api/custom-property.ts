@@ -13,6 +13,7 @@ import { callback, discardIfPromise, options } from '../base/validate.ts';
 import { namesRead } from '../observe/cause/reads.ts';
 import type { PropertyCaveat } from '../properties/result.ts';
 import type { ConditionCall } from './docker-clients.ts';
+import { withoutTime } from './observer.ts';
 import { unhealthyCaveat } from './task-reads.ts';
 
 /** A property written in TypeScript. */
@@ -115,7 +116,7 @@ function functionProbe(
       checkUnhealthy(call);
     } catch (error) {
       // There may be nothing to inspect yet, such as a service that is created later.
-      if (error instanceof ScenarioFailure) return error.message.replace(/^at [\d:.]+: /, '');
+      if (error instanceof ScenarioFailure) return withoutTime(error.message);
       if (error instanceof Rejection) return error.message;
       if (error instanceof InvalidCondition) throw error;
       throw new InvalidCondition(`its condition threw ${String(error)}`);
@@ -135,7 +136,7 @@ function functionProbe(
 }
 
 /** Rejects other results: a Promise, an empty array and a count are truthy, and would hold by accident. */
-function requireBoolean(result: unknown): boolean {
+export function requireBoolean(result: unknown): boolean {
   if (typeof result === 'boolean') return result;
   if (!discardIfPromise(result)) {
     const type = Array.isArray(result)

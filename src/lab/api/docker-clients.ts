@@ -19,7 +19,7 @@ import { hasDaemon } from '../../simulation/faults/actions.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 import { releaseOf } from '../../simulation/model/engine-versions.ts';
 import { attempt, ParseFailure } from '../../simulation/model/failure.ts';
-import { Rejection, ScenarioFailure } from '../base/failure.ts';
+import { NotReadOnly, Rejection } from '../base/failure.ts';
 import { scriptFolder } from '../base/script-folder.ts';
 import { quoted, splitCommandLine } from '../base/shell-words.ts';
 import { formatTime, standardEpoch } from '../base/time.ts';
@@ -62,6 +62,8 @@ export interface ConditionCall {
   readonly countsUnhealthy: boolean;
   /** The name of a service with unhealthy containers, if the condition has called `lab.alive` for one. */
   unhealthyOf?: string;
+  /** The same, if those containers make the service run more containers than it has replicas. */
+  surplusOf?: string;
 }
 
 export class DockerClients {
@@ -268,7 +270,7 @@ export class DockerClients {
       return act();
     } catch (error) {
       if (!(error instanceof ReadOnlyViolation)) throw error;
-      throw new ScenarioFailure(
+      throw new NotReadOnly(
         `at ${formatTime(this.swarm.world.now)}: a condition must be read-only, and \`${line}\` is not: run it before or after lab.until`,
       );
     }

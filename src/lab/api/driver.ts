@@ -5,7 +5,7 @@
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { formatDuration } from '../../simulation/model/duration.ts';
 import type { Sender } from '../../simulation/sim/event.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { NotReadOnly, ScenarioFailure } from '../base/failure.ts';
 import type { Limits } from '../base/fibers.ts';
 import { LimitReached, noLimits } from '../base/fibers.ts';
 import { formatTime } from '../base/time.ts';
@@ -33,12 +33,17 @@ export interface LabContext {
   readonly around?: <R>(action: () => R, takesTime: boolean) => R;
 }
 
+export const changedSwarmText =
+  'it may only read: run commands, inject faults and wait outside of it, for example after lab.next';
+
 export class Driver implements Caller {
   readonly session: Session;
   readonly context: LabContext;
   readonly #limits: Limits;
   /** Set during `recordAs`: the `lab` command that is equivalent to the current method call. */
   #sender: Sender | undefined;
+  /** Set while an invariant or a listener runs. Every operation is then rejected. */
+  isObserving = false;
 
   constructor(session: Session, context: LabContext) {
     this.session = session;
@@ -123,6 +128,7 @@ export class Driver implements Caller {
 
   /** Calls `action`, and records it in the session's plan as the command `lab WORDS...`. */
   recordAs<R>(words: readonly string[], action: () => R): R {
+    if (this.isObserving) throw new NotReadOnly(changedSwarmText);
     const { recorder } = this.context;
     this.#sender = this.senderOf(['lab', ...words]);
     try {
@@ -137,6 +143,7 @@ export class Driver implements Caller {
   }
 
   #around<R>(action: () => R, takesTime: boolean): R {
+    if (this.isObserving) throw new NotReadOnly(changedSwarmText);
     const { around } = this.context;
     return around === undefined ? action() : around(action, takesTime);
   }

@@ -3,7 +3,7 @@
 import { equals, iterableEquality } from '@jest/expect-utils';
 import { format } from '@vitest/pretty-format';
 import { diffLines } from 'diff';
-import { ScenarioFailure } from '../base/failure.ts';
+import { AssertionFailure } from '../base/failure.ts';
 
 /** As `toEqual` of Jest and vitest, except that 0 equals -0. */
 export function isDeepEqual(one: unknown, other: unknown): boolean {
@@ -16,7 +16,7 @@ export function valueText(value: unknown): string {
 }
 
 /** Two values differ. Test runners show a diff of `actual` and `expected`. */
-export class NotEqual extends ScenarioFailure {
+export class NotEqual extends AssertionFailure {
   readonly actual: unknown;
   readonly expected: unknown;
 

@@ -1,6 +1,6 @@
 // The lab object that a scenario's script receives. Every method is synchronous, and virtual time passes only
 // inside the calls that run a command or wait. It inherits its queries from `Inspector`, and the
-// rest of its methods from `Waiter`, `LabFaults`, `LabRaft` and `LabAssertions`.
+// rest of its methods from `Waiter`, `LabFaults`, `LabRaft`, `LabListeners` and `LabAssertions`.
 
 import { assert } from '../../simulation/sim/assert.ts';
 import { Rejection, ScenarioFailure } from '../base/failure.ts';

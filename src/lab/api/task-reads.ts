@@ -69,11 +69,15 @@ function watched(task: TaskView, count: (change: number) => void): TaskView {
 }
 
 /** For a script that has called `lab.alive`. Only containers beyond the replicas can break an upper bound. */
-export function noteHiddenContainers({ swarm, properties }: Session, service: string, total: number): void {
+export function noteHiddenContainers(session: Session, service: string, total: number): void {
+  if (exceedsReplicas(session, service, total))
+    session.properties.assertions.addCaveat(unhealthyCaveat(service));
+}
+
+export function exceedsReplicas({ swarm }: Session, service: string, containers: number): boolean {
   const state = swarm.state();
   const record = state?.findByName('service', service);
-  if (state !== undefined && record !== undefined && total > desiredTaskCount(state, record))
-    properties.assertions.addCaveat(unhealthyCaveat(service));
+  return state !== undefined && record !== undefined && containers > desiredTaskCount(state, record);
 }
 
 export function unhealthyCaveat(service: string): PropertyCaveat {

@@ -24,7 +24,7 @@ import { DockerClients } from './docker-clients.ts';
 import type { LabContext } from './driver.ts';
 import { Driver } from './driver.ts';
 import type { Duration } from './options.ts';
-import { noteHiddenContainers, withWatchedStates } from './task-reads.ts';
+import { exceedsReplicas, noteHiddenContainers, withWatchedStates } from './task-reads.ts';
 
 const checkNodeState = oneOf(...nodeStates);
 const checkUpdateState = oneOf(...updateStates);
@@ -77,7 +77,10 @@ export class Waiter extends Inspector {
     if (all.length === healthy.length || this.clients.isPolling) return healthy;
     const { condition } = this.clients;
     if (condition === undefined) noteHiddenContainers(this.driver.session, service, all.length);
-    else condition.unhealthyOf = service;
+    else {
+      condition.unhealthyOf = service;
+      if (exceedsReplicas(this.driver.session, service, all.length)) condition.surplusOf = service;
+    }
     return condition?.countsUnhealthy === true ? aliveTasks(all) : healthy;
   }
 

@@ -51,3 +51,9 @@ export function inFile(file: string, error: unknown): unknown {
     ? error
     : new ScenarioFailure(`${file}: ${error.message}`);
 }
+
+/** An assertion of the lab object is false. */
+export class AssertionFailure extends ScenarioFailure {}
+
+/** A condition, an invariant or a listener has tried to change the swarm, or to let time pass. */
+export class NotReadOnly extends ScenarioFailure {}

@@ -4,6 +4,7 @@
 import { resolveName } from '../../simulation/agent/network/names.ts';
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import { second } from '../../simulation/model/duration.ts';
+import { decodeBase64 } from '../../simulation/model/encoding/base64.ts';
 import type { Service, UpdateStatus } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { taskName } from '../../simulation/model/task-name.ts';
@@ -14,7 +15,9 @@ import { number, options, text } from '../base/validate.ts';
 import { noteRead } from './cause/reads.ts';
 import { areAllConverged, ConvergenceCache, isConverged } from './converged.ts';
 import { NodeViews } from './node-views.ts';
+import { committedState } from './raft/committed-state.ts';
 import { type LogEntryView, raftLog } from './raft/log.ts';
+import { type RaftStateView, raftStates } from './raft/raft-state.ts';
 import { ContainerTracker, type RunningContainer } from './running.ts';
 import type { SwarmSource } from './views.ts';
 import {
@@ -69,7 +72,7 @@ export class Inspector {
     return this.#source.swarm.world.now / second;
   }
 
-  /** The name of the leader; undefined if there is none. */
+  /** The name of the leader; undefined if there is none. Of two that both believe to lead, it has the higher term. */
   leader(): string | undefined {
     this.#countQuery();
     return this.#source.swarm.leader();
@@ -90,13 +93,45 @@ export class Inspector {
     return raftLog(this.#source.swarm, host, last);
   }
 
+  /** Raft's own state in each manager that runs or is frozen, all at the same instant. */
+  raftState(): readonly RaftStateView[] {
+    this.#countQuery();
+    return raftStates(this.#source.swarm);
+  }
+
+  /** The names of the committed configs, sorted. Unlike `lab.config.ls`, it needs no leader and no running manager. */
+  configs(): readonly string[] {
+    return this.#committed('config').map(({ name }) => name);
+  }
+
+  /** The content of a committed config; undefined if there is no such config. */
+  configContent(name: string): string | undefined {
+    text('the name of a config', name);
+    const config = this.#committed('config').find((each) => each.name === name);
+    return config && decodeBase64(config.data);
+  }
+
+  /** The names of the committed secrets, sorted. It needs no leader and no running manager. */
+  secrets(): readonly string[] {
+    return this.#committed('secret').map(({ name }) => name);
+  }
+
+  #committed(kind: 'config' | 'secret'): readonly { readonly name: string; readonly data: string }[] {
+    this.#countQuery();
+    const specs =
+      committedState(this.#source.swarm)
+        ?.list(kind)
+        .map(({ spec }) => spec) ?? [];
+    return specs.sort((a, b) => (a.name < b.name ? -1 : 1));
+  }
+
   /** Managers that are up, in order. */
   managers(): readonly string[] {
     this.#countQuery();
     return this.#source.swarm.managers().map(([host]) => host);
   }
 
-  /** All nodes, sorted by name, from the store of the most up-to-date manager. */
+  /** All nodes, sorted by name, as Raft has committed them. */
   nodes(): readonly NodeView[] {
     return this.#nodes.of(this.#source.swarm, this.#state().list('node'));
   }
@@ -186,7 +221,7 @@ export class Inspector {
 
   /** Whether a service, or every service, runs the containers of all its tasks with no update in progress. */
   converged(service?: string): boolean {
-    const state = this.#source.swarm.state();
+    const state = this.#stateIfManaged();
     if (state === undefined) return false;
     const { world } = this.#source.swarm;
     if (service === undefined) return areAllConverged(world, state, this.#blocking);
@@ -209,9 +244,15 @@ export class Inspector {
     );
   }
 
+  /** Undefined while no manager runs. */
+  #stateIfManaged(): Reader | undefined {
+    const { swarm } = this.#source;
+    return swarm.state() && committedState(swarm);
+  }
+
   #state(): Reader {
     this.#countQuery();
-    const state = this.#source.swarm.state();
+    const state = this.#stateIfManaged();
     if (state === undefined)
       throw new ScenarioFailure(`at ${this.time}: no manager runs, so there is no swarm state to read`);
     return state;

@@ -7,6 +7,7 @@ const counters = new WeakMap<Swarm, ManagerChanges>();
 export class ManagerChanges {
   readonly #swarm: Swarm;
   #managers = 0;
+  #leader: string | undefined;
   #startsAndStops = 0;
 
   static of(swarm: Swarm): ManagerChanges {
@@ -20,10 +21,12 @@ export class ManagerChanges {
   }
 
   get version(): number {
-    // A daemon that shuts down stops its manager before the swarm notes any change.
+    // A daemon that shuts down stops its manager, and Raft steps down, before the swarm notes any change.
     const managers = this.#swarm.managers().length;
-    if (managers !== this.#managers) this.#startsAndStops += 1;
+    const leader = this.#swarm.leader();
+    if (managers !== this.#managers || leader !== this.#leader) this.#startsAndStops += 1;
     this.#managers = managers;
+    this.#leader = leader;
     return this.#swarm.changes + this.#startsAndStops;
   }
 }

@@ -23,7 +23,7 @@ export class NodeViews {
   }
 }
 
-function managerStatus(swarm: Swarm, leader: string | undefined, node: Node): NodeView['manager'] {
+export function managerStatus(swarm: Swarm, leader: string | undefined, node: Node): NodeView['manager'] {
   if (node.role !== 'manager') return '';
   if (node.description?.hostname === leader) return 'Leader';
   return isReachable(swarm, leader, node) ? 'Reachable' : 'Unreachable';

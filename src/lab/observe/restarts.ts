@@ -105,6 +105,12 @@ function restartWhere(swarm: Swarm, isConcerned: (machine: string) => boolean): 
   };
 }
 
+/** Says which machine is stopping or starting now; undefined if none is. */
+export function anyRestart(swarm: Swarm): string | undefined {
+  const machine = swarm.machines.find(({ name }) => isGoingDown(swarm, name) || isStarting(swarm, name));
+  return machine && restartText(machine.name);
+}
+
 function restartText(machine: string): string {
   return `the engine of ${machine} is still stopping or starting`;
 }

@@ -13,6 +13,8 @@ export function stableLeader(swarm: Swarm): string | undefined {
   const name = swarm.leader();
   const leader = name === undefined ? undefined : swarm.managerOf(name);
   if (name === undefined || leader === undefined || !hasDaemon(swarm, name)) return undefined;
+  // A new leader first marks all nodes unknown, and only then starts its dispatcher (R-R156).
+  if (leader.leadership?.reactors?.dispatcher.running !== true) return undefined;
   if (
     swarm
       .state()

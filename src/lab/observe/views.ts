@@ -97,8 +97,13 @@ export function nodeView(node: Node, manager: NodeView['manager']): NodeView {
     status: node.status.state,
     availability: node.spec.availability,
     manager,
-    labels: new Map(node.spec.labels),
+    labels: withJson(new Map(node.spec.labels)),
   };
+}
+
+/** Lets `JSON.stringify` write a Map as an object. It would otherwise drop the entries. */
+function withJson(map: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  return Object.defineProperty(map, 'toJSON', { value: () => Object.fromEntries(map) });
 }
 
 /** The running task containers of a machine, sorted by task name, regardless of what the managers know. */

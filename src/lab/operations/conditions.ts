@@ -2,7 +2,7 @@
 // condition as a whole or word by word.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
+import { AssertionFailure, NotReadOnly, NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { cachedUntilChange } from '../observe/blockers.ts';
 import { noteForgottenFailure } from '../observe/forgotten-failures.ts';
@@ -15,6 +15,7 @@ import {
 } from '../observe/restarts.ts';
 import { noteStaleRead } from '../observe/stale-records.ts';
 import type { Condition } from '../properties/conditions/condition.ts';
+import { isAboutRequests } from '../properties/conditions/condition.ts';
 import { commandProbe } from '../properties/conditions/in-command.ts';
 import { parseCondition, parseProperty } from '../properties/conditions/parse.ts';
 import { isTrue, whyFalse } from '../properties/conditions/probe.ts';
@@ -30,6 +31,17 @@ export interface Expectation {
   readonly isNegated: boolean;
   /** Default: the condition. */
   readonly description?: string;
+}
+
+/** Asserts a condition without letting time pass, and without recording the assertion. */
+export function expectInstantly(session: Session, text: string, isNegated: boolean): void {
+  if (isAboutRequests(parseCondition([text])))
+    throw new NotReadOnly(`"${text}" sends requests, which takes time: state it with lab.property`);
+  const probe = commandProbe([text], session);
+  const unavailable = probe.unavailable?.();
+  if (unavailable !== undefined) throw new NotTested(unavailable);
+  if (probe.holds() === isNegated)
+    throw new AssertionFailure(`expected ${isNegated ? 'not ' : ''}${text}, but ${probe.found()}`);
 }
 
 /** @returns the description of the assertion, which has held */

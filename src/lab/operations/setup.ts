@@ -2,6 +2,7 @@
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { parseImage } from '../../simulation/model/images/image.ts';
+import { imageName } from '../../simulation/model/images/image-behaviour.ts';
 import { makeLabels } from '../../simulation/model/labels.ts';
 import type { NodeRole } from '../../simulation/model/state.ts';
 import { ScenarioFailure } from '../base/failure.ts';
@@ -124,6 +125,7 @@ export function defineImage(
   if (on !== undefined) session.machine(on);
   parsed(`${JSON.stringify(name)} is not a valid image name, such as nginx:1.27`, name, parseImage);
   session.swarm.scriptImage(name, imageBehaviour(script), on);
+  session.describedImages.add(imageName(name));
 }
 
 export function defineProgram({ swarm }: Session, service: string, script: ProgramScript): void {

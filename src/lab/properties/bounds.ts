@@ -35,6 +35,12 @@ export function boundsOf({ operator, condition }: Pick<PropertyResult, 'operator
   }
 }
 
+/** Whether a property only limits the number of containers, so that it is met before its service starts. */
+export function isOnlyUpperBound(result: Pick<PropertyResult, 'operator' | 'condition'>): boolean {
+  const { atLeast, hasUpperBound } = boundsOf(result);
+  return atLeast === 0 && hasUpperBound;
+}
+
 function boundsOfCount({ comparison, count }: ConditionOf<'running'>): Bounds {
   if (comparison === '<' || comparison === '<=') return upperOnly;
   return { atLeast: comparison === '>' ? count + 1 : count, hasUpperBound: comparison === '=' };

@@ -7,11 +7,13 @@ import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { formatTime } from '../base/time.ts';
 import { quietPeriod } from '../observe/quiescence.ts';
 import { restsOnBootTime } from './assumed-boots.ts';
+import { isOnlyUpperBound } from './bounds.ts';
 import { isTrue, type Probe, type ProbeInputs, whyFalse } from './conditions/probe.ts';
 import type { FailedVerdict, PropertyFailure } from './failure.ts';
 import {
   addCaveat,
   beginOutage,
+  falseAtStartCaveat,
   limitsOutages,
   type Outage,
   type PropertyResult,
@@ -34,8 +36,10 @@ export interface MonitorState {
   isStartupOver: boolean;
   /** The event that ended the start-up, as text that completes "its limit counts from". */
   limitCountsFrom?: string;
-  /** The property's services had run before it was declared, so it gets no start-up time. */
+  /** The property gets no start-up time: its services had run before it was stated, or it needs none. */
   isStatedLate?: boolean;
+  /** Since when the condition has been false in its start-up, although its services had converged. */
+  falseAfterConvergence?: { readonly from: number; readonly services: number } | undefined;
   /** The service whose crash has undone a recovery from the latest outage. */
   crashing?: string | undefined;
   /** The limit of the latest outage, once it has been extended. */
@@ -163,10 +167,32 @@ export class Monitor {
     if (this.isActive && !this.state.wasMet) this.#firstFaultAt ??= this.#world.now;
   }
 
+  /** Records whether a condition that has never been true still has the excuse that its services are starting. */
+  noteConvergence(): void {
+    const { state } = this;
+    if (
+      state.wasMet ||
+      !state.wasEvaluated ||
+      this.result.operator !== 'always' ||
+      this.#history === undefined
+    )
+      return;
+    // The time counts again when a service is created, because the condition may be about that service.
+    const services = this.#history.serviceCount;
+    if (state.falseAfterConvergence?.services === services) return;
+    state.falseAfterConvergence = this.#history.haveConverged() ? { from: this.now, services } : undefined;
+  }
+
+  /** Adds a caveat if the start-up has excused more than the start of the services. */
   #noteLateStart(): void {
     const { operator, text, within } = this.result;
-    if (operator !== 'always' || this.#firstFaultAt === undefined) return;
-    if (this.#world.now - this.#firstFaultAt <= within) return;
+    if (operator !== 'always') return;
+    this.noteConvergence();
+    const falseFor = this.now - (this.state.falseAfterConvergence?.from ?? this.now);
+    if (this.now - (this.#firstFaultAt ?? this.now) <= within) {
+      if (falseFor > within) addCaveat(this.result, falseAtStartCaveat(text, falseFor));
+      return;
+    }
     addCaveat(this.result, {
       id: 'late-start',
       text: `after a fault, ${JSON.stringify(text)} took longer than its limit to become true for the first time, which counted as its start`,
@@ -180,12 +206,15 @@ export class Monitor {
     if (this.result.operator === 'eventually') this.state.outage = beginOutage(this.result, now);
     this.#updateDeadline();
     if (this.result.operator === 'never') this.#setMet(true);
-    this.state.isStatedLate = limitsOutages(this.result) && this.#history?.isPastStartup() === true;
+    const needsNoStartup = this.probe.hasNoStartup === true || isOnlyUpperBound(this.result);
+    this.state.isStatedLate =
+      limitsOutages(this.result) && (needsNoStartup || this.#history?.isPastStartup() === true);
     if (this.state.isStatedLate) this.probe.endStartup?.();
     this.sample();
     // An unreadable condition refers to something that is not created yet, so it keeps its start-up time. The
     // exception is a condition that sends requests: its first request is still in flight.
-    this.state.isStatedLate &&= this.state.wasEvaluated || this.probe.measurement !== undefined;
+    this.state.isStatedLate &&=
+      needsNoStartup || this.state.wasEvaluated || this.probe.measurement !== undefined;
   }
 
   stop(): void {
@@ -240,6 +269,7 @@ export class Monitor {
         const { isStatedLate, wasMet, outage } = this.state;
         // A property that was stated late gets no start-up time, so its first false value begins an outage.
         if (isStatedLate && isAvailable && !wasMet && outage === undefined) this.#beginOutage();
+        this.noteConvergence();
       }
     } catch (error) {
       if (!(error instanceof InvalidCondition)) throw error;
@@ -323,6 +353,10 @@ export class Monitor {
     const verdict = wasEvaluated ? 'violated' : 'not tested';
     if (wasMet || this.result.operator !== 'always') {
       this.fail(verdict, this.#found(), { at });
+      return;
+    }
+    if (this.probe.hasNoStartup) {
+      this.fail(verdict, this.#found(), { at, never: true });
       return;
     }
     const start = isStatedLate ? 'when it was stated' : limitCountsFrom;

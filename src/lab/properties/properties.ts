@@ -33,7 +33,7 @@ import {
   type Steps,
 } from './end-of-run.ts';
 import { Exposures } from './exposure.ts';
-import { type PropertyFailure, verdictText } from './failure.ts';
+import { type FailedVerdict, type PropertyFailure, verdictText } from './failure.ts';
 import { hiddenCauses } from './hidden-causes.ts';
 import type { PropertyHost } from './host.ts';
 import { propertyLine } from './lines.ts';
@@ -123,6 +123,10 @@ export class Properties {
   grace = 0;
   /** Chooses properties by their text, for a run that asks only about some of them. Default: all. */
   isMonitored: ((text: string) => boolean) | undefined;
+  /** Whether the workload listens to events. Its listeners cannot be saved, and a condition may depend on them. */
+  hasListeners = false;
+  /** The first error that an invariant or a listener has thrown. */
+  thrown: unknown;
   /** Called at the moment of each failure. */
   onFailure: (failure: PropertyFailure, probed: ProbedCondition | undefined) => void = () => {};
   /** Called for each property of each world, before it is first evaluated. */
@@ -238,6 +242,7 @@ export class Properties {
           : [],
     );
     if (stated.length < this.#stated.length || this.hasFailed || this.#abandoned.size > 0) return undefined;
+    if (this.hasListeners) return undefined;
     const results = [...this.#results];
     return copyPlain({
       results,
@@ -381,6 +386,11 @@ export class Properties {
   reject(text: string, reason: string): void {
     const at = this.#host.swarm.world.now;
     this.#failures.push({ property: text, verdict: 'not tested', at, found: reason, subject: 'last' });
+  }
+
+  /** Fails the run because of a check that no monitor follows, such as an assertion in a listener. */
+  failCheck(property: string, verdict: FailedVerdict, found: string): void {
+    this.#fail({ property, verdict, at: this.#host.swarm.world.now, found, subject: 'last' });
   }
 
   /** Gives every property its verdict after the last command. Lets virtual time pass as needed. */

@@ -1,6 +1,6 @@
 // What was observed of a property during a run, as plain data. Campaigns sum these up.
 
-import { second } from '../../simulation/model/duration.ts';
+import { formatDuration, millisecond, second } from '../../simulation/model/duration.ts';
 import type { Condition, Operator } from './conditions/condition.ts';
 
 /** A stretch of virtual time, in microseconds. */
@@ -77,6 +77,8 @@ export interface PropertyCaveat {
   /** One sentence without a full stop. */
   readonly text: string;
   readonly remedy: string;
+  /** The time that the text gives, in microseconds. Of several runs, a report shows only the longest. */
+  readonly duration?: number;
 }
 
 export function addCaveat(result: PropertyResult, caveat: PropertyCaveat): void {
@@ -164,4 +166,16 @@ export const reactionTime = 30 * second;
 export function allowanceOf(result: Pick<PropertyResult, 'operator' | 'within' | 'errorBudget'>): number {
   const { within, errorBudget = 0 } = result;
   return Math.max(reactionTime, limitsOutages(result) ? within + errorBudget : 0);
+}
+
+/** For an `always` property whose allowance for a start has covered `duration` microseconds after that start. */
+export function falseAtStartCaveat(text: string, duration: number): PropertyCaveat {
+  const unit = duration < second ? millisecond : second;
+  const time = formatDuration(Math.ceil(duration / unit) * unit);
+  return {
+    id: 'false-at-start',
+    text: `${JSON.stringify(text)} was false for ${time} after its services had converged, and counted only from when it was first true`,
+    remedy: 'to check it from the start, use lab.invariant; otherwise state it once it is true',
+    duration,
+  };
 }

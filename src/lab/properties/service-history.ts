@@ -9,8 +9,9 @@ import { isJob } from '../../simulation/model/job.ts';
 import type { Service, Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { readClock } from '../../simulation/sim/clock.ts';
-import { desiredTaskCount, shouldRun } from '../observe/converged.ts';
+import { ConvergenceCache, desiredTaskCount, isConverged, shouldRun } from '../observe/converged.ts';
 import { firstTaskLike, hasFirstTask } from '../observe/first-tasks.ts';
+import { hasStarted } from '../observe/programs.ts';
 import { isUpdating } from '../observe/quiescence.ts';
 import { isBeingStopped } from '../observe/restarts.ts';
 import { ContainerTracker } from '../observe/running.ts';
@@ -34,6 +35,7 @@ interface Crash {
 export class ServiceHistory {
   readonly #swarm: Swarm;
   readonly #result: PropertyResult;
+  readonly #convergence = new ConvergenceCache();
 
   constructor(swarm: Swarm, result: PropertyResult) {
     this.#swarm = swarm;
@@ -59,6 +61,25 @@ export class ServiceHistory {
     const isIntact = (tasks: readonly Task[]): boolean =>
       tasks.length > 0 && tasks.every((task) => isHealthy(swarm, task));
     return isDisturbed(swarm) || !services.map(startedTasks).every(isIntact);
+  }
+
+  get serviceCount(): number {
+    return this.#services().length;
+  }
+
+  /** Whether all the services have converged, and their programs (`lab program`) have started. */
+  haveConverged(): boolean {
+    const { world } = this.#swarm;
+    const state = this.#swarm.state();
+    const tracker = ContainerTracker.of(this.#swarm);
+    return (
+      state !== undefined &&
+      this.#services().every(
+        (service) =>
+          isConverged(world, state, service, this.#convergence) &&
+          tracker.list(service.spec.name).every((each) => hasStarted(each, world)),
+      )
+    );
   }
 
   /** The service of a container that has started since a virtual time, and has just crashed. */

@@ -19,6 +19,7 @@ export class Startups {
   check(stated: readonly StatedProperty[]): void {
     const { swarm, inspector } = this.#host;
     const waiting = stated.filter(isWaiting);
+    for (const { monitor } of waiting) monitor.noteConvergence();
     const isConverged =
       waiting.length > 0 && inspector.converged() && swarm.state()?.list('service').length !== 0;
     this.#quiescence = isConverged ? (this.#quiescence ?? new Quiescence(swarm)) : undefined;

@@ -94,6 +94,8 @@ export class Session implements PropertyHost {
   readonly docker: DockerConfig = emptyConfig();
   /** What was asked for and not simulated, in all worlds of the session. */
   readonly notSimulated = new NotSimulatedList();
+  /** The images that `lab image` has described since this world was created or loaded. */
+  readonly describedImages = new Set<string>();
   /** The machines on which Docker was last stopped without `docker.socket`. */
   readonly openSockets = new Set<string>();
 
@@ -437,6 +439,7 @@ export class Session implements PropertyHost {
 
   #enter(swarm: Swarm): void {
     this.#fibers.abortAll();
+    this.describedImages.clear();
     this.#swarm = swarm;
     this.#inspector = new Inspector({ swarm });
     this.#random = new Streams(swarm.world.seed, () => {});

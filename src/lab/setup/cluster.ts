@@ -99,7 +99,8 @@ export interface ClusterRequest {
   readonly content?: SwarmContent;
 }
 
-const check = options<ClusterRequest>({
+/** @internal */
+export const clusterChecks = {
   managers: number,
   workers: number,
   engine: checkEngine,
@@ -130,7 +131,8 @@ const check = options<ClusterRequest>({
     paths: mapOf(list(text)),
     programs: mapOf(checkProgram),
   }),
-});
+};
+const check = options<ClusterRequest>(clusterChecks);
 
 /** @throws ScenarioFailure unless the value names a simulated version */
 export function checkEngine(what: string, value: unknown): void {

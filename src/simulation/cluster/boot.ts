@@ -99,6 +99,6 @@ export function resume(context: NodeContext, config: NodeConfig, memory: NodeMem
   if (saved === undefined && identity.role === 'manager') becomeManager(context, config, memory, identity);
 }
 
-function isManagerRecord(record: SwarmTypes['record']): record is ManagerRecord {
+export function isManagerRecord(record: SwarmTypes['record']): record is ManagerRecord {
   return record.kind.startsWith('raft.');
 }

@@ -63,7 +63,9 @@ export class SwarmView {
     let leader: string | undefined;
     let highest = -1;
     for (const name of this.#managerHosts.among(this.#hosts)) {
-      const term = this.managerOf(name)?.leadership?.term;
+      const manager = this.managerOf(name);
+      // Raft steps down at once, but the leadership ends only when the new term is on the disk.
+      const term = manager?.raft.role === 'leader' ? manager.leadership?.term : undefined;
       if (term === undefined || term <= highest) continue;
       leader = name;
       highest = term;

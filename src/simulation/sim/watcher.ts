@@ -11,6 +11,8 @@ export interface Watcher<T extends WorldTypes> {
    * @param state the volatile state of the event's host; undefined for a fault
    */
   handled?(event: SimEvent<T>, state: T['state'] | undefined): void;
+  /** Whether its hooks, except `note`, are called before those of the watchers that were added earlier. */
+  readonly isFirst?: true;
   /** The kinds of note that `note` gets. Default: all. */
   readonly noteKinds?: readonly T['note']['kind'][];
   /** A note that a host made while event `cause` was handled. */
@@ -35,7 +37,9 @@ export class Watchers<T extends WorldTypes> {
 
   add(watcher: Watcher<T>): void {
     for (const hook of ['event', 'handled', 'sent', 'draw'] as const) {
-      if (watcher[hook] !== undefined) this[hook].push(watcher);
+      if (watcher[hook] === undefined) continue;
+      if (watcher.isFirst) this[hook].unshift(watcher);
+      else this[hook].push(watcher);
     }
     if (watcher.note === undefined) return;
     this.#note.push(watcher);

@@ -2,29 +2,20 @@
 // the session monitors properties and injects faults.
 
 import { diffOf, NotEqual } from '../../lab/api/equality.ts';
-import { Lab } from '../../lab/api/lab.ts';
 import type { TestScenario } from '../../lab/api/scenario.ts';
 import { Rejection, ScenarioFailure } from '../../lab/base/failure.ts';
-import type { Limits } from '../../lab/base/fibers.ts';
+import { isError } from '../../lab/base/is-error.ts';
 import { formatTime } from '../../lab/base/time.ts';
-import {
-  discardIfPromise,
-  duration,
-  number,
-  options,
-  rejectMisspelt,
-  time,
-} from '../../lab/base/validate.ts';
+import { discardIfPromise, number, options, rejectMisspelt, time } from '../../lab/base/validate.ts';
 import { defaultCluster } from '../../lab/session/plan/read.ts';
-import { ScenarioRecorder } from '../../lab/session/plan/scenario-recorder.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { isSimulatorError } from '../../lab/session/simulator-error.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { BrokenInvariant } from '../../simulation/invariants/harness/invariant.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { WorldError } from '../../simulation/sim/history.ts';
-import { readScenarioFile } from '../io/scenario-files.ts';
 import type { SourcePlace } from '../io/source-location.ts';
+import { type LabSettings, openLab } from './open-lab.ts';
 import type { Workload, WorkloadFailure, WorkloadIo } from './workload.ts';
 import { mustStop } from './workload.ts';
 
@@ -40,7 +31,6 @@ class Violation extends Error {}
 
 /** Enough frames to reach the script from inside an operation. */
 const stackDepth = 30;
-const maxLocations = 10_000;
 
 /** @throws ScenarioFailure if the scenario is malformed */
 export function scenarioWorkload(scenario: TestScenario, place: ScenarioSettings): Workload {
@@ -58,44 +48,24 @@ export function scenarioWorkload(scenario: TestScenario, place: ScenarioSettings
 
 function runScript(
   scenario: TestScenario,
-  {
-    locate,
-    locations,
-    folder,
-    recordsWaits,
-    staysOpen,
-  }: ScenarioSettings & { readonly locations: Map<string, string> },
+  settings: ScenarioSettings & Pick<LabSettings, 'locations'>,
   session: Session,
   io: WorkloadIo,
 ): WorkloadFailure | undefined {
+  const { locate, staysOpen } = settings;
   let isRunning = true;
-  let commands = 0;
-  const lab = new Lab(session, {
-    limits: limitsOf(scenario),
-    recorder: new ScenarioRecorder(session, { isActive: () => isRunning, recordsWaits }),
+  const lab = openLab(session, io, {
+    ...settings,
+    limits: scenario.limits,
+    isRunning: () => isRunning,
+    stopError: () => new Violation(),
     around: (action) => {
       if (isRunning || staysOpen) return action();
       throw new ScenarioFailure(
         'the script has ended: call the lab only from synchronous code, such as fc.modelRun',
       );
     },
-    // A stack trace is slow, so the location of each command is cached for all runs of a sweep, by the
-    // command's words and its position in the run.
-    locate: (words) => {
-      const key = `${commands++} ${words}`;
-      const location = locations.get(key) ?? locate(new Error().stack);
-      if (locations.size < maxLocations) locations.set(key, location);
-      // If no line was found, `locate` has returned only the name of the scenario.
-      return location === locate(undefined) ? undefined : location;
-    },
-    readFile: (path) => readScenarioFile(path, folder, io.cwd),
-    cwd: io.cwd,
   });
-  const handled = (): void => {
-    if (isRunning && mustStop(session, io) && !session.faults.isActing) throw new Violation();
-  };
-  session.swarm.watch({ handled });
-  session.onWorldReplaced(() => session.swarm.watch({ handled }));
   const { stackTraceLimit } = Error;
   try {
     Error.stackTraceLimit = Math.max(stackTraceLimit, stackDepth);
@@ -104,7 +74,7 @@ function runScript(
   } catch (cause) {
     if (isSimulatorError(cause)) throw cause;
     if (mustStop(session, io)) return undefined;
-    const location = locate(cause instanceof Error ? cause.stack : undefined);
+    const location = locate(isError(cause) ? cause.stack : undefined);
     return {
       exitCode: 1,
       message: failureText(cause, session.swarm.world),
@@ -133,7 +103,7 @@ function checkResult(result: unknown): void {
     throw new ScenarioFailure('the script returned a command line: run it with lab.docker');
 }
 
-const checkLimits = options<NonNullable<TestScenario['limits']>>({ time, events: number });
+export const checkLimits = options<NonNullable<TestScenario['limits']>>({ time, events: number });
 
 /** Allows unknown keys as the author's own data, except `properties` and misspellings of known keys. */
 export function checkScenario(what: string, value: unknown): void {
@@ -143,10 +113,6 @@ export function checkScenario(what: string, value: unknown): void {
   if ('properties' in value)
     throw new ScenarioFailure(`${what} has no option properties: state each with lab.property in its script`);
   checkLimits('limits', value.limits ?? {});
-}
-
-function limitsOf({ limits }: TestScenario): Limits {
-  return { time: duration('limits.time', limits?.time ?? '24h'), events: limits?.events ?? 20_000_000 };
 }
 
 /** Prefixes the virtual time, except for a `ScenarioFailure`, which includes it where it matters. */
@@ -163,6 +129,6 @@ export function failureText(failure: unknown, world: SwarmWorld | undefined): st
   }
   if (failure instanceof Rejection)
     return `${at}: a command failed: ${failure.message}${failure.remedy === undefined ? '' : ` ${failure.remedy}`}`;
-  if (failure instanceof Error) return `${at}: the script threw ${failure.name}: ${failure.message}`;
+  if (isError(failure)) return `${at}: the script threw ${failure.name}: ${failure.message}`;
   return `${at}: the script threw ${String(failure)}`;
 }

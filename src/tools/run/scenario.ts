@@ -1,6 +1,7 @@
 // Runs a scenario in a new world and returns its outcome. Prints nothing.
 
 import type { Outcome, Scenario } from '../../lab/api/scenario.ts';
+import { isError } from '../../lab/base/is-error.ts';
 import { boolean, callback, seed as checkSeed, options, type Seed } from '../../lab/base/validate.ts';
 import type { StoryLine } from '../../lab/observe/story/story.ts';
 import { positionOf } from '../../lab/properties/end-of-run.ts';
@@ -107,7 +108,7 @@ function runScenarioIn(folder: string, scenario: Scenario, given: Partial<RunOpt
   }
 }
 
-function outcomeOfRun(run: TestRun): Outcome {
+export function outcomeOfRun(run: TestRun): Outcome {
   const { session, error, failure } = run;
   const { exitCode: _, ...outcome } = scriptOutcome(run);
   return {
@@ -121,5 +122,5 @@ function outcomeOfRun(run: TestRun): Outcome {
 }
 
 function stackOf(error: unknown): string | undefined {
-  return error instanceof Error && !isSimulatorError(error) ? error.stack : undefined;
+  return isError(error) && !isSimulatorError(error) ? error.stack : undefined;
 }

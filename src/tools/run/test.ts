@@ -12,6 +12,7 @@ import { Session, type SessionOptions } from '../../lab/session/session.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { hideValuesIn } from '../io/hiding/watch.ts';
 import { strictProblem } from './not-simulated.ts';
+import { unusedImages } from './unused-images.ts';
 import type { Execution } from './workload.ts';
 import { mustStop, type Workload, type WorkloadFailure, type WorkloadIo } from './workload.ts';
 
@@ -91,13 +92,20 @@ export async function runTest(test: Test, options: TestOptions = {}): Promise<Te
 
 /** As `runTest`, for a workload that is synchronous, as a scenario is. */
 export function runTestSync(test: Test, options: TestOptions): TestRun {
+  return startTest(test, options)();
+}
+
+/** Runs a synchronous workload. Returns a function that ends the run, and gives the properties their verdicts. */
+export function startTest(test: Test, options: TestOptions): () => TestRun {
   const steps = stepsOf(test, options);
   let step = steps.next();
-  while (step.done !== true) {
-    assert(!(step.value instanceof Promise), 'the workload is synchronous');
-    step = steps.next(step.value);
-  }
-  return step.value;
+  return () => {
+    while (step.done !== true) {
+      assert(!(step.value instanceof Promise), 'the workload is synchronous');
+      step = steps.next(step.value);
+    }
+    return step.value;
+  };
 }
 
 /** Yields each result of the workload where an async function would await it. */
@@ -138,6 +146,9 @@ function* stepsOf(
     if (options.isOverdue?.(session) === true)
       failure = { exitCode: 1, message: 'it still waits long after the fault', wasStopped: true };
     wasCutShort = mustStop(session, options);
+    // A workload that a violation or a fault has ended may have been about to use the image.
+    if (!wasCutShort && (failure === undefined || !session.faults.hasInjected))
+      for (const entry of unusedImages(session)) session.notSimulated.add(entry);
     // Excuse a command that failed while its own machine was unreachable, unless an assertion failed too.
     // The workload has then ended early, so withdraw the properties about what it has not created.
     const ownMachine =

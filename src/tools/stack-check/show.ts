@@ -63,20 +63,12 @@ export async function showFinding(
 
 /** Passes the events of a swarm to a story, without those of other services. @param service default: all */
 function follow(swarm: Swarm, story: Story, service: string | undefined): void {
-  const isShown = (event: StoreEvent): boolean => {
+  story.isShown = (event) => {
     const owner = serviceOf(event);
     return service === undefined || owner === undefined || owner === service;
   };
   story.resume(swarm);
-  swarm.watch({
-    event: (event) => story.event(event),
-    handled: (event, state) => story.handled(event, state),
-    note: (host, note) =>
-      story.note(
-        host,
-        note.kind === 'store.changed' ? { ...note, events: note.events.filter(isShown) } : note,
-      ),
-  });
+  swarm.watch(story);
 }
 
 function serviceOf(event: StoreEvent): string | undefined {

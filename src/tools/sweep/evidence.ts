@@ -51,8 +51,8 @@ export function evidenceOf(
   const assumes = seen.find((each) => each.assumes !== undefined)?.assumes;
   const obligations = mergedObligations(seen.flatMap((each) => each.obligations ?? []));
   const caveats = groupsOf(
-    seen.flatMap((each) => each.caveats ?? []),
-    ({ text }) => text,
+    seen.flatMap((each) => each.caveats ?? []).sort((a, b) => (b.duration ?? 0) - (a.duration ?? 0)),
+    ({ id, text, duration }) => (duration === undefined ? text : id),
   ).map(([first]) => first);
   const isRecorded = seen.every(({ sawFault, exposure }) => !sawFault || exposure !== undefined);
   return {

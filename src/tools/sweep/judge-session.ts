@@ -36,6 +36,15 @@ export function judgeSession(
 ): SessionVerdict {
   session.properties.keepsGoing = true;
   session.properties.finish();
+  return reviewSession(session, options, guesses);
+}
+
+/** As `judgeSession`, for a run that has ended. */
+export function reviewSession(
+  session: Session,
+  options: CaveatOptions,
+  guesses: readonly Assumption[] = [],
+): SessionVerdict {
   const { failures, results } = session.properties;
   const properties = [...failures.map(({ property }) => property), ...results.map(({ text }) => text)];
   const observed = propertyOutcomes({

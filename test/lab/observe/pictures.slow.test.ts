@@ -4,7 +4,7 @@ import { deepStrictEqual, ok, strictEqual } from 'node:assert';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Run } from '../../../src/apps/web/worker/run.ts';
-import { managerOnDisk } from '../../../src/lab/observe/raft/log.ts';
+import { managerOnDisk } from '../../../src/lab/observe/raft/readable-managers.ts';
 import { ViewModelBuilder } from '../../../src/lab/observe/view-model/build-view-model.ts';
 import type { UpdateViewModel } from '../../../src/lab/observe/view-model/update-view.ts';
 import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';

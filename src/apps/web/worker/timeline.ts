@@ -2,6 +2,7 @@
 // and changes of services and nodes. The entries are data, which the page turns into text.
 // `#swarm` is the whole simulation. Its managers can form several swarms (`raftGroups`), each with a store.
 
+import { ChangeFeed } from '../../../lab/observe/events/change-feed.ts';
 import { PlainContainerChanges } from '../../../lab/observe/plain-containers.ts';
 import { specChangeOf } from '../../../lab/observe/raft/entry-command.ts';
 import { summarizeDiscarded } from '../../../lab/observe/raft/entry-summary.ts';
@@ -17,7 +18,7 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { compareNatural } from '../../../simulation/docker/output/format.ts';
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
-import { capitalizedFaultText, isFault } from '../../../simulation/faults/records.ts';
+import { capitalizedFaultText } from '../../../simulation/faults/records.ts';
 import { isUnusable } from '../../../simulation/manager/orchestrator/placement.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
@@ -50,6 +51,7 @@ const moveWindow = 3 * second;
 
 export class Timeline implements Watcher<SwarmTypes> {
   readonly #swarm: Swarm;
+  readonly #feed: ChangeFeed;
   readonly #tracker: ContainerTracker;
   readonly #downtimes: Downtimes;
   readonly #containers = new PlainContainerChanges();
@@ -87,6 +89,13 @@ export class Timeline implements Watcher<SwarmTypes> {
 
   constructor(swarm: Swarm) {
     this.#swarm = swarm;
+    this.#feed = new ChangeFeed(swarm.world, {
+      onFault: (fault) => this.#fault(fault),
+      onLeader: (host, term) => this.#announce(host, term),
+      onCommit: ({ host, events }) => {
+        for (const event of events) this.#change(host, event);
+      },
+    });
     this.#tracker = ContainerTracker.of(swarm);
     this.#downtimes = new Downtimes(this.#tracker);
     for (const service of this.#swarmStores().flatMap((state) => state.list('service')))
@@ -161,9 +170,10 @@ export class Timeline implements Watcher<SwarmTypes> {
       this.#record({ what: 'timed-out', machine: event.to });
       this.#sawHopelessCampaign = false;
     }
-    if (event.kind !== 'fault') return;
-    const { body } = event;
-    if (!isFault(body)) return;
+    this.#feed.event(event);
+  }
+
+  #fault(body: Fault): void {
     if (body.kind === 'crash') this.#crash(body.host);
     else if (body.kind === 'stop' && body.exited)
       this.#record({ what: 'daemon-stopped', machine: body.host });
@@ -175,6 +185,7 @@ export class Timeline implements Watcher<SwarmTypes> {
   }
 
   handled(event: SimEvent<SwarmTypes>, state: SwarmTypes['state'] | undefined): void {
+    this.#feed.handled(event, state);
     for (const change of this.#containers.after(event, state)) {
       this.#record({ what: 'container', ...change });
       if (change.change === 'started') this.#useImage(change.image);
@@ -199,6 +210,7 @@ export class Timeline implements Watcher<SwarmTypes> {
 
   note(host: string, note: SwarmTypes['note']): void {
     this.#splitVotes.note(host, note);
+    this.#feed.note(host, note);
     switch (note.kind) {
       case 'raft.refused': {
         const { candidate, term, refusal } = note;
@@ -222,9 +234,6 @@ export class Timeline implements Watcher<SwarmTypes> {
       case 'raft.campaign':
         this.#campaign(host, note.term);
         return;
-      case 'raft.announced':
-        this.#announce(host, note.term);
-        return;
       case 'answer':
         if ('joined' in note)
           this.#record({ what: this.#inits.delete(note.command) ? 'initialized' : 'joined', machine: host });
@@ -235,9 +244,6 @@ export class Timeline implements Watcher<SwarmTypes> {
         return;
       case 'raft.deposed':
         if (this.#terms.at(-1)?.leader === host) this.#depose();
-        return;
-      case 'store.changed':
-        for (const event of note.events) this.#change(host, event);
         return;
       default:
     }

@@ -2,7 +2,7 @@
 
 import { committedThrough } from '../../observe/raft/commitment.ts';
 import { commandOfEntry } from '../../observe/raft/entry-command.ts';
-import { readableManagers } from '../../observe/raft/log.ts';
+import { readableManagers } from '../../observe/raft/readable-managers.ts';
 import { msg } from '../catalogue/message.ts';
 import { rootLink } from '../causes/links.ts';
 import { inputBefore, writtenCommand } from '../causes/origins.ts';

@@ -2,13 +2,14 @@
 // memory of all running managers, and the disks of those that are powered off.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { EntryData } from '../../../simulation/manager/peer.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
 import type { Member } from '../../../simulation/model/calls.ts';
 import { type Entry, type Operation, termAt } from '../../../simulation/raft/index.ts';
 import { describeAction } from '../../../simulation/store/describe.ts';
+import { actionsOf } from '../events/change-feed.ts';
 import { committedThrough } from './commitment.ts';
+import { readableManagers } from './readable-managers.ts';
 
 /** A log entry and its replication state. */
 export interface LogEntryView {
@@ -35,10 +36,11 @@ export function raftLog(swarm: Swarm, host: string, last: number): readonly LogE
   const manager = managers.get(host);
   if (manager === undefined || last === 0) return [];
   const { log } = manager.raft;
+  const running = swarm.managers();
   const off = [...managers].filter(([name]) => !swarm.world.isUp(name));
   const committed = committedThrough(manager, [...managers.values()]);
   const holdersAmong = (some: readonly (readonly [string, ManagerState])[], entry: Entry<EntryData>) =>
-    some.flatMap(([name, other]) => (hasEntry(other, entry) ? [name] : []));
+    some.filter(([, other]) => hasEntry(other, entry)).map(([name]) => name);
   return log.entries.slice(-last).map((entry) => {
     const { index, term } = entry;
     return {
@@ -46,33 +48,11 @@ export function raftLog(swarm: Swarm, host: string, last: number): readonly LogE
       term,
       state: index <= log.applied ? 'applied' : index <= log.committed ? 'committed' : 'uncommitted',
       canBeLost: index > committed,
-      holders: holdersAmong(swarm.managers(), entry),
+      holders: holdersAmong(running, entry),
       onDisk: holdersAmong(off, entry),
       changes: changesOf(manager, entry),
     };
   });
-}
-
-/** The managers that run, and those that are on the disks of machines without power, by machine. */
-export function readableManagers(world: SwarmWorld): ReadonlyMap<string, ManagerState> {
-  return new Map(
-    world.hostNames().flatMap((host) => {
-      const state = world.stateOf(host);
-      const running = state?.role === 'node' && state.manager?.expelled === false ? state.manager : undefined;
-      const manager = running ?? managerOnDisk({ world }, host);
-      return manager === undefined ? [] : [[host, manager] as const];
-    }),
-  );
-}
-
-/** Recovers the state of a powered-off manager by restarting it in a fork of the world. */
-export function managerOnDisk({ world }: Pick<Swarm, 'world'>, host: string): ManagerState | undefined {
-  if (world.isUp(host)) return undefined;
-  const copy = world.fork();
-  copy.inject({ kind: 'fault', fault: { kind: 'restart', host } });
-  copy.runUntil(copy.now);
-  const state = copy.stateOf(host);
-  return state?.role === 'node' ? state.manager : undefined;
 }
 
 function hasEntry({ raft: { log } }: ManagerState, { index, term }: Entry<EntryData>): boolean {
@@ -80,13 +60,18 @@ function hasEntry({ raft: { log } }: ManagerState, { index, term }: Entry<EntryD
   return index <= log.baseIndex || termAt(log, index) === term;
 }
 
-function changesOf(manager: ManagerState, entry: Entry<EntryData>): readonly string[] {
+/** A condition may read the same entries after every event. */
+const descriptions = new WeakMap<Entry<EntryData>, readonly string[]>();
+
+export function changesOf(manager: ManagerState, entry: Entry<EntryData>): readonly string[] {
   if (entry.kind === 'configuration') {
     const { operations = [], context = null } = entry.change ?? {};
     return operations.map((operation) => describeOperation(manager, operation, context));
   }
   if (entry.data === null) return ['(empty entry of a new leader)'];
-  return entry.data.kind === 'transaction' ? entry.data.actions.map(describeAction) : [];
+  const changes = descriptions.get(entry) ?? Object.freeze(actionsOf(entry).map(describeAction));
+  descriptions.set(entry, changes);
+  return changes;
 }
 
 function describeOperation(
@@ -108,7 +93,7 @@ function describeOperation(
 }
 
 /** Finds a removed member's name in the entry that added it, unless that entry has been compacted. */
-function formerMember(entries: readonly Entry<EntryData>[], id: number): string {
+export function formerMember(entries: readonly Entry<EntryData>[], id: number): string {
   for (const entry of entries) {
     const member = entry.kind === 'configuration' ? memberIn(entry.change?.context ?? null) : undefined;
     if (member?.raftId === id) return member.host;

@@ -4,7 +4,7 @@
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
-import { faultText, isFault } from '../../../simulation/faults/records.ts';
+import { faultText } from '../../../simulation/faults/records.ts';
 import type { ManagerNote } from '../../../simulation/manager/context.ts';
 import { minute, second } from '../../../simulation/model/duration.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
@@ -14,6 +14,7 @@ import type { SimEvent } from '../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
+import { ChangeFeed } from '../events/change-feed.ts';
 import { type ContainerChange, PlainContainerChanges } from '../plain-containers.ts';
 import { specChangeOf } from '../raft/entry-command.ts';
 import { summarizeDiscarded } from '../raft/entry-summary.ts';
@@ -56,6 +57,8 @@ const maxReportedCampaigns = 5;
 /** Watches a world and calls `onLine` for each line of its story. */
 export class Story implements Watcher<SwarmTypes> {
   readonly #onLine: (line: StoryLine) => void;
+  /** Selects the changes of the store that get lines. */
+  isShown: (event: StoreEvent) => boolean = () => true;
   #now = 0;
   /** Whether a script has run its first command. */
   #hasRunCommand = false;
@@ -76,14 +79,23 @@ export class Story implements Watcher<SwarmTypes> {
   readonly #containers = new PlainContainerChanges();
   readonly #splitVotes = new SplitVotes();
   #world: SwarmWorld | undefined;
+  #feed: ChangeFeed | undefined;
 
   constructor(onLine: (line: StoryLine) => void) {
     this.#onLine = onLine;
   }
 
-  /** Sets the world that it watches, in which it looks for split votes. */
+  /** Sets the world that it watches. */
   follow(world: SwarmWorld): void {
     this.#world = world;
+    this.#feed = new ChangeFeed(world, {
+      onFault: (fault) => this.#line('fault', 'fault', faultText(fault)),
+      onLeader: (host, term) =>
+        this.#line('raft', host, `leads: everything committed before term ${term} is applied`),
+      onCommit: ({ events }) => {
+        for (const group of groupEvents(events.filter(this.isShown))) this.#changes(group);
+      },
+    });
   }
 
   /** Continues with a loaded world: reads its node names and its leader. */
@@ -116,12 +128,11 @@ export class Story implements Watcher<SwarmTypes> {
 
   event(event: SimEvent<SwarmTypes>): void {
     this.#now = event.at;
+    this.#feed?.event(event);
     if (event.kind === 'fault') {
       const { body } = event;
       if (body.kind === 'write-files')
         this.#line('fault', 'fault', `the swarm folder of ${body.host} is changed`);
-      // Adding and configuring machines is setup, not a fault.
-      else if (isFault(body)) this.#line('fault', 'fault', faultText(body));
     } else if (event.body.kind === 'node.election-timeout')
       this.#line('fault', 'fault', `the election timeout of ${event.to} expires early`);
     else if (event.body.kind === 'node.hand-over')
@@ -136,6 +147,7 @@ export class Story implements Watcher<SwarmTypes> {
   }
 
   handled(event: SimEvent<SwarmTypes>, state: SwarmTypes['state'] | undefined): void {
+    this.#feed?.handled(event, state);
     for (const change of this.#containers.after(event, state))
       this.#line('task', change.machine, containerText(change));
     const split = this.#world && this.#splitVotes.take(this.#world);
@@ -156,7 +168,8 @@ export class Story implements Watcher<SwarmTypes> {
         this.#line('node', host, `is part of the swarm as a ${note.joined.role}`);
         return;
       case 'store.changed':
-        for (const group of groupEvents(note.events)) this.#changes(group);
+      case 'raft.announced':
+        this.#feed?.note(host, note);
         return;
       case 'network.gave-up':
         if (this.#now - (this.#lastUnreachable.get(note.node) ?? Number.NEGATIVE_INFINITY) > minute) {
@@ -217,7 +230,10 @@ export class Story implements Watcher<SwarmTypes> {
     this.#onLine(commandLine(this.#now, host, `docker swarm join ${body.manager}:2377`));
   }
 
-  #raft(host: string, note: Exclude<ManagerNote, { readonly kind: 'store.changed' }>): void {
+  #raft(
+    host: string,
+    note: Exclude<ManagerNote, { readonly kind: 'store.changed' | 'raft.announced' }>,
+  ): void {
     this.#splitVotes.note(host, note);
     switch (note.kind) {
       case 'raft.campaign': {
@@ -238,9 +254,6 @@ export class Story implements Watcher<SwarmTypes> {
         this.#campaigns.delete(host);
         this.#terms.set(host, note.term);
         this.#line('raft', host, `wins the election of term ${note.term}`);
-        return;
-      case 'raft.announced':
-        this.#line('raft', host, `leads: everything committed before term ${note.term} is applied`);
         return;
       case 'raft.deposed': {
         this.#lastLeaderContact.set(host, this.#now);

@@ -52,6 +52,8 @@ export interface Probe {
   readonly assumes?: () => string | undefined;
   /** Caveats for the report: what the values so far do not cover. */
   readonly caveats?: () => readonly PropertyCaveat[];
+  /** Set for an invariant, which must hold from the moment at which it is stated. */
+  readonly hasNoStartup?: true;
   /** Ends the grace period for a service that has not started yet. */
   readonly endStartup?: () => void;
   /** For a condition that is measured by sending requests. The probe sends them from its creation on. */

@@ -4,6 +4,7 @@
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { differencesOf } from '../../../simulation/invariants/harness/convergence.ts';
 import { minute, second } from '../../../simulation/model/duration.ts';
+import { anyRestart } from '../../observe/restarts.ts';
 import type { PropertyHost } from '../host.ts';
 import type { ConditionOf } from './condition.ts';
 import { type Exemption, exemptions } from './exemptions.ts';
@@ -24,7 +25,8 @@ export function settlementOf(swarm: Swarm): Settlement {
     if (exemption === undefined) return { difference: difference.text, exempt: new Map() };
     if (!exempt.has(exemption)) exempt.set(exemption, difference.text);
   }
-  return { exempt };
+  const restart = exempt.size === 0 ? anyRestart(swarm) : undefined;
+  return { ...(restart !== undefined && { difference: restart }), exempt };
 }
 
 /** Some exemptions also match a state that passes by itself, so the self-test waits this long before it accepts one. */
@@ -36,9 +38,13 @@ export function settledProbe({ withExemptions }: ConditionOf<'all settled'>, hos
   let checkedAt = Number.NEGATIVE_INFINITY;
   let exemptAt = Number.POSITIVE_INFINITY;
   let settlement: Settlement = { exempt: new Map() };
-  // The check reads the whole swarm, so it runs at most once per virtual second.
+  let checkedVersion = 0;
+  // The check reads the whole swarm, so it runs only once per virtual second, and when a settled swarm changes.
   const check = (): Settlement => {
-    if (swarm.world.now < checkedAt + second) return settlement;
+    const version = swarm.changes + swarm.world.journal.length;
+    const mayHaveEnded = settlement.difference === undefined && version !== checkedVersion;
+    if (swarm.world.now < checkedAt + second && !mayHaveEnded) return settlement;
+    checkedVersion = version;
     checkedAt = swarm.world.now;
     settlement = settlementOf(swarm);
     if (settlement.exempt.size > 0) exemptAt = Math.min(exemptAt, checkedAt);

@@ -1,0 +1,84 @@
+// `lab.invariant`: an `always` property without a time limit, and without an allowance for a start.
+
+import { isRecord } from '../../simulation/model/is-record.ts';
+import { namesRead } from '../observe/cause/reads.ts';
+import type { Probe } from '../properties/conditions/probe.ts';
+import { InvalidCondition } from '../properties/monitor.ts';
+import type { PropertyCaveat } from '../properties/result.ts';
+import { requireBoolean } from './custom-property.ts';
+import type { ConditionCall, DockerClients } from './docker-clients.ts';
+import type { Driver } from './driver.ts';
+import { isFailedQuery, observe, verdictOfError } from './observer.ts';
+import { unhealthyCaveat } from './task-reads.ts';
+
+export function invariantProbe(
+  name: string,
+  check: () => unknown,
+  driver: Driver,
+  clients: DockerClients,
+): Probe {
+  const { swarm, properties } = driver.session;
+  const caveats = new Map<string, PropertyCaveat>();
+  const addCaveat = (caveat: PropertyCaveat): unknown => caveats.set(caveat.text, caveat);
+  let violation: string | undefined;
+  let wasChecked = false;
+
+  /** @returns why the invariant cannot be checked yet */
+  const onError = (error: unknown): string | undefined => {
+    const { verdict, found } = verdictOfError(error);
+    // Its service may be created later. If that never happens, the invariant is not tested.
+    if (isFailedQuery(error) && !wasChecked) return found;
+    if (isFailedQuery(error) && swarm.state() === undefined) addCaveat(skippedCaveat(name));
+    else {
+      properties.thrown ??= error;
+      if (verdict === 'not tested') throw new InvalidCondition(found);
+      violation = found;
+    }
+    return undefined;
+  };
+
+  const evaluate = (): string | undefined => {
+    const call: ConditionCall = { countsUnhealthy: false };
+    let result: unknown;
+    try {
+      result = clients.evaluate(call, () => observe(driver, check));
+    } catch (error) {
+      return onError(error);
+    }
+    wasChecked = true;
+    if (call.surplusOf !== undefined) addCaveat(unhealthyCaveat(call.surplusOf));
+    if (!isResultOfAssertion(result) && !requireBoolean(result)) violation = 'its check returned false';
+    return undefined;
+  };
+
+  let reads: readonly string[] = [];
+  return {
+    hasNoStartup: true,
+    unavailable: () => {
+      let reason: string | undefined;
+      // A check with variables could give another answer if a report asked again.
+      if (violation === undefined)
+        reads = namesRead(swarm.world, () => {
+          reason = evaluate();
+        });
+      return reason;
+    },
+    holds: () => violation === undefined,
+    found: () => violation ?? 'its check passes',
+    reads: () => reads,
+    caveats: () => [...caveats.values()],
+  };
+}
+
+/** An assertion returns nothing, or in Vitest and Chai an object for further assertions. */
+function isResultOfAssertion(result: unknown): boolean {
+  return result === undefined || (isRecord(result) && 'assert' in result);
+}
+
+function skippedCaveat(name: string): PropertyCaveat {
+  return {
+    id: 'unreadable-condition',
+    text: `${JSON.stringify(name)} was not checked while no manager ran`,
+    remedy: 'use queries that need no manager, such as lab.alive and lab.containers',
+  };
+}
