@@ -4,6 +4,7 @@ import { defineConfig } from 'vite';
 import { lessonTexts } from './bundling/lesson-texts.ts';
 import { licenses } from './bundling/licenses.ts';
 import { ruleTexts } from './bundling/rule-texts.ts';
+import { scenarioPlans } from './bundling/scenario-plans.ts';
 import { firstFrame } from './src/apps/web/worker/first-frame.ts';
 
 const licensePlugins = licenses();
@@ -14,7 +15,7 @@ export default defineConfig({
   base: './',
   define: { FIRST_FRAME: JSON.stringify(firstFrame()) },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
-  plugins: [licensePlugins.build, lessonTexts(), ruleTexts()],
+  plugins: [licensePlugins.build, lessonTexts(), ruleTexts(), scenarioPlans()],
   worker: {
     format: 'es',
     plugins: () => [licensePlugins.worker],

@@ -20,11 +20,11 @@ export default {
   },
 
   script(lab) {
-    lab.say('Three managers share one replicated log. One of them is the leader.');
+    lab.say('A swarm of six machines, called nodes. Three are managers, and they have elected a leader.');
     const leader = lab.untilLeader();
     lab.expectEqual('the number of managers', lab.managers().length, 3);
 
-    lab.say('A replicated service: four tasks, spread over the nodes.');
+    lab.say('A replicated service keeps four containers, called tasks, spread over the nodes.');
     lab.service.create('web', { image: 'nginx:1.27', replicas: 4, update: { parallelism: 1, delay: '2s' } });
     lab.untilConverged('web');
     lab.expectEqual(
@@ -47,7 +47,7 @@ export default {
     lab.untilConverged('agent');
     lab.expectEqual('the number of agent tasks', lab.running('agent').length, 6);
 
-    lab.say('A rolling update: one task at a time, two seconds apart.');
+    lab.say('A rolling update replaces one task at a time, so the others keep serving.');
     lab.service.update('web', { image: 'nginx:1.28' });
     lab.untilUpdate('web', 'completed');
     lab.expect(
@@ -55,7 +55,7 @@ export default {
       lab.running('web').every((task) => task.image === 'nginx:1.28'),
     );
 
-    lab.say('A bad image: it starts, and fails three seconds later.');
+    lab.say('A bad image fails after three seconds. The update pauses, and spares the other tasks.');
     lab.image('nginx:1.29-broken', { exits: { after: '3s', code: 1 } });
     lab.service.update('web', { image: 'nginx:1.29-broken', update: { monitor: '10s' } });
     lab.untilUpdate('web', 'paused');
@@ -72,14 +72,14 @@ export default {
       lab.running('web').every((task) => task.image === 'nginx:1.28'),
     );
 
-    lab.say(`The leader, ${leader}, loses power. Two of three managers are a majority.`);
+    lab.say(`The leader, ${leader}, loses power. The other two managers are a majority, and elect another.`);
     lab.crash(leader);
     lab.until('another leader', () => lab.leader() !== undefined && lab.leader() !== leader, '2m');
     lab.untilNode(leader, 'down');
     lab.untilConverged('web');
     lab.expectEqual('the number of web tasks that run', lab.running('web').length, 4);
 
-    lab.say(`${leader} restarts and rejoins as a follower.`);
+    lab.say(`${leader} restarts and rejoins as a follower. Running tasks do not move back.`);
     lab.restart(leader);
     lab.untilNode(leader, 'ready');
     lab.untilConverged();

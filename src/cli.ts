@@ -4,7 +4,6 @@
 // demand, so that no command waits for the modules of another (test/architecture/start.test.ts).
 
 import process from 'node:process';
-import { fileURLToPath } from 'node:url';
 import { Command, CommanderError, Option } from 'commander';
 import type { CampaignFlags } from './apps/cli/campaign/flags.ts';
 import { addProgramOptions, programOf } from './apps/cli/campaign/program-options.ts';
@@ -120,13 +119,31 @@ const run = program
   .description('run a scenario in TypeScript, a script in bash, or a recorded plan')
   .argument(
     '[file]',
-    'a .ts or .js module that exports one or more scenarios, a .sh script, a .json plan, or a project: a stack file, a folder or its swarmlab.yml',
+    'a .ts or .js module that exports one or more scenarios, a .sh script, a .json plan, the name of an included scenario, or a project: a stack file, a folder or its swarmlab.yml',
   )
   .option('--seed <seed>', 'seed for all random choices', seedText, '1')
   .addOption(
     new Option('--seeds <range>', 'run many seeds, such as 1..200 or 3,7,11, and report those that fail')
       .argParser(seedList)
-      .conflicts(['seed', 'trace', 'explain', 'plan', 'export']),
+      .conflicts(['seed', 'trace', 'explain', 'plan', 'export', 'html', 'chapters', 'step']),
+  )
+  .addOption(
+    new Option('--chapters', 'print the run as chapters, each with a picture of the machines').conflicts([
+      'json',
+      'quiet',
+    ]),
+  )
+  .addOption(
+    new Option('--step', 'print chapters, and wait for Enter after each')
+      .conflicts(['json', 'quiet'])
+      .implies({ chapters: true }),
+  )
+  .addOption(
+    new OutputOption(
+      '--html',
+      outputKinds.html,
+      'write a self-contained page with the chapters and the timeline',
+    ),
   )
   .addOption(new OutputOption('--trace', outputKinds.trace, 'write every event as a line of JSON'))
   .addOption(
@@ -483,7 +500,10 @@ program
 const play = program
   .command('play')
   .description('open the playground: a swarm in a web page. With the flags of a run, it shows that run')
-  .argument('[file]', 'a plan, saved session, script, scenario, stack file or project folder to open')
+  .argument(
+    '[file]',
+    'a plan, saved session, script, scenario, stack file or project folder, or the name of an included scenario',
+  )
   .action(async (file: string | undefined, flags: PlayFlags, command: Command) => {
     const given = Object.entries(flags).filter(([name]) => command.getOptionValueSource(name) === 'cli');
     const { playCommand } = await import('./apps/cli/play.ts');
@@ -495,14 +515,14 @@ addStackOptions(addReplayOptions(play));
 arrangeHelp(program);
 enableCompileCache();
 
-const tour = fileURLToPath(new URL('../sim-scenarios/tour.ts', import.meta.url));
 const args = process.argv.slice(2);
 
 // The reader may close the pipe early, as `head` does.
 process.stdout.on('error', () => process.exit(exitCode));
 
 try {
-  await program.parseAsync(args.length === 0 ? ['run', tour] : args, { from: 'user' });
+  if (args.length === 0) exitCode = await (await import('./apps/cli/tour.ts')).tourCommand();
+  else await program.parseAsync(args, { from: 'user' });
   process.exitCode = exitCode;
 } catch (error) {
   if (error instanceof OutputRefused) {

@@ -43,6 +43,8 @@ function declaredExports(file: string): string[] {
 export async function cliDefinition(file = join(sources, 'cli.ts')): Promise<Command> {
   const { parseAsync } = Command.prototype;
   const { on } = process.stdout;
+  const { argv } = process;
+  process.argv = [process.execPath, file, '--help'];
   let definition = new Command();
   Command.prototype.parseAsync = async function (this: Command) {
     definition = this;
@@ -55,6 +57,7 @@ export async function cliDefinition(file = join(sources, 'cli.ts')): Promise<Com
   } finally {
     Command.prototype.parseAsync = parseAsync;
     process.stdout.on = on;
+    process.argv = argv;
   }
   return definition;
 }

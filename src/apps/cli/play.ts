@@ -9,6 +9,7 @@ import { print, printError } from '../../tools/io/output.ts';
 import type { Watched } from '../../tools/stack-check/grid/replay.ts';
 import { rejectionReason } from '../serve/guard.ts';
 import { checkPage, servePage } from '../serve/page-files.ts';
+import { fileOrIncluded } from './included.ts';
 import { defaultPagePort } from './options.ts';
 import { reportingFailure } from './report-failure.ts';
 import type { RunFlags } from './run/flags.ts';
@@ -45,7 +46,7 @@ export function playCommand(file: string | undefined, { port, open, ...flags }: 
     if (path === undefined && Object.keys(flags).length > 0)
       throw new UsageError('the flags of a run need a file: name one, or remove them');
     if (path === undefined) return await servePlayground(undefined, { port, open });
-    const { text, hasFailed } = await recordFile(file, flags);
+    const { text, hasFailed } = await recordFile(file && fileOrIncluded(file), flags);
     return await servePlayground({ name: basename(path), text, isPaused: hasFailed }, { port, open });
   });
 }

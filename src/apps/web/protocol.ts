@@ -14,6 +14,7 @@ import type {
   SplitVote,
   ViewModel,
 } from '../../lab/observe/view-model/view-model.ts';
+import type { Narration } from '../../lab/session/plan/narration.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { VoteRefusal } from '../../simulation/manager/context.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
@@ -41,6 +42,8 @@ export type ToWorker =
   /** Virtual seconds per second, 0.001 to 600; 0 pauses. */
   | { readonly kind: 'speed'; readonly speed: number }
   | { readonly kind: 'seek'; readonly to: number }
+  /** Plays a chapter of the shown scenario, and pauses at its end. `back` and `skipsWaits` go there at once. */
+  | { readonly kind: 'chapter'; readonly to: number | 'next' | 'back'; readonly skipsWaits: boolean }
   /** Moves to the next or previous event, to the next one that the timeline marks, or until a Raft message is sent or arrives. */
   | { readonly kind: 'step'; readonly by: 'event' | 'event-back' | 'timelineEvent' | 'message' }
   /** Shows a branch, at its end. */
@@ -386,6 +389,7 @@ export interface Branch {
   /** Whether lessons are played on it. */
   readonly isLesson?: boolean;
   readonly trial?: TrialFocus;
+  readonly narration?: Narration;
   readonly end: number;
 }
 

@@ -89,8 +89,9 @@ export class DockerClients {
   logIn(image: string): void {
     // An invalid image reference has no registry. The command itself reports the error.
     const registry = attempt(ParseFailure, () => registryOf(image));
-    if (registry !== undefined)
-      this.#config.credentials.set(registry, { username: 'operator', password: '' });
+    if (registry === undefined) return;
+    if (!this.#config.credentials.has(registry)) this.#driver.context.recorder?.implicitLogin(registry);
+    this.#config.credentials.set(registry, { username: 'operator', password: '' });
   }
 
   /** True while a wait tries its condition. Only the value that ends the wait matters to a verdict. */

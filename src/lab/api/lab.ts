@@ -305,12 +305,12 @@ export class Lab extends LabAssertions {
   explain(subject = ''): Explanation {
     text('the subject of lab.explain', subject);
     const explanation = explainSession(this.#session, subject);
-    this.say(explanationText(explanation));
+    this.#session.addStoryLine('say', '', explanationText(explanation));
     return explanation;
   }
 
-  /** Adds a line to the story. */
+  /** Adds a line of narration to the story, and starts a chapter. */
   say(text: string): void {
-    this.#session.addStoryLine('say', '', text);
+    this.#session.say(text);
   }
 }

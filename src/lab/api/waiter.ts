@@ -144,6 +144,10 @@ export class Waiter extends Inspector {
    */
   until<T extends string>(what: string, condition: () => boolean, limit?: Duration<T>): void;
   until(what: string, conditionOrLimit: string | (() => boolean) = '5m', limit = '2m'): void {
+    if (typeof what === 'function')
+      throw new ScenarioFailure(
+        "lab.until takes a description before a function: lab.until('a leader', () => ...)",
+      );
     text('the first argument of lab.until', what);
     if (typeof conditionOrLimit === 'string') {
       this.driver.run(waitForCondition, [what], { timeout: conditionOrLimit, caller: this.driver });

@@ -23,6 +23,7 @@ import { program } from './program.ts';
 import { raftCommands } from './raft.ts';
 import { readOnlyDocker } from './read-only-docker.ts';
 import { restartCommands } from './restarts.ts';
+import { say } from './say.ts';
 import { setupCommands } from './setup.ts';
 import { wait } from './wait.ts';
 import { worlds } from './worlds.ts';
@@ -33,6 +34,7 @@ const definitions = [
   program,
   wait,
   property,
+  say,
   verdicts,
   load,
   ...faults,

@@ -386,6 +386,15 @@ export class Session implements PropertyHost {
     this.#story.addLine(this.#swarm.world.now, kind, who, text);
   }
 
+  /** Called with the narration that starts a chapter. */
+  onChapter: (text: string) => void = () => {};
+
+  /** Adds narration to the story, which starts a chapter. */
+  say(text: string): void {
+    this.onChapter(text);
+    this.addStoryLine('say', '', text);
+  }
+
   /** Adds a command line that the operator runs on a machine to the story. */
   addStoryCommand(host: string, command: string): void {
     this.#story.addCommand(this.#swarm.world.now, host, command);

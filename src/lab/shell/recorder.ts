@@ -8,7 +8,7 @@ import { absolute, Device, type FileTree, Inaccessible } from '../bash/files.ts'
 import type { Call, CommandFailure, ShellProgram } from '../bash/shell.ts';
 import { Input } from '../bash/streams.ts';
 import { statesProperty } from '../properties/lines.ts';
-import { isMutation } from '../session/plan/changes.ts';
+import { isLogin, isMutation } from '../session/plan/changes.ts';
 import { quotedForTerminal, withInput } from '../session/plan/input.ts';
 import type { Session } from '../session/session.ts';
 
@@ -57,10 +57,12 @@ export class Recorder {
         const hasActed =
           session.swarm === swarm && journal.slice(before).some((entry) => isChange(entry, name));
         const isHandled = call.shell.handledDepth > 0 || call.shell.system.rejectWrite !== undefined;
-        // A replay has the script's properties and scheduled shutdowns too, and shows its errors.
+        // A replay has the script's properties, logins and scheduled shutdowns too, and shows its errors.
         const matters =
           status === 0
-            ? name === 'shutdown' || statesProperty(`${name} ${call.args[0]}`)
+            ? name === 'shutdown' ||
+              isLogin(`${name} ${call.args[0]}`) ||
+              statesProperty(`${name} ${call.args[0]}`)
             : !isHandled && (name === 'docker' || name === 'lab');
         if ((hasActed || matters) && history !== undefined) {
           const line = lineOf(name, call, files, input.recorded);

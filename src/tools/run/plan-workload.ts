@@ -103,7 +103,7 @@ export async function typeLines(
   const { properties } = session;
   const mayContinue = () => !mustStop(session, io);
   for (const { at, on, type } of timedLines(plan, session.swarm.machines[0]?.name ?? '')) {
-    if (at > end) break;
+    if (at > end && plan.until !== undefined) break;
     await terminals.advance(at, mayContinue);
     if (!mayContinue()) return;
     terminals.type(on, type);

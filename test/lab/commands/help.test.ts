@@ -63,6 +63,7 @@ test('lists all commands', () => {
       'restart',
       'resume',
       'save',
+      'say',
       'seed',
       'slow-disk',
       'slow-joins',

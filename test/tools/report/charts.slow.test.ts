@@ -91,6 +91,7 @@ describe('a timeline', () => {
         events: [],
         leaders: [],
         replicas: new Map([['db', steps]]),
+        updates: new Map(),
         requests: new Map(),
       },
       { verdict: 'violated', at: 9 * second, property: undefined },
@@ -119,6 +120,7 @@ describe('a timeline', () => {
         events: times.map((at) => ({ at, kind: 'command', text: 'docker ps' })),
         leaders: times.map((at, i) => ({ at, value: { machine: `manager${i % 3}`, hasQuorum: true } })),
         replicas: new Map(Array.from({ length: 12 }, (_, i) => [`service${i}`, steps])),
+        updates: new Map(),
         requests: new Map([
           ['web', new Map(times.map((at, i) => [at, { sent: 1, failed: i === 5 ? 1 : 0 }]))],
         ]),

@@ -17,6 +17,14 @@ export interface RunFlags extends Omit<ReplayFlags, 'seed'>, Pick<CaveatOptions,
   readonly export?: string;
   /** Also exports the lines that are not known to be safe. */
   readonly allowUnsafe?: boolean;
+  /** Prints chapters in place of the story or the output. */
+  readonly chapters?: boolean;
+  /** Waits for Enter after each chapter. */
+  readonly step?: boolean;
+  /** Leaves out the checks that held, and the details of the outcome. No flag sets it. */
+  readonly isTour?: true;
+  /** The file to write the page of the run to. Not with `seeds`. */
+  readonly html?: string;
   readonly json?: boolean;
   readonly quiet?: boolean;
   readonly verbose?: boolean;

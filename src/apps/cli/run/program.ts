@@ -38,23 +38,37 @@ export interface RunRequest {
   readonly name: string;
 }
 
-/** @throws ScenarioFailure if a script or plan cannot start */
-export async function runProgram(
-  { file, program, seed, name }: RunRequest,
+export async function checkProgram(
+  { program, seed }: RunRequest,
   { faults: schedule, invariants = false, strict = false, keepGoing = false, repair = true }: RunFlags,
   options: CheckOptions,
-): Promise<ProgramRun> {
+): Promise<CheckedRun> {
   const faults = schedule === undefined ? undefined : fromSchedule(parseSchedule('--faults', schedule));
+  return await checkTest(
+    { ...program.test(), seed, faults },
+    { ...options, invariants, strict, keepsGoing: keepGoing, skipsRepair: !repair },
+  );
+}
+
+/** Why a run has failed, also if its workload has said so itself. Empty for a pass. */
+export function failureLines({ problems, result: { failure } }: ProgramOutcome): readonly string[] {
+  return problems.length > 0 || failure === undefined ? problems : [failure];
+}
+
+/** @throws ScenarioFailure if a script or plan cannot start */
+export async function runProgram(
+  request: RunRequest,
+  flags: RunFlags,
+  options: CheckOptions,
+): Promise<ProgramRun> {
+  const { program, name } = request;
   let checked: CheckedRun;
   try {
-    checked = await checkTest(
-      { ...program.test(), seed, faults },
-      { ...options, invariants, strict, keepsGoing: keepGoing, skipsRepair: !repair },
-    );
+    checked = await checkProgram(request, flags, options);
   } catch (error) {
     const isExpected = [ScenarioFailure, BrokenInvariant, WorldError].some((type) => error instanceof type);
     if (!isScenario(program) || !isExpected) throw error;
-    return { outcome: withoutSwarm({ file, program, seed, name }, failureText(error, undefined)) };
+    return { outcome: withoutSwarm(request, failureText(error, undefined)) };
   }
   const [problems, result] = [problemLines(checked.run), scriptOutcome(checked.run)];
   // A scenario has no exit code to show.

@@ -5,7 +5,11 @@ import { existsSync } from 'node:fs';
 import { asUsageError, inFile, ScenarioFailure } from '../../../lab/base/failure.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import type { Plan } from '../../../lab/session/plan/plan.ts';
+import { planListText } from '../../../lab/session/plan/plan-list.ts';
 import { planText } from '../../../lab/session/plan/read.ts';
+import { narratedPlan } from '../../../tools/chapters/narrated-plan.ts';
+import { ChapterRecorder, type RecordedChapter } from '../../../tools/chapters/record.ts';
 import { fileKindOf } from '../../../tools/io/file-kind.ts';
 import { printError, StreamWriter } from '../../../tools/io/output.ts';
 import { readSessionFile } from '../../../tools/io/session-file.ts';
@@ -13,11 +17,11 @@ import { stopWatching } from '../../../tools/io/watchdog.ts';
 import { guessLines } from '../../../tools/project/guess-lines.ts';
 import { planToVerdict } from '../../../tools/run/plan.ts';
 import type { RunFlags } from './flags.ts';
-import { runProgram } from './program.ts';
-import { programsIn } from './programs.ts';
+import { failureLines, runProgram } from './program.ts';
+import { programsIn, type Runnable } from './programs.ts';
 
 export interface RecordedFile {
-  /** The text of a plan or saved session. For a script or scenario, the plan of its run. */
+  /** The text of a plan or saved session. For a script or scenario, the plan of each run. */
   readonly text: string;
   /** Whether the run failed. The reason has been printed. */
   readonly hasFailed: boolean;
@@ -36,7 +40,13 @@ export async function recordFile(path: string | undefined, flags: RunFlags = {})
   try {
     if (Object.keys(flags).length === 0 && fileKindOf(file) === 'plan')
       return { text: readSessionFile(file), hasFailed: false };
-    return await recordRun(file, await programsIn(path, flags), flags);
+    const runs: RecordedRun[] = [];
+    for (const program of await programsIn(path, flags)) runs.push(await recordRun(file, program, flags));
+    const text =
+      runs.length === 1
+        ? runs.map(({ plan }) => planText(plan)).join('')
+        : planListText(runs.map(({ plan }) => plan));
+    return { text, hasFailed: runs.some(({ hasFailed }) => hasFailed) };
   } catch (error) {
     throw inFile(file, error);
   } finally {
@@ -44,18 +54,23 @@ export async function recordFile(path: string | undefined, flags: RunFlags = {})
   }
 }
 
-async function recordRun(
-  file: string,
-  [program, ...others]: Awaited<ReturnType<typeof programsIn>>,
-  flags: RunFlags,
-): Promise<RecordedFile> {
-  if (program === undefined || others.length > 0)
-    throw new ScenarioFailure(`it has ${others.length + 1} scenarios: use a file that exports only one`);
+export interface RecordedRun extends Pick<RecordedFile, 'hasFailed'> {
+  readonly plan: Plan;
+  readonly chapters: readonly RecordedChapter[];
+}
+
+/** @param flags `quiet` drops what a script writes to stderr */
+export async function recordRun(file: string, program: Runnable, flags: RunFlags): Promise<RecordedRun> {
   for (const line of guessLines(program.guesses)) printError(line);
   const seed = flags.seed ?? program.seed ?? '1';
+  let recorder: ChapterRecorder | undefined;
   const writer = new StreamWriter();
   const { outcome, checked } = await runProgram({ file, program, seed, name: seed }, flags, {
-    err: writer.err,
+    err: flags.quiet ? () => {} : writer.err,
+    hasStory: false,
+    onSession: (session) => {
+      recorder = new ChapterRecorder(session);
+    },
   });
   writer.endLine();
   const { result, problems } = outcome;
@@ -64,11 +79,20 @@ async function recordRun(
     printError(line);
   const { session, plan } = checked.run;
   const recorded = plan() ?? session.plan;
-  if (!session.properties.hasFailed) return { text: planText(recorded), hasFailed: !result.passed };
+  const chapters = recorder?.chapters(failureLines(outcome)) ?? [];
+  if (!session.properties.hasFailed) {
+    // A project is a place to start from, and a violation opens at its moment. Any other run is told from its start.
+    const isStory = program.guesses === undefined;
+    return {
+      plan: isStory ? narratedPlan(recorded, program.title ?? program.name, chapters) : recorded,
+      chapters,
+      hasFailed: !result.passed,
+    };
+  }
   // The replay is no scenario, and may take its time.
   stopWatching();
   const judged = await planToVerdict(recorded, { skipsRepair: flags.repair === false });
   if (judged.failure === undefined)
     printError('warning: the page replays the recorded commands of the run, and those violate no property');
-  return { text: planText(judged.plan), hasFailed: true };
+  return { plan: judged.plan, chapters, hasFailed: true };
 }

@@ -5,13 +5,18 @@
 
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
+import { noColour } from '../../../lab/base/screen.ts';
 import { formatTime } from '../../../lab/base/time.ts';
 import { wrapped } from '../../../lab/base/wrap.ts';
 import { explanationText } from '../../../lab/explain/text.ts';
 import type { StoryLine } from '../../../lab/observe/story/story.ts';
 import { storyFormatter } from '../../../lab/observe/story/story-text.ts';
 import { explainSession } from '../../../lab/operations/explain.ts';
+import { isSameFailure } from '../../../lab/properties/failure.ts';
 import type { Session } from '../../../lab/session/session.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import type { NarratedRun } from '../../../tools/chapters/html.ts';
+import { ChapterRecorder, type RecordedChapter } from '../../../tools/chapters/record.ts';
 import { limitHeapGrowth } from '../../../tools/io/heap-growth.ts';
 import { masked } from '../../../tools/io/hiding/masks.ts';
 import { outcomeText, painter, print, printError, StreamWriter } from '../../../tools/io/output.ts';
@@ -23,8 +28,11 @@ import type { ScriptOutcome } from '../../../tools/run/session-run.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { type Caveat, caveatsMember } from '../../../tools/sweep/caveats.ts';
 import type { Review } from '../../../tools/sweep/review.ts';
+import { printChapters } from './chapters.ts';
 import type { RunFlags } from './flags.ts';
 import {
+  checkProgram,
+  failureLines,
   judgeRuns,
   outageNotes,
   type ProgramOutcome,
@@ -49,18 +57,32 @@ interface FinishedRun {
   readonly wallMilliseconds: number;
 }
 
-/** @returns the exit code */
-export async function runOnce(request: RunRequest, flags: RunFlags, options: CheckOptions): Promise<number> {
+/**
+ * @param onPage receives the run's part of the page of `--html`
+ * @returns the exit code
+ */
+export async function runOnce(
+  request: RunRequest,
+  flags: RunFlags,
+  options: CheckOptions,
+  onPage?: (page: NarratedRun) => void,
+): Promise<number> {
   const { file, program, name } = request;
   const isForReader = !flags.json && !flags.quiet;
-  const hasStory = isScenario(program) && isForReader;
+  const hasStory = isScenario(program) && isForReader && !flags.chapters;
   if (hasStory) print(painter(process.stdout)('bold', program.title));
 
   const writer = new StreamWriter();
   const start = performance.now();
+  const output = outputOf(program, flags, writer);
+  let recorder: ChapterRecorder | undefined;
   const { outcome, checked } = await runWithProgress(request, flags, {
     ...options,
-    ...outputOf(program, flags, writer),
+    ...output,
+    onSession: (session) => {
+      output.onSession?.(session);
+      if (flags.chapters || onPage) recorder = new ChapterRecorder(session);
+    },
   });
   const wallMilliseconds = performance.now() - start;
 
@@ -68,14 +90,45 @@ export async function runOnce(request: RunRequest, flags: RunFlags, options: Che
   const result = reviewedResult(outcome.result, review);
   const report = checked && isForReader ? await failureReport(request, checked, review, flags) : undefined;
   writer.endLine();
-  if (hasStory) print('');
-  printOutcome({ request, outcome, review, result, report, wallMilliseconds }, flags);
+  const chapters = recorder?.chapters(failureLines({ ...outcome, result })) ?? [];
+  if (flags.chapters) await printChapters(program.title ?? program.name, chapters, flags);
+  if (hasStory || flags.chapters) print('');
+  const finished = { request, outcome, review, result, report, wallMilliseconds };
+  if (flags.isTour && result.passed)
+    print(
+      `The tour passed: ${result.promises} checks held in ${Math.round(result.time / second)} s of simulated time. Try next:`,
+    );
+  else printOutcome(finished, flags);
+  onPage?.(await pageOf(finished, checked, chapters, flags));
 
   // The swarm could not be formed, so there is nothing to explain or record.
   if (checked === undefined) return result.exitCode;
   const isExplained = printExplanation(checked.run.session, flags);
   if (flags.plan !== undefined) await savePlan(flags.plan, checked, program);
   return result.exitCode || (isExplained ? exitCodes.passed : exitCodes.failed);
+}
+
+async function pageOf(
+  { request, result, review, wallMilliseconds }: FinishedRun,
+  checked: CheckedRun | undefined,
+  chapters: readonly RecordedChapter[],
+  flags: RunFlags,
+): Promise<NarratedRun> {
+  const { name, title = name } = request.program;
+  const broken = checked?.broken;
+  const { rerunChart } = await import('../../../tools/report/html/rerun-chart.ts');
+  const run = (options: CheckOptions): Promise<CheckedRun> => checkProgram(request, flags, options);
+  return {
+    title,
+    verdict: result.passed ? 'held' : (broken?.verdict ?? 'not tested'),
+    summary: outcomeText(name, result, wallMilliseconds, noColour),
+    chapters,
+    caveats: review.caveats.map(({ text }) => text),
+    timeline: await rerunChart(
+      { run, isExpected: (each) => isSameFailure(broken, each) },
+      /* isWhole */ true,
+    ),
+  };
 }
 
 function runWithProgress(request: RunRequest, flags: RunFlags, options: CheckOptions): Promise<ProgramRun> {
@@ -154,15 +207,20 @@ async function savePlan(path: string, { run }: CheckedRun, program: Runnable): P
 }
 
 /** What is printed during the run. */
-function outputOf(program: Runnable, { json, quiet }: RunFlags, { out, err }: StreamWriter): CheckOptions {
+function outputOf(
+  program: Runnable,
+  { json, quiet, chapters }: RunFlags,
+  { out, err }: StreamWriter,
+): CheckOptions {
   if (!isScenario(program)) {
-    if (quiet || json) return { err };
+    if (quiet || json || chapters) return { err };
     const onSession = (session: Session): void => {
       session.faults.onLine = (line) => out(`${formatTime(session.swarm.world.now)}  fault: ${line}\n`);
     };
     return { out, err, onSession };
   }
   if (quiet) return { hasStory: false };
+  if (chapters) return {};
   const lineText = storyFormatter(painter(process.stdout));
   // A pipe has no width, and some terminals do not report theirs.
   const columns = process.stdout.columns || Number.POSITIVE_INFINITY;

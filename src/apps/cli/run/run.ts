@@ -1,29 +1,33 @@
 // `swarmlab run`: checks the flags, and runs a script, a plan, a stack or the scenarios of a file, with one seed or many.
 
+import { basename } from 'node:path';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { asUsageError, inFile, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { encodeBase64 } from '../../../simulation/model/encoding/base64.ts';
+import type { NarratedRun } from '../../../tools/chapters/html.ts';
 import { placeholder } from '../../../tools/io/hiding/rules.ts';
 import { print } from '../../../tools/io/output.ts';
 import { OutputFile } from '../../../tools/io/output-file.ts';
 import { outputKinds } from '../../../tools/io/output-kinds.ts';
 import type { CheckOptions } from '../../../tools/run/check-test.ts';
-import { reportingFailure } from '../report-failure.ts';
+import { type HtmlFile, withHtmlFile } from '../html-file.ts';
+import { fileOrIncluded } from '../included.ts';
 import type { RunFlags } from './flags.ts';
 import { programsIn, type Runnable } from './programs.ts';
 import { runOnce } from './run-once.ts';
 import { runSeeds } from './seeds.ts';
 
 /**
- * @param path absent for the services of `--swarm`
+ * @param given absent for the services of `--swarm`
  * @returns the exit code: that of a script; with `--seeds`, 1 if any seed failed
  */
-export function runCommand(path: string | undefined, flags: RunFlags): Promise<number> {
-  const file = path ?? flags.swarm ?? '';
-  return reportingFailure(async () => {
+export function runCommand(given: string | undefined, flags: RunFlags): Promise<number> {
+  return withHtmlFile(flags, ['run', given ?? ''], async (html) => {
     checkFlags(flags);
+    const path = given && fileOrIncluded(given);
+    const file = path ?? flags.swarm ?? '';
     const programs = await programsIn(path, flags).catch(rethrowIn(file));
     if (flags.plan !== undefined && programs.length > 1)
       throw new ScenarioFailure(
@@ -33,7 +37,7 @@ export function runCommand(path: string | undefined, flags: RunFlags): Promise<n
       return await runSeeds(file, programs, flags.seeds, flags).catch(rethrowIn(file));
 
     const runAll = (): Promise<number> =>
-      withTrace(flags.trace, (trace) => runEach(file, programs, flags, trace));
+      withTrace(flags.trace, (trace) => runEach(file, programs, flags, trace, html));
     if (flags.export === undefined) return await runAll();
     const { withExport } = await import('./export.ts');
     return await withExport({ file, out: flags.export }, programs[0], flags, runAll);
@@ -52,14 +56,22 @@ async function runEach(
   programs: readonly Runnable[],
   flags: RunFlags,
   options: CheckOptions,
+  html: HtmlFile | undefined,
 ): Promise<number> {
+  const pages: NarratedRun[] = [];
   let exitCode: number = exitCodes.passed;
   for (const [i, program] of programs.entries()) {
     if (i > 0 && !flags.json && !flags.quiet) print('');
     const seed = flags.seed ?? program.seed ?? '1';
-    const code = await runOnce({ file, program, seed, name: seed }, flags, options).catch(rethrowIn(file));
+    const code = await runOnce(
+      { file, program, seed, name: seed },
+      flags,
+      options,
+      html && ((page) => pages.push(page)),
+    ).catch(rethrowIn(file));
     exitCode ||= code;
   }
+  html?.write((await import('../../../tools/chapters/html.ts')).storyHtml(basename(file), pages));
   return exitCode;
 }
 

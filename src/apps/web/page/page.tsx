@@ -3,6 +3,7 @@
 import type { JSX } from 'preact';
 import { Diagram } from './diagram/diagram.tsx';
 import { EditorLayer } from './editor/editor-layer.tsx';
+import { ChapterCard } from './panels/chapters.tsx';
 import { Dialogs } from './panels/dialogs.tsx';
 import { FirstStep } from './panels/first-step.tsx';
 import { DiagramCover, Lessons } from './panels/lessons.tsx';
@@ -68,6 +69,7 @@ function Phone(): JSX.Element {
           </div>
         )}
         {part.value === 'picture' && <FirstStep />}
+        {part.value === 'picture' && <ChapterCard />}
         {part.value === 'picture' && <Sheet />}
       </main>
       <section class="strip" aria-label={texts.value.time}>

@@ -20,6 +20,7 @@ import {
 import { nameAfterFirstChange } from './branch-name.ts';
 import { Branches } from './branches.ts';
 import { bugText } from './bug-text.ts';
+import { type ChapterRequest, playbackOf } from './chapters.ts';
 import { ComparisonBranch } from './comparison-branch.ts';
 import type { LessonControls, LessonRun } from './lesson-run.ts';
 import { linksOf } from './links.ts';
@@ -62,6 +63,8 @@ export class Playground {
   /** The branch that is drawn beside the shown one. */
   #comparison: ComparisonBranch | undefined;
   #lesson: LessonRun | undefined;
+  /** The end of the chapter that is being played, at which time pauses. */
+  #chapterEnd: number | undefined;
   /** The wall-clock time of the last turn. */
   #lastTurnAt: number;
   /** Whether the simulation cannot keep up with the chosen speed. */
@@ -142,6 +145,9 @@ export class Playground {
         break;
       case 'seek':
         this.#seek(message.to);
+        break;
+      case 'chapter':
+        this.#playChapter(message);
         break;
       case 'step':
         this.#pace.speed = 0;
@@ -231,11 +237,23 @@ export class Playground {
     return violationsIn(run.timeline.marks.properties).map(({ at }) => at);
   }
 
-  /** Plays the recorded past up to `to`, but pauses at the first violation on the way. */
+  /** Plays the recorded past up to `to`, but pauses at a violation or the end of a chapter on the way. */
   #playPast(to: number): void {
-    const violation = this.#violationTimes.find((at) => at > this.#branches.now && at <= to);
-    if (violation !== undefined) this.#pace.speed = 0;
-    this.#branches.playPast(violation ?? to);
+    const stops = [...this.#violationTimes, this.#chapterEnd ?? 0].filter(
+      (at) => at > this.#branches.now && at <= to,
+    );
+    if (stops.length > 0) this.#pace.speed = 0;
+    this.#branches.playPast(Math.min(to, ...stops));
+  }
+
+  #playChapter(request: ChapterRequest): void {
+    const { narration } = this.#branches.branch;
+    const playback = narration && playbackOf(narration, this.#branches.now, request);
+    if (playback === undefined) return;
+    this.#seek(playback.from);
+    this.#chapterEnd = playback.to;
+    this.#pace.speed = playback.speed;
+    this.#lastTurnAt = this.#clock();
   }
 
   #pauseAtFirstViolation(): void {
@@ -279,6 +297,7 @@ export class Playground {
     // If nothing could be opened, the current world is kept.
     if (branches === undefined) return;
     this.#replace(branches, shown);
+    this.#playChapter({ kind: 'chapter', to: -1, skipsWaits: true });
     if (!isRestored) this.#pauseAtFirstViolation();
     this.#sendFrame();
   }
@@ -401,6 +420,9 @@ export class Playground {
     const lesson = isPresent ? this.#shownLesson : undefined;
     lesson?.onLine(machine, text, output);
     if (output === undefined) {
+      // The user takes over from a scenario, whose chapters have set the speed so far.
+      if (this.#chapterEnd !== undefined) this.#pace.speed = 1;
+      this.#chapterEnd = undefined;
       if (!isPresent) this.#startBranch(run, text);
       run.type(machine, text, clicked);
       // A program that runs its own simulations continues in later turns, so the page can show and stop it.
@@ -429,6 +451,7 @@ export class Playground {
   #show(branch: number): void {
     if (this.#branches.all[branch] === undefined) return;
     this.#branches.show(branch);
+    this.#chapterEnd = undefined;
     this.#pace.switchTo(this.#branches.run);
     // Drop a pending replay: restoring the branch may have run its `swarmlab run` command again.
     this.#branches.run.replay = undefined;

@@ -6,7 +6,9 @@ import { quoted } from '../../../lab/base/shell-words.ts';
 import { scriptText } from '../../../lab/session/export/script-text.ts';
 import { withInput } from '../../../lab/session/plan/input.ts';
 import { linkText, NewerLink, readLink } from '../../../lab/session/plan/link.ts';
+import type { Narration } from '../../../lab/session/plan/narration.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
+import { readPlanList } from '../../../lab/session/plan/plan-list.ts';
 import { checkPlan, isPlan, planText, readPlan, timedLines } from '../../../lab/session/plan/read.ts';
 import { readRealSwarm } from '../../../lab/setup/real-swarm/cluster.ts';
 import { isInspectOutput } from '../../../lab/setup/real-swarm/read.ts';
@@ -29,6 +31,8 @@ export interface PageBranch {
   readonly isLesson?: boolean;
   /** Set if it replays a cell or a finding of the stack check. The next cell replaces it. */
   readonly trial?: TrialFocus;
+  /** Set if it replays a scenario. */
+  readonly narration?: Narration | undefined;
   /** The journal length up to which the branch has changed nothing. Absent once it has its final name. */
   unchangedUntil?: number | undefined;
 }
@@ -84,6 +88,8 @@ function withFocus(opened: OpenedWorld, watched: Watched | undefined): OpenedWor
 
 async function openFile(text: string): Promise<OpenedWorld> {
   if (isPlan(text)) return await openToVerdict(readPlan(text));
+  const plans = readPlanList(text);
+  if (plans !== undefined) return await openScenarios(plans);
   const page = pageIn(text);
   if (page !== undefined) return await openPage(page);
   if (isInspectOutput(text)) {
@@ -99,11 +105,19 @@ async function openToVerdict(plan: Plan): Promise<OpenedWorld> {
   const { isEmpty, hasFailed } = run.session.properties;
   const judged = isEmpty || hasFailed ? undefined : await planToVerdict(plan);
   if (judged?.failure?.verdict === 'violated') return await openPlan(judged.plan);
-  return { branches: [{ name: 'main', run }] };
+  return { branches: [{ name: 'main', run, narration: plan.narration }] };
 }
 
 async function openPlan(plan: Plan): Promise<OpenedWorld> {
-  return { branches: [{ name: 'main', run: await runOf(plan) }] };
+  return { branches: [{ name: 'main', run: await runOf(plan), narration: plan.narration }] };
+}
+
+/** Each scenario of a file gets a branch. */
+async function openScenarios(plans: readonly Plan[]): Promise<OpenedWorld> {
+  const branches: PageBranch[] = [];
+  for (const [i, plan] of plans.entries())
+    branches.push({ name: `scenario ${i + 1}`, run: await runOf(plan), narration: plan.narration });
+  return { branches };
 }
 
 /** @param files those of the branch from which the user comes */
@@ -165,18 +179,29 @@ export async function saveWorld(
   const run = branches[shown]?.run;
   if (run === undefined) throw new ScenarioFailure('no branch is shown');
   const { digest } = run.swarm.world;
+  const narration = narrationOf(branches, shown);
+  const narrated = (): Plan => ({ ...planOf(run), ...(narration && { narration }) });
   switch (as) {
     case 'session':
       return { text: run.session.save(), digest };
     case 'page':
       return { text: JSON.stringify(savedPage(branches, shown)), digest };
     case 'plan':
-      return { text: planText(planOf(run)), digest };
+      return { text: planText(narrated()), digest };
     case 'link':
-      return { text: await linkText({ plan: planOf(run), digest, release }), digest };
+      return { text: await linkText({ plan: narrated(), digest, release }), digest };
     case 'script':
       return { text: scriptText(planOf(run)), digest };
   }
+}
+
+/** A branch on which the user has taken over keeps the chapters that had ended by then. */
+function narrationOf(branches: readonly PageBranch[], index: number): Narration | undefined {
+  const { narration, parted } = branches[index] ?? {};
+  if (parted === undefined) return narration;
+  const whole = branches[parted.from]?.narration;
+  const chapters = whole?.chapters.filter(({ to }) => to <= parted.at) ?? [];
+  return whole && chapters.length > 0 ? { ...whole, chapters } : undefined;
 }
 
 function savedPage(branches: readonly PageBranch[], shown: number): SavedPage {

@@ -35,7 +35,7 @@ const recovered = new WeakMap<
 /** The state with which a manager would start, also on a machine that is shutting down or locked. */
 export function storedManager(world: SwarmWorld, host: string): ManagerState | undefined {
   const disk = world.diskStateOf(host);
-  const version = `${world.struck} ${disk.busyUntil} ${disk.syncs.length}`;
+  const version = `${world.struck} ${disk.busyUntil} ${disk.syncs.length} ${disk.synced.size}`;
   const known = recovered.get(disk);
   if (known?.version === version) return known.manager;
   const stored = readStorage((file) => readFile(disk, file).records.filter(isManagerRecord));

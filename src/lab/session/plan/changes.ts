@@ -18,3 +18,8 @@ export function isMutation(body: SwarmTypes['body']): boolean {
       return true;
   }
 }
+
+/** Whether a command line changes the credentials of the docker client, which are outside the world. */
+export function isLogin(line: string): boolean {
+  return /^docker log(?:in|out)\b/.test(line);
+}

@@ -26,6 +26,10 @@ export class CommandHistory {
     this.#lines = [...lines];
   }
 
+  get size(): number {
+    return this.#lines.length;
+  }
+
   /** The lines entered up to and including `moment`, in microseconds. */
   until(moment: number): readonly PlanLine[] {
     return this.#lines.filter(({ at }) => parseDuration(at) <= moment);

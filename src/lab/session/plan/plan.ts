@@ -2,6 +2,7 @@
 // read and edit. The same plan always gives the same run.
 
 import type { ClusterRequest } from '../../setup/cluster.ts';
+import type { Narration } from './narration.ts';
 
 export interface PlanLine {
   /** Virtual time, such as `26.45s` or `1m30s`. The line is entered after all events of that microsecond. */
@@ -22,4 +23,6 @@ export interface Plan {
   readonly lines: readonly PlanLine[];
   /** The virtual time at which the run ends. Default: when every line has finished. */
   readonly until?: string;
+  /** The title and the chapters that the playground shows. It has no effect on the run. */
+  readonly narration?: Narration;
 }

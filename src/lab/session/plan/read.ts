@@ -10,6 +10,7 @@ import { listOf } from '../../base/wording.ts';
 import { type ClusterRequest, clusterShape } from '../../setup/cluster.ts';
 import { isInspectOutput } from '../../setup/real-swarm/read.ts';
 import type { Plan, PlanLine } from './plan.ts';
+import { readNarration } from './read-narration.ts';
 
 /** The version of the format that this release writes. */
 const version = 1;
@@ -18,8 +19,10 @@ const maxPlanLength = 16 * 1024 * 1024;
 const maxLines = 100_000;
 /** The maximum length for the lenient parser, which is meant for hand-written plans. */
 const maxLenientLength = 1024 * 1024;
-/** The latest virtual time that a plan may use, in microseconds. */
+/** The virtual time at which a plan without an end is stopped, in microseconds. */
 export const maxPlanTime = 24 * 60 * minute;
+/** The latest virtual time that a plan may name. Swarm gives up the tasks of a lost node only after a whole day. */
+const maxMoment = 2 * maxPlanTime;
 
 /** The same default as for scripts. */
 export const defaultCluster: ClusterRequest = { managers: 3, workers: 3 };
@@ -39,6 +42,8 @@ const shape: Shape<RawPlan> = {
   fresh: boolean,
   lines: list(options<PlanLine>({ at: time, on: text, type: text })),
   until: time,
+  // Validated by `readNarration`.
+  narration: acceptAny,
   // In a plan of `plans()`, the data from which the lines were made.
   chainedValues: acceptAny,
   faultLines: acceptAny,
@@ -102,6 +107,7 @@ export function checkPlan(data: unknown): Plan {
     ...(fresh === true && { fresh }),
     lines,
     ...(typeof until === 'string' && { until }),
+    ...(data.narration !== undefined && { narration: readNarration(data.narration) }),
   };
 }
 
@@ -164,10 +170,8 @@ function parse(text: string): unknown {
 function checkMoment(what: string, value: unknown): void {
   if (value === undefined) return;
   const moment = duration(what, value);
-  if (moment >= 0 && moment <= maxPlanTime) return;
-  throw new ScenarioFailure(
-    `${what} must be from 0s to ${formatDuration(maxPlanTime)}, not ${String(value)}`,
-  );
+  if (moment >= 0 && moment <= maxMoment) return;
+  throw new ScenarioFailure(`${what} must be from 0s to ${formatDuration(maxMoment)}, not ${String(value)}`);
 }
 
 function linesOf(data: unknown): readonly PlanLine[] {

@@ -10,7 +10,7 @@ import { quoted } from '../../base/shell-words.ts';
 import type { ImageScript } from '../../setup/image.ts';
 import { type ProgramScript, programLine } from '../../setup/program.ts';
 import type { Session } from '../session.ts';
-import { isMutation } from './changes.ts';
+import { isLogin, isMutation } from './changes.ts';
 import type { CommandHistory } from './command-history.ts';
 import { linesThatWrite, quotedForTerminal, withInput } from './input.ts';
 import { lineOfFault, lineOfImage } from './lab-lines.ts';
@@ -62,6 +62,12 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
     const whole = variables.join('') + command;
     const line = stdin === '' ? whole : withInput(whole, stdin);
     this.#pending = { at: this.#world.now, host, line, files: new Map() };
+    if (isLogin(command)) this.#session.history?.add(this.#world.now, host, line);
+  }
+
+  /** The login that `withRegistryAuth` implies. It takes no time, so a replay runs it in the background. */
+  implicitLogin(registry: string): void {
+    this.#lab(`docker login -u operator -p x ${quoted(registry)} >/dev/null 2>&1 &`);
   }
 
   /** The latest docker command has read a file, which the plan has to write first. */

@@ -115,9 +115,9 @@ class ValueFinder implements ValueWatcher {
 
 /** `--password=VALUE`, `-p=VALUE` or `-pVALUE`. */
 const flagWithValue = /^(--[\w-]+(?==)|-[ep])(=?)(.+)$/s;
-/** The start of `name=value`, `name: value` or `--name value`. The value may be quoted. */
+/** The start of `name=value`, `name = value`, `name: value` or `--name value`. The value may be quoted, but is no structure of YAML. */
 const setting =
-  /(?<![\w-])([\w-]+)(=(?!=)|"?: +|":|(?<=--[\w-]+) +)(?="([^"\n]*)"|'([^'\n]*)'|([^\s,;&"'-][^\s,;&"']*))/g;
+  /(?<![\w-])([\w-]+)(=(?![= ])| += +|"?: +|":|(?<=--[\w-]+) +)(?="([^"\n]*)"|'([^'\n]*)'|([^\s,;&"'{[|>*-][^\s,;&"'}\]]*))/g;
 /** These names are used for much besides credentials, as in `--label key=value` and `--secret NAME`. */
 const vagueName = /^-*(?:key|secret)$/;
 /** The most words of one value that get masks of their own. Each mask slows all output down. */
@@ -150,6 +150,8 @@ function hideNamedValue(name: string, separator: string, value: string): void {
 function hideCredentialsIn(text: string): void {
   for (const { 0: password, index } of text.matchAll(urlPassword))
     hideCredential(password, [text.slice(text.lastIndexOf('//', index - 1), index)]);
+  for (const [, scheme = '', token = ''] of text.matchAll(/\bAuthorization: *(\w+ )([\w.~+/=-]+)/gi))
+    hideCredential(token, [scheme]);
   for (const [, name = '', separator = '', ...values] of text.matchAll(setting))
     if (secretName.test(name)) hideNamedValue(name, separator, values.join(''));
 }

@@ -1,22 +1,27 @@
-// Runs a counterexample again and draws its timeline.
+// Makes a run again and draws its timeline.
 
+import { endOf } from '../../../lab/session/faults/schedule.ts';
+import type { Session } from '../../../lab/session/session.ts';
 import type { FailedRun } from '../rerun.ts';
 import type { Html } from './html.ts';
 import { notMeasured } from './page.ts';
 import { recordTimeline, type Timeline } from './timeline.ts';
-import { timelineChart } from './timeline-chart.ts';
+import { timeAfterViolation, timelineChart } from './timeline-chart.ts';
 
-/** If the run cannot be repeated, the result says why in place of the chart. */
-export async function rerunChart(failed: FailedRun): Promise<Html> {
+/**
+ * If the run cannot be repeated, the result says why in place of the chart.
+ * @param isWhole whether to draw the run from its start. It may then also be a run that passes
+ */
+export async function rerunChart(failed: FailedRun, isWhole = false): Promise<Html> {
   try {
-    return await chartOf(failed);
+    return await chartOf(failed, isWhole);
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     return withoutTimeline(`the run could not be repeated: ${error.message}`);
   }
 }
 
-async function chartOf({ run, isExpected }: FailedRun): Promise<Html> {
+async function chartOf({ run, isExpected }: FailedRun, isWhole: boolean): Promise<Html> {
   if (run === undefined)
     return withoutTimeline('the results are merged, and the file that was tested could not be run here');
   let timeline: (() => Timeline) | undefined;
@@ -29,11 +34,22 @@ async function chartOf({ run, isExpected }: FailedRun): Promise<Html> {
   const failure = [checked.broken ?? [], session.properties.failures, checked.workloadFailure ?? []]
     .flat()
     .find(isExpected);
+  if (timeline !== undefined && isWhole && checked.broken === undefined)
+    return timelineChart(timeline(), undefined);
   if (timeline === undefined || failure === undefined)
     return withoutTimeline('the run did not fail in the same way again');
   const { verdict = 'violated', at } = failure;
   const property = session.properties.results.findLast(({ text }) => text === failure.property);
-  return timelineChart(timeline(), { verdict, at, property });
+  if (checked.run.error === undefined) continueAfter(at, session);
+  return timelineChart(timeline(), { verdict, at, property }, isWhole);
+}
+
+/** A run ends at its violation. This lets the swarm go on, but not past a repair that the run will no longer make. */
+function continueAfter(violatedAt: number, { swarm: { world }, faults }: Session): void {
+  const repairs = faults.schedule.faults
+    .map((fault) => (faults.beganAt ?? 0) + endOf(fault))
+    .filter((at) => at > world.now);
+  world.runUntil(Math.max(world.now, Math.min(violatedAt + timeAfterViolation(violatedAt), ...repairs)));
 }
 
 function withoutTimeline(reason: string): Html {

@@ -118,6 +118,13 @@ const histogram = `
 `;
 
 const timeline = `
+.machines { display: grid; grid-template-columns: repeat(auto-fill, minmax(130px, 1fr)); gap: 8px; margin-block: 12px; }
+.machine { display: grid; align-content: start; gap: 4px; padding: 8px; border-radius: 8px; background: var(--ground); overflow-wrap: anywhere; }
+.machine small { min-height: 1.4em; }
+.machine circle { fill: none; stroke: var(--edge); }
+.machine.leader circle { fill: var(--accent); }
+.machine.off { background: var(--bad-soft); }
+.container { padding: 2px 6px; border: 1px solid var(--line); border-radius: 6px; background: var(--surface); font-size: 12px; }
 .timeline { margin: 12px 16px 0 0; font-size: 12px; break-inside: avoid; }
 .lane { display: grid; grid-template-columns: 180px minmax(0, 1fr); column-gap: 12px; }
 .lane > p:first-child { align-self: center; padding: 3px 0; font-size: 13px; line-height: 1.2; }
@@ -136,6 +143,8 @@ const timeline = `
 @container (width < 34px) { .bar span { display: none; } }
 @container (width < 72px) { .bar span.long { display: none; } }
 .fault { background: var(--bad); color: var(--surface); font-weight: 650; }
+.passed .track::after { content: none; }
+.changing { background: var(--accent); color: var(--on-accent); }
 .steady { background: var(--h1); box-shadow: inset 1px 0 var(--surface); }
 .surplus { border-top: 4px solid var(--h4); font-weight: 650; }
 .trouble { z-index: 0; background: var(--hatch); outline: 1px solid var(--bad); outline-offset: -1px; }

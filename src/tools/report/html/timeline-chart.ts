@@ -1,4 +1,4 @@
-// Draws the timeline of a counterexample: a lane each for faults, the leader, replicas and requests, on one
+// Draws the timeline of a run: a lane each for faults, the leader, replicas, updates and requests, on one
 // time axis. Positions are percentages, so the chart fits any width without a script, and its text keeps its
 // size.
 
@@ -11,6 +11,7 @@ import { endOf, type ScheduledFault } from '../../../lab/session/faults/schedule
 import { lasts } from '../../../simulation/faults/inject.ts';
 import { faultKindRecords } from '../../../simulation/faults/kinds.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import type { UpdateState } from '../../../simulation/model/state.ts';
 import { rounded } from '../../sweep/evidence-text.ts';
 import { type Content, type Html, html, percent } from './html.ts';
 import { folded, legend, note, notMeasured, preformatted, swatch } from './page.ts';
@@ -63,21 +64,26 @@ const maxLanes = 8;
 const resolution = 1 / 200;
 const maxEvents = 30;
 
-export function timelineChart(timeline: Timeline, violation: Violation): Html {
-  const axis = axisOf(timeline, violation);
+/** @param isWhole whether to draw the run from its start, as for a run without a violation */
+export function timelineChart(timeline: Timeline, violation: Violation | undefined, isWhole = false): Html {
+  const { start, end } = timeline;
+  const axis =
+    violation === undefined || isWhole ? axisBetween(start, end, start) : axisOf(timeline, violation);
   const events = timeline.events.filter(({ at }) => at >= axis.first && at <= axis.to);
   const leaders = spansOf(timeline.leaders, axis);
-  const services = servicesOf(timeline, violation.property?.service, axis);
+  const services = servicesOf(timeline, violation?.property?.service, axis);
   const requests = requestLanes(timeline, axis);
   const lanes = [
     ...faultLanes(timeline.faults, axis),
     ...(events.length > 0 ? [eventLane(events, axis)] : []),
     leaderLane(leaders, axis),
-    ...services.slice(0, maxLanes).map(([name, spans]) => replicaLane(name, spans, axis)),
+    ...services
+      .slice(0, maxLanes)
+      .flatMap(([name, spans]) => [replicaLane(name, spans, axis), ...updateLane(name, timeline, axis)]),
     ...requests.slice(0, maxLanes),
-    ...outageLane(violation, axis),
+    ...(violation === undefined ? [] : outageLane(violation, axis)),
   ];
-  const at = shareOf(violation.at, axis);
+  const at = shareOf(violation?.at ?? 0, axis);
   const ticks = Array.from({ length: axis.range / axis.step + 1 }, (_, i) => {
     const time = axis.from + i * axis.step;
     return html`<span class="tick${i % 2 === 1 && ' minor'}" style="left:${percent(shareOf(time, axis))}">${formatTime(time).slice(0, -4)}</span>`;
@@ -86,8 +92,8 @@ export function timelineChart(timeline: Timeline, violation: Violation): Html {
     ...services.slice(maxLanes).map(([name]) => `the replicas of ${name}`),
     ...requests.slice(maxLanes).map(({ label }) => `the ${label}`),
   ];
-  return html`<figure class="timeline" style="--at:${percent(at)};--step:${percent(axis.step / axis.range)};--end:${percent(shareOf(axis.to, axis))}">
-      <div class="lane axis"><p></p><div class="track"><span class="moment${at < 0.5 && ' early'}">${violation.verdict} at ${formatTime(violation.at)}</span></div></div>
+  return html`<figure class="timeline${violation === undefined && ' passed'}" style="--at:${percent(at)};--step:${percent(axis.step / axis.range)};--end:${percent(shareOf(axis.to, axis))}">
+      ${violation && html`<div class="lane axis"><p></p><div class="track"><span class="moment${at < 0.5 && ' early'}">${violation.verdict} at ${formatTime(violation.at)}</span></div></div>`}
       ${lanes.map(({ label, summary, content }) => html`<div class="lane"><p>${label} <small>${summary}</small></p><div class="track" aria-hidden="${String(summary !== '')}">${content}</div></div>`)}
       <div class="lane axis" aria-hidden="true"><p></p><div class="track">${ticks}</div></div>
     </figure>
@@ -96,7 +102,7 @@ export function timelineChart(timeline: Timeline, violation: Violation): Html {
     <div class="screen-only">${folded('The timeline as text', preformatted(eventLines(timeline.faults, events, leaders, services.slice(0, maxLanes), axis).join('\n')))}</div>`;
 }
 
-/** The axis spans from shortly before the first fault to shortly after the violation, if the run went on. */
+/** The axis spans from shortly before the first fault to shortly after the violation. */
 function axisOf({ start, end, faults, events }: Timeline, { at, property }: Violation): Axis {
   const causes = [
     ...faults.map((fault) => fault.start),
@@ -107,7 +113,19 @@ function axisOf({ start, end, faults, events }: Timeline, { at, property }: Viol
   ].filter((time) => time <= at);
   const first = causes.length === 0 ? start : Math.min(...causes, property?.outages.at(-1)?.from ?? at);
   const margin = Math.max(2 * second, (at - first) / 20);
-  const [earliest, to] = [Math.max(start, first - margin), Math.max(at, Math.min(end, at + margin))];
+  return axisBetween(
+    Math.max(start, first - margin),
+    Math.max(at, Math.min(end, at + timeAfterViolation(at - first))),
+    first,
+  );
+}
+
+/** How long a chart goes on after a violation, so that the violation has a visible width beside the time `before` it. */
+export function timeAfterViolation(before: number): number {
+  return Math.max(5 * second, Math.round(before / 8));
+}
+
+function axisBetween(earliest: number, to: number, first: number): Axis {
   const step = tickStep(to - earliest, 9);
   const from = Math.floor(earliest / step) * step;
   return { from, to, first, step, range: Math.max(1, Math.ceil((to - from) / step)) * step };
@@ -289,6 +307,26 @@ function replicaLane(service: string, spans: readonly Span<Replicas>[], axis: Ax
     content: merged(spans, axis, deviation).map(draw),
   };
 }
+
+/** No lane if the service has no update in the time that is drawn. */
+function updateLane(service: string, { updates }: Timeline, axis: Axis): readonly Lane[] {
+  const spans = spansOf(updates.get(service) ?? [], axis).flatMap(({ value, ...span }) =>
+    value === undefined ? [] : { ...span, value },
+  );
+  const last = spans.at(-1);
+  if (last === undefined) return [];
+  const content = spans.map((span) => bar(updateStyles[span.value], span, axis, span.value));
+  return [{ label: `update of ${service}`, summary: `ends as ${last.value}`, content }];
+}
+
+const updateStyles: Readonly<Record<UpdateState, string>> = {
+  updating: 'changing',
+  rollback_started: 'changing',
+  paused: 'trouble',
+  rollback_paused: 'trouble',
+  completed: 'steady',
+  rollback_completed: 'steady',
+};
 
 /** One lane for each request target. The targets with the most failed requests come first. */
 function requestLanes({ requests }: Timeline, axis: Axis): readonly Lane[] {

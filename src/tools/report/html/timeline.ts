@@ -14,6 +14,7 @@ import { faultText, isFault, recordOf } from '../../../simulation/faults/records
 import { millisecond } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import { countTasks } from '../../../simulation/model/service-counts.ts';
+import type { UpdateState } from '../../../simulation/model/state.ts';
 import type { SimEvent } from '../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../simulation/sim/watcher.ts';
 
@@ -57,6 +58,8 @@ export interface Timeline {
   readonly leaders: readonly TimedValue<Leader>[];
   /** By service. Jobs are left out. */
   readonly replicas: ReadonlyMap<string, readonly TimedValue<Replicas>[]>;
+  /** By service. The state is undefined while the service has no update. */
+  readonly updates: ReadonlyMap<string, readonly TimedValue<UpdateState | undefined>[]>;
   /** The requests that have ended: by their service or port, and by the period in which they were sent. */
   readonly requests: ReadonlyMap<string, ReadonlyMap<number, Readonly<RequestCounts>>>;
 }
@@ -71,7 +74,7 @@ export function recordTimeline(session: Session): () => Timeline {
     recorder = new Recorder(session.swarm);
   });
   return () => {
-    const { start, leaders, replicas, requests } = recorder;
+    const { start, leaders, replicas, updates, requests } = recorder;
     const { beganAt = 0, schedule } = session.faults;
     const faults = schedule.faults.map((fault) => ({ ...fault, start: beganAt + fault.start }));
     const scheduled = new Set(faults.flatMap((fault) => [fault.start, endOf(fault)]));
@@ -79,7 +82,7 @@ export function recordTimeline(session: Session): () => Timeline {
       kind === 'command' ? { at, kind, text } : [],
     );
     const events = [...recorder.faults.filter(({ at }) => !scheduled.has(at)), ...commands];
-    return { start, end: session.swarm.world.now, faults, events, leaders, replicas, requests };
+    return { start, end: session.swarm.world.now, faults, events, leaders, replicas, updates, requests };
   };
 }
 
@@ -88,6 +91,7 @@ class Recorder implements Watcher<SwarmTypes> {
   readonly faults: TimelineEvent[] = [];
   readonly leaders: TimedValue<Leader>[] = [];
   readonly replicas = new Map<string, TimedValue<Replicas>[]>();
+  readonly updates = new Map<string, TimedValue<UpdateState | undefined>[]>();
   readonly requests = new Map<string, Map<number, RequestCounts>>();
   readonly #swarm: Swarm;
   /** The desired number of replicas of each service, as the managers last knew it. */
@@ -157,10 +161,13 @@ class Recorder implements Watcher<SwarmTypes> {
     for (const name of this.#desired.keys()) this.#desired.set(name, 0);
     for (const service of state.list('service')) {
       const { id, spec, endpoint } = service;
+      if (!this.updates.has(spec.name)) this.updates.set(spec.name, []);
       if (spec.mode.kind === 'replicated' || spec.mode.kind === 'global')
         this.#desired.set(spec.name, countTasks(service, state.tasksOfService(id)).desired);
       for (const { publishedPort } of endpoint?.ports ?? []) this.#ports.set(publishedPort, spec.name);
     }
+    for (const [name, steps] of this.updates)
+      this.#step(steps, state.findByName('service', name)?.updateStatus?.state);
   }
 
   #nameOf(target: Target): string {

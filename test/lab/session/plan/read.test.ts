@@ -56,7 +56,7 @@ describe('an invalid plan', () => {
     ['{ "swarmlab": "plan" }', 'plan.lines is missing: it must be a list like'],
     [`{ "swarmlab": "plan", "sead": "1", "lines": [] }`, 'plan has no option sead; did you mean seed?'],
     [`{ "swarmlab": "plan", "seed": "", "lines": [] }`, 'plan.seed must not be empty'],
-    [`{ "swarmlab": "plan", "until": "25h", "lines": [] }`, 'plan.until must be from 0s to 24h0m0s, not 25h'],
+    [`{ "swarmlab": "plan", "until": "49h", "lines": [] }`, 'plan.until must be from 0s to 48h0m0s, not 49h'],
     [`{ "swarmlab": "plan", "cluster": { "managers": 0 }, "lines": [] }`, 'cluster.managers is 0'],
     [`{ "swarmlab": "plan", "cluster": {}, "lines": [] }`, 'plan.cluster must be like'],
     [

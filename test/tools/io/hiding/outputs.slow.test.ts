@@ -22,6 +22,8 @@ docker login -u ci -p "$REGISTRY_LOGIN" registry.example
 cat login.txt | docker login -u ci --password-stdin other.example
 cat piped.txt | docker secret create piped -
 docker secret create file secret.txt
+docker config create settings app.ini
+docker node update --label-add "hook=Authorization: Basic $(echo ci:$NOTE | base64)" manager1
 docker stack deploy -c stack.yml app
 docker service create -q --name web --with-registry-auth --secret piped --constraint node.hostname==worker1 \\
   -e DB_PASSWORD="$DB_PASSWORD" -e SETTING="$SOURCED" -e URL="redis://:$(cat url.txt)@cache" --label note="$NOTE" registry.example/web:1
@@ -36,8 +38,10 @@ const files = {
   'login.txt': `${mark}6`,
   'piped.txt': `first ${mark}7\nsecond ${mark}8\n`,
   'secret.txt': `${mark}9\u0001`,
+  'app.ini': `password = ${mark}18`,
   'url.txt': `${mark}10`,
-  'stack.yml': 'services: { db: { image: nginx, environment: { A: $IN_STACK }, ports: ["80:80"] } }',
+  'stack.yml':
+    'services: { db: { image: nginx, environment: { A: $IN_STACK }, ports: ["80:80"] } }\nsecrets: { api_key: {file: ./url.txt} }',
   'typed.mjs': `export default { title: 'Typed', cluster: { managers: 1, workers: 1 }, script: ${typed} };`,
 };
 
@@ -216,7 +220,7 @@ TOKEN=$(docker swarm join-token -q worker); ssh worker1 docker swarm join --toke
 
   test('keeps a value that decides the run, for its owner alone, with a warning', async () => {
     const { text, mode, err } = await planOf(
-      `docker service create -d -e PASSWORD=tiger alpine sh -c 'test $PASSWORD = tiger && sleep 1000'; sleep 30`,
+      `docker service create -d -e PASSWORD=tiger alpine sh -c 'test tiger = $PASSWORD && sleep 1000'; sleep 30`,
     );
     expect([text.includes('PASSWORD=tiger'), mode, err]).toEqual([
       true,

@@ -5,14 +5,17 @@ import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Branch, WorldSource } from '../../protocol.ts';
 import { begin } from '../state/begin.ts';
+import { narration } from '../state/chapters.ts';
 import { isFirstScreen } from '../state/first-world.ts';
-import { pace } from '../state/preferences.ts';
+import { pace, part, tab } from '../state/preferences.ts';
 import { tell } from '../state/worker-link.ts';
-import { branches, files, marks } from '../state/world.ts';
+import { branches, end, files, marks } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
+import { ScenarioList } from './scenario-list.tsx';
 
 type Dialog =
   | { readonly what: 'keys' }
+  | { readonly what: 'scenarios' }
   | { readonly what: 'start over'; readonly world: WorldSource }
   | { readonly what: 'link'; readonly link: string }
   | { readonly what: 'rename'; readonly branch: Branch };
@@ -21,6 +24,23 @@ const dialog = signal<Dialog | undefined>(undefined);
 
 export function showKeys(): void {
   dialog.value = { what: 'keys' };
+}
+
+export function showScenarios(): void {
+  dialog.value = { what: 'scenarios' };
+}
+
+function openScenario(world: WorldSource): void {
+  close();
+  tab.value = 'story';
+  part.value = 'picture';
+  // A scenario that the user has only watched is no work to lose.
+  if (
+    branches.value.every((branch) => branch.narration !== undefined) &&
+    end.value === narration.value?.chapters.at(-1)?.to
+  )
+    beginRunning(world);
+  else startOver(world);
 }
 
 export function showLink(link: string): void {
@@ -40,8 +60,9 @@ export function startOver(world: WorldSource): void {
 }
 
 function beginRunning(world: WorldSource): void {
-  begin(world);
+  // The speed comes first, because a scenario pauses at its start.
   tell({ kind: 'speed', speed: pace.value });
+  begin(world);
 }
 
 function close(): void {
@@ -52,13 +73,19 @@ export function Dialogs(): JSX.Element | null {
   const open = dialog.value;
   if (open === undefined) return null;
   const t = texts.value;
-  const title = { keys: t.keys, link: t.share, rename: t.rename, 'start over': t.startOverQuestion }[
-    open.what
-  ];
+  const title = {
+    keys: t.keys,
+    scenarios: t.scenarios.title,
+    link: t.share,
+    rename: t.rename,
+    'start over': t.startOverQuestion,
+  }[open.what];
   return (
     <Modal title={title} closeLabel={open.what === 'start over' ? t.cancel : t.close} onClose={close}>
       {open.what === 'keys' ? (
         <Keys />
+      ) : open.what === 'scenarios' ? (
+        <ScenarioList onChoose={openScenario} />
       ) : open.what === 'start over' ? (
         <StartOver world={open.world} />
       ) : open.what === 'link' ? (

@@ -5,6 +5,7 @@ import { useEffect } from 'preact/hooks';
 import { maxDetailedMachines } from '../../../../lab/observe/view-model/view-model.ts';
 import { plainText } from '../../../../tools/lessons/lesson.ts';
 import { headline } from '../diagram/headline-text.ts';
+import { narration } from '../state/chapters.ts';
 import { phoneParts } from '../state/embedding.ts';
 import { chosen, forget } from '../state/explanation.ts';
 import { isFirstScreen } from '../state/first-world.ts';
@@ -90,10 +91,13 @@ export function Glance(): JSX.Element {
   );
 }
 
-/** A button for the first suggested action. Hidden in lessons and on the first screen. */
+/** A button for the first suggested action. Hidden in lessons and scenarios, and on the first screen. */
 export function FirstSuggestion(): JSX.Element | null {
   const [action] = suggestions.value;
-  return action === undefined || lessonView.value !== undefined || isFirstScreen.value ? null : (
+  return action === undefined ||
+    lessonView.value !== undefined ||
+    narration.value !== undefined ||
+    isFirstScreen.value ? null : (
     <div class="one-try">
       <ActionButton action={action} />
     </div>

@@ -4,11 +4,13 @@ import type { JSX } from 'preact';
 import { maxDetailedMachines } from '../../../../lab/observe/view-model/view-model.ts';
 import { maxInline, ServiceTable } from '../diagram/services.tsx';
 import { services as allServices } from '../diagram/swarms.ts';
+import { narration } from '../state/chapters.ts';
 import { isFirstScreen } from '../state/first-world.ts';
 import { isCauseHidden } from '../state/lesson.ts';
 import { phone, type Tab, tab } from '../state/preferences.ts';
 import { beside, machines, marks } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
+import { ChapterCard, ChapterDetails } from './chapters.tsx';
 import { ComparisonPanel } from './compare.tsx';
 import { Find } from './find.tsx';
 import { FirstStep } from './first-step.tsx';
@@ -78,8 +80,10 @@ function StoryTab(): JSX.Element {
   const isLarge = machines.value.length > maxDetailedMachines;
   return (
     <>
+      <ChapterCard />
       {isLarge && <Find />}
       <Violation />
+      {narration.value !== undefined && <ChapterDetails />}
       {services > (isLarge ? 0 : maxInline) && <ServiceTable />}
       <Story />
       {marks.value.timelineEvents.every(({ what }) => what === 'line') && <Intro />}

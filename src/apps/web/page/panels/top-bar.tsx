@@ -11,7 +11,7 @@ import { chooseLanguage, chooseTheme, language, phone, theme } from '../state/pr
 import { tell } from '../state/worker-link.ts';
 import { beside, branches, shown } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { renameBranch, showKeys, startOver } from './dialogs.tsx';
+import { renameBranch, showKeys, showScenarios, startOver } from './dialogs.tsx';
 import { type Choice, openMenu } from './menu.tsx';
 
 /** The site that hosts the page, relative to it. The site's build sets it. */
@@ -119,6 +119,9 @@ function Buttons(): JSX.Element {
       <button type="button" class="quiet" onClick={showLessons}>
         {t.lessons}
       </button>
+      <button type="button" class="quiet" onClick={showScenarios}>
+        {t.scenarios.title}
+      </button>
       {site !== undefined && (
         <a class="quiet" href={`${site}docs/index.html`}>
           {t.manual}
@@ -167,6 +170,7 @@ function PhoneButtons(): JSX.Element {
     ...(site === undefined
       ? []
       : [{ what: t.manual, choose: () => location.assign(`${site}docs/index.html`) }]),
+    { what: t.scenarios.title, choose: showScenarios },
     { what: t.files, choose: () => edit() },
     ...saveChoices().map((choice) => ({ what: `${t.save}: ${choice.what}`, choose: choice.choose })),
     { what: t.openFile, choose: chooseFile },

@@ -14,6 +14,7 @@ import { network } from './en/network.ts';
 import { pageTexts } from './en/page.ts';
 import { propertyTexts } from './en/properties.ts';
 import { raftTexts } from './en/raft.ts';
+import { scenarios } from './en/scenarios.ts';
 import { storyTexts } from './en/story.ts';
 import { terminalTexts } from './en/terminal.ts';
 import { timelineTexts } from './en/timeline.ts';
@@ -32,6 +33,7 @@ export const en = {
   ...updateTexts,
   network,
   networkLabels,
+  scenarios,
   ...timelineTexts,
   ...storyTexts,
   ...propertyTexts,

@@ -15,6 +15,7 @@ import { network } from './zh/network.ts';
 import { pageTexts } from './zh/page.ts';
 import { propertyTexts } from './zh/properties.ts';
 import { raftTexts } from './zh/raft.ts';
+import { scenarios } from './zh/scenarios.ts';
 import { storyTexts } from './zh/story.ts';
 import { terminalTexts } from './zh/terminal.ts';
 import { timelineTexts } from './zh/timeline.ts';
@@ -33,6 +34,7 @@ export const zh: Texts = {
   ...updateTexts,
   network,
   networkLabels,
+  scenarios,
   ...timelineTexts,
   ...storyTexts,
   ...propertyTexts,

@@ -297,6 +297,7 @@ export const commandHelp: LabHelp = {
   },
   'lab resume': { short: '让冻结的机器恢复运行' },
   'lab save': { short: '把整个世界保存到文件' },
+  'lab say': { short: '打印一行解说，并开始新的一章' },
   'lab seed': { short: '输出种子，或用同样的机器和新的种子重新开始' },
   'lab slow-disk': {
     short: '让机器的磁盘变慢',

@@ -148,7 +148,7 @@ export const pageTexts = {
     [', .', 'previous event, next event'],
     ['n', 'run until something happens'],
     ['+ -', 'faster, slower'],
-    ['← →', 'on the timeline: back, forward'],
+    ['← →', 'on the timeline or in a scenario: back, forward'],
     ['t', 'focus the terminal; Esc leaves it'],
     ['Alt Enter', 'in the terminal: maximise or restore it'],
     ['e', 'edit files'],

@@ -1,0 +1,30 @@
+// The scenario that is shown, and its current chapter.
+
+import { computed } from '@preact/signals';
+import { chapterAt } from '../../../../lab/session/plan/narration.ts';
+import { tell } from './worker-link.ts';
+import { branches, now, shown } from './world.ts';
+
+export const narration = computed(() => branches.value[shown.value]?.narration);
+
+/** -1 before the first chapter. */
+export const chapterIndex = computed(() =>
+  narration.value === undefined ? -1 : chapterAt(narration.value, now.value),
+);
+
+/** The branch with the next scenario of the same file, once the last chapter is reached. */
+export const nextScenario = computed(() =>
+  chapterIndex.value + 1 === narration.value?.chapters.length
+    ? branches.value.find((branch) => branch.id > shown.value && branch.narration !== undefined)
+    : undefined,
+);
+
+export function goToChapter(to: number | 'next' | 'back'): void {
+  if (to === 'next' && nextScenario.value !== undefined) showScenario(nextScenario.value.id, -1);
+  else tell({ kind: 'chapter', to, skipsWaits: matchMedia('(prefers-reduced-motion: reduce)').matches });
+}
+
+export function showScenario(branch: number, chapter: number): void {
+  tell({ kind: 'branch', branch });
+  tell({ kind: 'chapter', to: chapter, skipsWaits: true });
+}

@@ -1,0 +1,18 @@
+// The list of included scenarios, and the chapters of one.
+
+export const scenarios = {
+  title: 'Scenarios',
+  about: 'Each scenario shows one behaviour of a swarm, chapter by chapter.',
+  notLoaded: 'The download failed. Check your connection, and try again.',
+  chapters: 'Chapters',
+  howToStart: 'Press Next to play the first chapter.',
+  position: (chapter: number, total: number): string =>
+    chapter === 0 ? 'Start' : `Chapter ${chapter} of ${total}`,
+  back: 'Back',
+  next: 'Next',
+  nextScenario: 'Next scenario',
+  resume: 'Back to the scenario',
+  takeOver: 'To take over from here, type a command or click a machine.',
+  held: 'held',
+  failed: 'failed',
+};

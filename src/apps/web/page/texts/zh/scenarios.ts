@@ -1,0 +1,19 @@
+// The list of included scenarios, and the chapters of one.
+
+import type { scenarios as english } from '../en/scenarios.ts';
+
+export const scenarios: typeof english = {
+  title: '场景',
+  about: '每个场景分章演示集群的一种行为。场景的解说为英文。',
+  notLoaded: '下载失败。请检查网络连接后重试。',
+  chapters: '章节',
+  howToStart: '点击“下一章”播放第一章。',
+  position: (chapter, total) => (chapter === 0 ? '开始' : `第 ${chapter} 章，共 ${total} 章`),
+  back: '上一章',
+  next: '下一章',
+  nextScenario: '下一个场景',
+  resume: '回到场景',
+  takeOver: '输入命令或点击机器，即可从这里接手。',
+  held: '成立',
+  failed: '失败',
+};

@@ -1,0 +1,31 @@
+// Adds the chapters of a run to its plan, for the playground.
+//
+// A chapter ends in the same microsecond in which the next one injects its fault or types its command, and the page
+// shows whole microseconds. So each chapter is moved one microsecond further than the chapter before it. Its last
+// moment then shows its own result, and nothing of the next chapter.
+
+import type { Plan } from '../../lab/session/plan/plan.ts';
+import { formatDuration, parseDuration } from '../../simulation/model/duration.ts';
+import type { RecordedChapter } from './record.ts';
+
+export function narratedPlan(plan: Plan, title: string, recorded: readonly RecordedChapter[]): Plan {
+  const times = plan.lines.map(({ at }) => parseDuration(at));
+  let latest = recorded.find(({ linesBefore }) => linesBefore !== undefined)?.from ?? 0;
+  const starts = recorded.map(({ from, linesBefore }, i) => {
+    // A command is typed some time before its first effect starts a chapter.
+    const start = linesBefore === undefined ? latest : Math.min(from, times[linesBefore] ?? from);
+    latest = i === 0 ? start : Math.max(latest, start);
+    return latest;
+  });
+  const end = Math.max(parseDuration(plan.until ?? '0s'), recorded.at(-1)?.to ?? 0);
+  const chapters = recorded.map(({ picture, linesBefore, ...chapter }, i) => ({
+    ...chapter,
+    from: (starts[i] ?? 0) + i,
+    to: (starts[i + 1] ?? end) + i + 1,
+  }));
+  const lines = plan.lines.map((line, index) => {
+    const chapter = recorded.findLastIndex(({ linesBefore = 0 }) => linesBefore <= index);
+    return { ...line, at: formatDuration(parseDuration(line.at) + chapter + 1) };
+  });
+  return { ...plan, lines, until: formatDuration(end + chapters.length), narration: { title, chapters } };
+}
