@@ -20,10 +20,10 @@ exits_with() {
 check_size() {
   local kilobytes
   kilobytes=$(du --summarize --block-size=1000 node_modules | cut -f 1)
-  echo "installed: $kilobytes kB on disk, of at most 30000"
+  echo "installed: $kilobytes kB on disk, of at most 32000"
   # Only entry points lie at the top.
   (($(find node_modules/swarmlab/dist -maxdepth 1 -name '*.js' | wc -l) == 6))
-  ((kilobytes <= 30000))
+  ((kilobytes <= 32000))
 }
 
 run_tour() {
@@ -144,9 +144,11 @@ link_test_packages() {
 }
 
 configure_vitest() {
-  echo "import * as fc from 'fast-check'; fc.configureGlobal({ seed: 1 });" >seed.mjs
+  echo "import * as fc from 'fast-check'; fc.configureGlobal({ seed: ${FIRST_SEED:-1} });" >seed.mjs
+  cp "$checkout/test/without-time-limits.ts" .
   # The flags are those of test/node-flags.ts.
-  echo "export default { test: { setupFiles: ['./seed.mjs'], isolate: false, maxWorkers: 1, testTimeout: 120000,
+  echo "import { withoutTimeLimits } from './without-time-limits.ts';
+    export default { plugins: [withoutTimeLimits], test: { setupFiles: ['./seed.mjs'], isolate: false, maxWorkers: 1, testTimeout: 600000,
     execArgv: ['--max-semi-space-size=64', '--single-threaded-gc', '--import=$checkout/test/compiler-flags.js'] } };" >vitest.config.mjs
 }
 
@@ -196,6 +198,7 @@ run_server_example() {
   # The declarations need no other types.
   echo "import { startSwarm } from 'swarmlab/server'; await using swarm = await startSwarm(); swarm.host();" >bare.mts
   "${tsc[@]}" --types '' bare.mts
+  configure_vitest
   node_modules/.bin/vitest run --silent --reporter=tap-flat server*.test.mts
   rm server*.test.mts
 }

@@ -8,6 +8,8 @@ trap 'rm -rf "$scratch"' EXIT
 mkdir "$scratch/results"
 checkout=$PWD
 started=()
+# If set, the folder with a file for each step that has passed before. Those steps are not run again.
+passed_steps=
 
 # Tests and conformance suites fail instead of skipping when a program is missing.
 export CI=true
@@ -61,6 +63,14 @@ step_install() {
   npm pack --silent --ignore-scripts --pack-destination "$scratch"
 }
 
+# resume KEY: remembers the steps that pass with this key, this version of Node.js and these files, committed or not.
+resume() {
+  local tree
+  tree=$(export GIT_INDEX_FILE=$scratch/index && git read-tree HEAD && git add --all && git write-tree)
+  passed_steps=$(git rev-parse --absolute-git-dir)/passed-steps/$tree-$(node --version)-$1
+  mkdir -p "$passed_steps"
+}
+
 run_step() {
   local step=$1 start=$SECONDS log=$scratch/$1.log result=passed line
   # Not `command || result=...`, which would turn `set -e` off inside the command.
@@ -75,6 +85,8 @@ run_step() {
   times >"$log.times"
   line=$(awk -F '[ms ]+' -v step="$step" -v result=$result -v wall=$((SECONDS - start)) \
     'NR == 2 { printf "%-7s %-22s %4d s, %4d s of CPU", result, step, wall, ($1 + $3) * 60 + $2 + $4 }' "$log.times")
+  if [[ $result == FAILED ]]; then echo "To repeat it: ${FIRST_SEED:+FIRST_SEED=$FIRST_SEED }.ci/${0##*/} $step" >>"$log"; fi
+  if [[ $result == passed && -n $passed_steps ]]; then echo "$line (earlier)" >"$passed_steps/$step"; fi
   printf '\n== %s\n%s\n' "$line" "$(cat "$log")"
   echo "$line" >"$scratch/results/$step"
 }
@@ -83,9 +95,13 @@ run_step() {
 together() {
   local step
   for step; do
+    started+=("$step")
+    if [[ -n $passed_steps && -e $passed_steps/$step ]]; then
+      cp "$passed_steps/$step" "$scratch/results"
+      continue
+    fi
     while (($(jobs -pr | wc -l) >= at_a_time)); do wait -n || true; done
     echo "-- started: $step"
-    started+=("$step")
     # A step counts as failed until it has ended, so one that is killed fails too.
     echo "FAILED  $step" >"$scratch/results/$step"
     run_step "$step" &
@@ -113,7 +129,7 @@ main() {
       exit 2
     fi
   done
-  together programs install
+  passed_steps='' together programs install
   if (($# > 0)); then stages=("$*"); fi
   for stage in "${stages[@]}"; do together $stage; done
   summary passed

@@ -1,5 +1,6 @@
 // Decides how many cases a generated test gets. `.ci/full` runs the test files that import this module again.
 
+import { createHash } from 'node:crypto';
 import process from 'node:process';
 
 export const isFullRun = process.env.FULL_RUN !== undefined;
@@ -7,17 +8,25 @@ export const isFullRun = process.env.FULL_RUN !== undefined;
 /** The seed of every generated input. The gate always has the same, and `.ci/full` passes its `FIRST_SEED`. */
 export const firstSeed = Number(process.env.FIRST_SEED ?? 1);
 
-/** A number of cases, or a list of them. */
+/** The number of generated cases. `CASES` overrides it, for a longer search by hand. */
+export function caseCount(inGate: number, inFullRun: number): number {
+  return Number(process.env.CASES ?? cases(inGate, inFullRun));
+}
+
+/** The fixed cases of a test, or their size. */
 export function cases<T>(inGate: T, inFullRun: T): T {
   return isFullRun ? inFullRun : inGate;
 }
 
 /** Consecutive seeds, from `firstSeed` on. */
-export function seeds(inGate: number, inFullRun: number): number[] {
-  return Array.from({ length: cases(inGate, inFullRun) }, (_, i) => firstSeed + i);
+export function caseSeeds(inGate: number, inFullRun: number): number[] {
+  return Array.from({ length: caseCount(inGate, inFullRun) }, (_, i) => firstSeed + i);
 }
 
-/** All items in the full run. The gate gets the first, and then each `step`th. */
-export function sampled<T>(items: readonly T[], step: number): T[] {
-  return items.filter((_, i) => isFullRun || i % step === 0);
+/** `count` of the items, spread over the list. Another `firstSeed` selects others. */
+export function rotated<T>(items: readonly T[], count: number): T[] {
+  const step = Math.ceil(items.length / count);
+  // Nightly seeds are round numbers apart, so the seed itself would always give the same remainder.
+  const offset = createHash('sha256').update(String(firstSeed)).digest().readUInt32BE();
+  return items.filter((_, i) => (i + offset) % step === 0);
 }

@@ -4,7 +4,9 @@ import process from 'node:process';
 import fc from 'fast-check';
 import './source-maps.ts';
 import { afterEach } from 'vitest';
+import { fixSearch } from '../src/tools/fixes/diagnose.ts';
 import { forgetValues } from '../src/tools/io/hiding/masks.ts';
+import { firstSeed } from './cases.ts';
 import { failOnStrayOutput } from './stray-output.ts';
 
 failOnStrayOutput();
@@ -15,5 +17,7 @@ afterEach(forgetValues);
 // With this variable, Node.js parses all root certificates when it starts, which triples its start time. No test uses TLS.
 Reflect.deleteProperty(process.env, 'NODE_EXTRA_CA_CERTS');
 
-// One seed for all properties, so that the same commit has the same tests everywhere. PROPERTY_SEED explores others.
-fc.configureGlobal({ seed: Number(process.env.PROPERTY_SEED ?? 1) });
+fc.configureGlobal({ seed: firstSeed });
+
+// A report takes up to a million events to find a fix. The test files that are about fixes turn this on again.
+fixSearch.isEnabled = false;

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { nodeFlags } from './node-flags.ts';
+import { withoutTimeLimits } from './without-time-limits.ts';
 
 /** With forward slashes on Windows too, as Vitest names modules. */
 const sources = fileURLToPath(new URL('../src/', import.meta.url)).replaceAll('\\', '/');
@@ -24,6 +25,7 @@ class SlowFirst extends BaseSequencer {
 }
 
 export default defineConfig({
+  plugins: [withoutTimeLimits],
   resolve: {
     // As an installed package is imported, but from the sources.
     alias: {
@@ -37,8 +39,10 @@ export default defineConfig({
     globalSetup: ['test/global-setup.ts'],
     setupFiles: ['test/setup.ts'],
     sequence: { sequencer: SlowFirst },
-    testTimeout: 120_000,
-    hookTimeout: 120_000,
+    // These limits only end a test that hangs. No test sets its own, so that none depends on the speed of the machine.
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
+    expect: { poll: { timeout: 120_000 } },
     // Node.js loads the sources, not Vitest. So watch mode would not see them change.
     server: { deps: { external: [new RegExp(`^${sources.replace(/\W/g, '\\$&')}`)] } },
     watch: false,

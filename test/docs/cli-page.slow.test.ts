@@ -6,4 +6,4 @@ test('docs/reference/cli.md is current; `npm run docs` writes it', () => {
   const page = cliPage();
   expect(page).toContain('## swarmlab campaign merge');
   expect(readFileSync('docs/reference/cli.md', 'utf8')).toBe(page);
-}, 60_000);
+});

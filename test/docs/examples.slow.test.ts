@@ -8,14 +8,10 @@ import { examplePages, withCurrentOutput } from './examples.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
 
-test.each(examplePages)(
-  'the examples of %s',
-  async (path) => {
-    needs('gnu');
-    expect(await withCurrentOutput(path, read(path))).toBe(read(path));
-  },
-  300_000,
-);
+test.each(examplePages)('the examples of %s', async (path) => {
+  needs('gnu');
+  expect(await withCurrentOutput(path, read(path))).toBe(read(path));
+});
 
 test('the Chinese README has the examples of the English one', () => {
   const examples = (path: string) =>

@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { isFullRun } from '../full-run.ts';
+import { isFullRun } from '../cases.ts';
 import { runScript } from '../run-script.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios', import.meta.url));

@@ -29,6 +29,9 @@ export interface RunFailure extends StepErrors {
   readonly page?: string;
 }
 
+/** swarmlab's own tests turn the search for a fix off, unless they are about it. */
+export const fixSearch = { isEnabled: true };
+
 /** @param search the search that found the failure. A fix must also pass its runs with similar faults */
 export async function diagnose(
   subject: Subject,
@@ -38,7 +41,7 @@ export async function diagnose(
 ): Promise<RunFailure> {
   return await optionalStep<RunFailure>('look for a fix', { failure, checked }, async () => {
     const culprit = await findCulprit(subject, checked, failure);
-    if (culprit !== undefined || causeOfFailure(checked, failure) === undefined)
+    if (culprit !== undefined || !fixSearch.isEnabled || causeOfFailure(checked, failure) === undefined)
       return { failure, checked, culprit };
     // Imported late, because find-fix.ts loads the search code, which a passing run does not need.
     const { findFix } = await import('./find-fix.ts');

@@ -41,7 +41,7 @@ async function withOtherEngine() {
   return { ...own, ...mock };
 }
 
-describe.runIf(hasDocker)('the guard', { timeout: 60_000 }, () => {
+describe.runIf(hasDocker)('the guard', () => {
   test.each([
     ['. ~/.env; docker', undefined],
     ['docker -l warn -H "$OTHER"', undefined],
@@ -94,7 +94,7 @@ assert docker.ContextAPI.get_current_context().Host == os.environ['DOCKER_HOST']
   });
 });
 
-describe.runIf(hasDocker && allowsNamespaces)('a confined program', { timeout: 60_000 }, () => {
+describe.runIf(hasDocker && allowsNamespaces)('a confined program', () => {
   test('has the simulator at the default socket, and no way to another engine', async () => {
     const { campaign, home, requests } = await withOtherEngine();
     const local = await mockEngine(join(home, 'engine.sock'));

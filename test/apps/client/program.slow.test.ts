@@ -128,7 +128,7 @@ test('the final state is checked after a program that keeps running, too', async
 test('the search tells of each way of failing once, before its end', async () => {
   const { err } = await campaign(node("await get('/tasks')"), { faultKinds: ['crash'], workers: 2 });
   expect(err.match(/^Run .*/gm)).toEqual([expect.stringMatching(/^Run 2 has failed .* it exits with 3$/)]);
-}, 30_000);
+});
 
 test('the search prints a line of JSON for each run', async () => {
   const flags = { json: true, faultKinds: ['crash'], workers: 2 };
@@ -145,24 +145,20 @@ test('the search prints a line of JSON for each run', async () => {
   ]);
   expect(lines.at(-1)).toMatchObject({ runs: 4, passed: 2, verdict: 'violated' });
   expect(code).toBe(1);
-}, 30_000);
+});
 
 test.each([
   ['crash manager1 at 0s for 1s', /wins the election of term [3-9]/],
   ['crash manager1 at 0s; crash manager2 at 0s', /violated at 0[3-9]:/],
-])(
-  'after "%s" the limits wait for a leader, but not forever',
-  async (faults, text) => {
-    const { out } = await campaign(node('setInterval(() => {}, 1000)'), {
-      faults,
-      timeout: '1ms',
-      speed: 100,
-    });
-    expect(out).toContain('it is still running 1ms after the last fault');
-    expect(out).toMatch(text);
-  },
-  30_000,
-);
+])('after "%s" the limits wait for a leader, but not forever', async (faults, text) => {
+  const { out } = await campaign(node('setInterval(() => {}, 1000)'), {
+    faults,
+    timeout: '1ms',
+    speed: 100,
+  });
+  expect(out).toContain('it is still running 1ms after the last fault');
+  expect(out).toMatch(text);
+});
 
 const daemon = node("await get('/services'); console.log('up'); setInterval(() => {}, 1000)");
 
@@ -175,15 +171,11 @@ test.each<[Partial<ProgramFlags>, number, RegExp]>([
   ],
   [{ restart: true, allowExit: [3] }, 0, /1 passed/],
   [{ restart: true, faults: 'kill program at request 1' }, 0, /1 passed.*it is killed at a request/s],
-])(
-  'a program that keeps running crashes, with %j',
-  async (flags, code, text) => {
-    const result = await campaign(daemon, { faults: 'lose response to request 1', duration: '2s', ...flags });
-    expect(result.out).toMatch(text);
-    expect(result.code).toBe(code);
-  },
-  30_000,
-);
+])('a program that keeps running crashes, with %j', async (flags, code, text) => {
+  const result = await campaign(daemon, { faults: 'lose response to request 1', duration: '2s', ...flags });
+  expect(result.out).toMatch(text);
+  expect(result.code).toBe(code);
+});
 
 /**
  * A program that starts a process, which holds a connection to this test for as long as it lives.
@@ -219,39 +211,27 @@ test.each<[string, string, Partial<ProgramFlags>, string]>([
     { faults: 'crash manager2 after request 1', property: ['web.running = 3'] },
     'violated',
   ],
-])(
-  'its processes are ended when %s',
-  async (_, rest, flags, text) => {
-    const { command, ended } = await withChild(rest);
-    expect((await campaign(command, { faults: 'none', ...flags })).out).toContain(text);
-    await ended;
-  },
-  30_000,
-);
+])('its processes are ended when %s', async (_, rest, flags, text) => {
+  const { command, ended } = await withChild(rest);
+  expect((await campaign(command, { faults: 'none', ...flags })).out).toContain(text);
+  await ended;
+});
 
-test.skipIf(!hasPgrep)(
-  'a process in a session of its own is ended with its parent',
-  async () => {
-    const { command, ended } = await withChild("await get('/info')", true);
-    const flags = { faults: 'crash manager2 after request 1', property: ['web.running = 3'] };
-    expect((await campaign(command, flags)).out).toContain('violated');
-    await ended;
-  },
-  30_000,
-);
+test.skipIf(!hasPgrep)('a process in a session of its own is ended with its parent', async () => {
+  const { command, ended } = await withChild("await get('/info')", true);
+  const flags = { faults: 'crash manager2 after request 1', property: ['web.running = 3'] };
+  expect((await campaign(command, flags)).out).toContain('violated');
+  await ended;
+});
 
-test.skipIf(!hasPgrep)(
-  'a process in a group of its own is ended after its parent',
-  async () => {
-    const { command, ended } = await withChild("await get('/info'); require('fs').writeSync(1, '\\n')");
-    const script = 'read -r _ < <(set -m; "$@" &)';
-    expect((await campaign(['bash', '-c', script, 'bash', ...command], { faults: 'none' })).out).toContain(
-      '1 passed',
-    );
-    await ended;
-  },
-  30_000,
-);
+test.skipIf(!hasPgrep)('a process in a group of its own is ended after its parent', async () => {
+  const { command, ended } = await withChild("await get('/info'); require('fs').writeSync(1, '\\n')");
+  const script = 'read -r _ < <(set -m; "$@" &)';
+  expect((await campaign(['bash', '-c', script, 'bash', ...command], { faults: 'none' })).out).toContain(
+    '1 passed',
+  );
+  await ended;
+});
 
 test.each(['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGKILL'] as const)(
   'its processes are ended, and its folder is removed, when swarmlab gets %s',
@@ -271,9 +251,8 @@ test.each(['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGKILL'] as const)(
       ['SIGINT', 'SIGTERM'].includes(signal) ? [1, null] : [null, signal],
     );
     await ended;
-    await vi.waitUntil(() => left().length === 0, { timeout: 20_000 });
+    await vi.waitUntil(() => left().length === 0, { timeout: 300_000 });
   },
-  30_000,
 );
 
 test.each<[readonly string[], Partial<ProgramFlags>, number, string]>([

@@ -96,7 +96,7 @@ test('random rounds find a flaw that needs a fault between two requests', async 
   await expect(result).rejects.toThrow(
     /success without a new task.*faults: 'partition manager1 after request 2/s,
   );
-}, 60_000);
+});
 
 test('the search finds it too, and reports it once', async () => {
   const result = holds('all converged').assertEveryRequest(plans({ ...base, client: trusting }));
@@ -107,7 +107,7 @@ test('the search finds it too, and reports it once', async () => {
   expect(report).toMatch(
     /\n\d+ runs: \d+ passed, 1 failed.*\nRequests without faults: 4 \(1 write\), with faults at 4\n/s,
   );
-}, 60_000);
+});
 
 test('a client that retries passes the search, whose summary names the folded polls', async () => {
   const client: Client = async (swarm) => {
@@ -119,7 +119,7 @@ test('a client that retries passes the search, whose summary names the folded po
   await predicate.assertEveryRequest(plans({ ...base, client, faults: { kinds: ['crash'] } }));
   expect(predicate.faults.byKind).toEqual({ crash: 6, 'lost-response': 5, conflict: 1 });
   expect(predicate.summary).toContain('2 repeated polls (GET /version)');
-}, 60_000);
+});
 
 test('a write that does not come again keeps the search from passing', async () => {
   let calls = 0;

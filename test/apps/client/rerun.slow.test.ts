@@ -8,7 +8,7 @@ const ensure = (name: string): string => `docker config inspect ${name} || ${cre
 const first = 'request 1 of POST /configs/create';
 const sound = `${ensure('a')}; ${ensure('b')}`;
 
-describe.runIf(hasDocker)('a second run', { timeout: 60_000 }, () => {
+describe.runIf(hasDocker)('a second run', () => {
   test.each([
     [
       `lose response to ${first}`,

@@ -4,7 +4,7 @@ import { holds, plans, type ServedSwarm } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
 import { hasDocker, scratch } from './scratch.ts';
 
-describe.runIf(hasDocker)('beside a program', { timeout: 60_000 }, () => {
+describe.runIf(hasDocker)('beside a program', () => {
   const setup =
     "lab property 'eventually web.running >= 1 within 1m'\n(sleep 20; docker service scale -d web=0) &";
   const watch = 'until docker service ls | grep /0; do :; done';

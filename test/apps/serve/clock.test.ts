@@ -66,5 +66,5 @@ test('however unevenly time passes, a date lies between its request and response
     });
     expect(seen.map(({ time }) => calendar.dateOf(time))).toEqual(seen.map(({ date }) => date));
   });
-  fc.assert(property, { seed: 1 });
+  fc.assert(property);
 });

@@ -143,7 +143,7 @@ describe('manual time', () => {
     const before = swarm.now();
     const output = text(await container.attach({ stream: true, stdout: true, hijack: true }));
     const exit = container.wait({ condition: 'next-exit' });
-    await vi.waitUntil(() => swarm.requests.at(-1)?.path.includes('/wait'), { timeout: 60_000 });
+    await vi.waitUntil(() => swarm.requests.at(-1)?.path.includes('/wait'), { timeout: 300_000 });
     await docker.ping();
     expect(swarm.now()).toBe(before);
     await container.start();
@@ -204,7 +204,7 @@ test('paced time passes by itself, also after a line has skipped some', async ()
   await using swarm = await startSwarm({ ...small, speed: 20 });
   await swarm.run('sleep 10m; (sleep 1; echo x | docker config create c1 -) &');
   const docker = new Docker(swarm.address());
-  await vi.waitUntil(async () => (await docker.listConfigs()).length === 1, { timeout: 20_000 });
+  await vi.waitUntil(async () => (await docker.listConfigs()).length === 1, { timeout: 300_000 });
   expect(Math.abs(swarm.now() - Date.now())).toBeLessThan(60_000);
 });
 

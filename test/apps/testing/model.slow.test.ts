@@ -11,7 +11,7 @@ import {
 } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
 import { runScenario } from '../../../src/index.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 
 const cluster = { managers: 3, workers: 2 };
 const ready = swarmCommands({ cluster, services: ['web'], images: ['web:1', 'web:2'] });
@@ -51,7 +51,7 @@ test('no command is refused, the model follows the swarm, and the printed steps 
       expect(runScenario(again, { seed }).digest).toBe(digest);
     },
   );
-  fc.assert(property, { numRuns: isFullRun ? 300 : 15 });
+  fc.assert(property, { numRuns: caseCount(8, 100) });
 });
 
 test("a failure among the user's own commands shrinks to a few steps, which fail when they are pasted", async () => {

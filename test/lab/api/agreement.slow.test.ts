@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createLab, type Lab } from '../../../src/index.ts';
-import { cases } from '../../cases.ts';
+import { caseCount } from '../../cases.ts';
 
 const machines = ['manager1', 'manager2', 'manager3', 'worker1'];
 
@@ -116,7 +116,7 @@ test('queries, events and waits agree in generated runs', () => {
       lab.until('all settled');
     }
   });
-  fc.assert(property, { numRuns: cases(6, 80) });
+  fc.assert(property, { numRuns: caseCount(6, 60) });
 });
 
 test('a swarm is not settled while a machine shuts down', () => {

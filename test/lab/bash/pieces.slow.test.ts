@@ -14,7 +14,7 @@ describe.skipIf(!has('gnu'))('the same as the real bash', () => {
 
   beforeAll(async () => {
     ({ expected, found } = await runInBoth(pieces));
-  }, 120_000);
+  });
 
   test('the snippets are loaded', () => {
     expect(pieces.length).toBeGreaterThan(60);

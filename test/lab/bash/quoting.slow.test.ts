@@ -1,14 +1,13 @@
-// Generated here-documents and quoted words give the same text as in real bash. RUNS sets the number of each.
+// Generated here-documents and quoted words give the same text as in real bash. CASES sets the number of each.
 // Every fragment is complete in itself, so no combination runs anything but echo, printf and cat.
 
-import process from 'node:process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 import { has } from '../../installed.ts';
 import { runInBoth } from './real-bash.ts';
 
-const runs = Number(process.env.RUNS ?? (isFullRun ? 1_000 : 60));
+const runs = caseCount(60, 1_000);
 
 /** `%` stands for `$`, and `´` for a backtick. */
 function fragments(...lines: readonly string[]): readonly string[] {

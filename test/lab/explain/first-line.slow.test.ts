@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { explainIn } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { ContainerTracker, type RunningContainer } from '../../../src/lab/observe/running.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 import { sessionAfter } from '../shell/run.ts';
 
 const worker = fc.constantFrom('worker1', 'worker2');
@@ -98,7 +98,7 @@ test('the first line agrees with the containers that run', async () => {
         }
       },
     ),
-    { numRuns: examples.length + (isFullRun ? 150 : 20), examples },
+    { numRuns: examples.length + caseCount(20, 150), examples },
   );
   expect(checked).toBeGreaterThanOrEqual(20);
 });

@@ -1,6 +1,6 @@
 // Over generated runs: what an explanation predicts comes true, and it names the fault that was injected.
-// RUNS sets their number, and prints the totals.
-// The figure in docs/guides/explain.md is from `RUNS=40 PROPERTY_SEED=7705519`.
+// CASES sets their number, and prints the totals.
+// The figure in docs/guides/explain.md is from `CASES=40 FIRST_SEED=7705519`.
 
 import process from 'node:process';
 import fc from 'fast-check';
@@ -9,13 +9,13 @@ import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
 import type { SwarmWorld } from '../../../src/simulation/cluster/types.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 import { plans, swarmAfter } from '../../tools/self-test/generated.ts';
 import { sessionAfter } from '../shell/run.ts';
 import { explainIn, play } from './harness.ts';
 import { checkPredictions } from './predictions.ts';
 
-const runs = Number(process.env.RUNS ?? (isFullRun ? 20 : 4));
+const runs = caseCount(4, 20);
 const timeout = runs * 60_000;
 const machines = ['manager1', 'manager2', 'manager3', 'worker1', 'worker2'];
 
@@ -46,7 +46,7 @@ const run = fc.record({
 });
 
 function report(totals: object): void {
-  if (process.env.RUNS !== undefined) process.stdout.write(`${JSON.stringify(totals)}\n`);
+  if (process.env.CASES !== undefined) process.stdout.write(`${JSON.stringify(totals)}\n`);
 }
 
 function explainAll(world: SwarmWorld) {

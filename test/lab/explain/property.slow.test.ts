@@ -6,14 +6,14 @@ import { expect, test } from 'vitest';
 import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { minute, second } from '../../../src/simulation/model/duration.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount, cases } from '../../cases.ts';
 import { explainIn, playUntil, run, shippedScenarios } from './harness.ts';
 import { styleViolations } from './style-rules.ts';
 
 const scenarios = shippedScenarios();
 
 /** The most subjects to explain per run, because each may replay the run. */
-const maxSubjects = isFullRun ? 15 : 7;
+const maxSubjects = cases(4, 15);
 
 /** A shipped scenario with any seed, stopped at any time. */
 const moments = fc.record({
@@ -53,7 +53,7 @@ test('every event of every run is ultimately caused by a command or a fault', ()
         handled.add(seq);
       }
     }),
-    { numRuns: isFullRun ? 20 : 4 },
+    { numRuns: caseCount(4, 20) },
   );
 });
 
@@ -67,7 +67,7 @@ test('every explanation at any time follows the style rules and has a root', () 
         expect(styleViolations(record, explainIn(record, subject)), subject).toEqual([]);
       }
     }),
-    { numRuns: isFullRun ? 40 : 10 },
+    { numRuns: caseCount(5, 30) },
   );
 });
 

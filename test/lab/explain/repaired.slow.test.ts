@@ -1,5 +1,5 @@
 // Over generated runs with one harmful fault among harmless ones, all repaired before the question: an explanation
-// names the harmful one, and no other. RUNS sets their number, and prints the totals.
+// names the harmful one, and no other. CASES sets their number, and prints the totals.
 
 import process from 'node:process';
 import fc from 'fast-check';
@@ -7,11 +7,11 @@ import { expect, test } from 'vitest';
 import { requestsOf } from '../../../src/lab/explain/network/recorded-requests.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 import { sessionAfter } from '../shell/run.ts';
 import { explainIn } from './harness.ts';
 
-const runs = Number(process.env.RUNS ?? (isFullRun ? 30 : 2));
+const runs = caseCount(2, 12);
 
 /** A command line for the machine `%`, and a pattern for how an explanation names it. */
 type Hit = readonly [line: string, name: string];
@@ -104,7 +104,7 @@ test(
         if (!isRight) wrong.push(`${script}\nlab explain ${subject}\n${text}`);
       }
     }
-    if (process.env.RUNS !== undefined) process.stdout.write(`${JSON.stringify([...questions])}\n`);
+    if (process.env.CASES !== undefined) process.stdout.write(`${JSON.stringify([...questions])}\n`);
     expect(wrong).toEqual([]);
     expect(questions.size).toBeGreaterThan(0);
   },

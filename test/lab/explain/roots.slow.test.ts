@@ -1,13 +1,13 @@
 // Over generated runs, the chain of every committed change starts at a command or a fault: never at a timer,
 // and never at a command for another service.
 
-import process from 'node:process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { causesOf } from '../../../src/lab/explain/causes/causes.ts';
 import { chainOf } from '../../../src/lab/explain/explanation.ts';
 import { type Change, RunRecord } from '../../../src/lab/explain/record.ts';
 import type { SwarmWorld } from '../../../src/simulation/cluster/types.ts';
+import { caseCount } from '../../cases.ts';
 import { plans, swarmAfter } from '../../tools/self-test/generated.ts';
 import { play } from './harness.ts';
 
@@ -42,7 +42,7 @@ function expectOwnRoots(world: SwarmWorld): void {
   }
 }
 
-const numRuns = Number(process.env.WALKS ?? 6);
+const numRuns = caseCount(6, 20);
 
 test('after random faults and commands, every change is traced to one of them', async () => {
   await fc.assert(

@@ -1,11 +1,11 @@
 // A random walk through a campaign of faults and commands: no explanation may contradict the world or break
-// the style rules. PROPERTY_SEED selects other walks, and WALKS sets their number.
+// the style rules.
 
-import process from 'node:process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
+import { caseCount } from '../../cases.ts';
 import { plans, swarmAfter } from '../../tools/self-test/generated.ts';
 import { falseClaims } from './claims.ts';
 import { explainIn, play } from './harness.ts';
@@ -32,7 +32,7 @@ test('no explanation contradicts the world after random faults and commands', as
         ).toEqual([]);
       }
     }),
-    { numRuns: Number(process.env.WALKS ?? 10) },
+    { numRuns: caseCount(5, 30) },
   );
 });
 

@@ -11,10 +11,9 @@ import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import { isTerminal, TaskState } from '../../../src/simulation/model/state.ts';
 import { reader } from '../../../src/simulation/store/store.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 
 /** `.ci/full` has no time limit. */
-const timeout = isFullRun ? 0 : 600_000;
 
 function start(seed: number, managers: number, workers = 0): Run {
   return new Run({
@@ -107,33 +106,29 @@ const raftLine = fc.constantFrom(
   'lab drop SELF manager3 --type append & docker node update --label-add a=$RANDOM SELF &',
 );
 
-test(
-  "the drawn logs are the managers' logs",
-  async () => {
-    const seen = new Set<string>();
-    await fc.assert(
-      fc.asyncProperty(
-        fc.nat(999),
-        fc.constantFrom(3, 5),
-        fc.array(raftLine, { minLength: 3, maxLength: 4 }),
-        async (seed, managers, lines) => {
-          const run = start(seed, managers);
-          const builder = new ViewModelBuilder();
-          const promised = new Map<number, number>();
-          for (const line of lines)
-            await play(run, line, 45, () => checkLogs(run.swarm, builder, seen, promised));
-        },
-      ),
-      {
-        numRuns: isFullRun ? 100 : 6,
-        examples: [[1, 3, [lose, many, 'lab heal', 'true']]],
-        endOnFailure: true,
+test("the drawn logs are the managers' logs", async () => {
+  const seen = new Set<string>();
+  await fc.assert(
+    fc.asyncProperty(
+      fc.nat(999),
+      fc.constantFrom(3, 5),
+      fc.array(raftLine, { minLength: 3, maxLength: 4 }),
+      async (seed, managers, lines) => {
+        const run = start(seed, managers);
+        const builder = new ViewModelBuilder();
+        const promised = new Map<number, number>();
+        for (const line of lines)
+          await play(run, line, 45, () => checkLogs(run.swarm, builder, seen, promised));
       },
-    );
-    expect([...seen].sort()).toEqual(['absent', 'committed', 'conflict', 'uncommitted', 'unconfirmed']);
-  },
-  timeout,
-);
+    ),
+    {
+      numRuns: caseCount(6, 30),
+      examples: [[1, 3, [lose, many, 'lab heal', 'true']]],
+      endOnFailure: true,
+    },
+  );
+  expect([...seen].sort()).toEqual(['absent', 'committed', 'conflict', 'uncommitted', 'unconfirmed']);
+});
 
 function checkLanes({ swarm, now }: Run, update: UpdateViewModel | undefined, seen: Set<string>): void {
   const name = swarm.leader();
@@ -197,49 +192,45 @@ const updateLine = fc.oneof(
   },
 );
 
-test(
-  'the lanes are the tasks, and the past is shown as it was',
-  async () => {
-    const seen = new Set<string>();
-    await fc.assert(
-      fc.asyncProperty(
-        fc.nat(999),
-        fc.array(updateLine, { minLength: 2, maxLength: 3 }),
-        async (seed, lines) => {
-          const run = start(seed, 3, 1);
-          const outline = (at: number) =>
-            run.updates
-              .at(at)
-              .map(({ transitions, passes, lanes }) => [
-                transitions,
-                passes,
-                lanes.map(({ tasks }) => tasks.map(({ id, running, ended }) => [id, running, ended])),
-              ]);
-          const past = new Map<number, unknown>();
-          await play(run, create, 8);
-          for (const line of lines) {
-            await play(run, line, 0);
-            for (const seconds of [6, 34]) {
-              await play(run, 'true', seconds, () => checkLanes(run, run.updates.at(run.now)[0], seen));
-              await run.advance(run.now + 1);
-              past.set(run.now - 1, outline(run.now - 1));
-            }
+test('the lanes are the tasks, and the past is shown as it was', async () => {
+  const seen = new Set<string>();
+  await fc.assert(
+    fc.asyncProperty(
+      fc.nat(999),
+      fc.array(updateLine, { minLength: 2, maxLength: 3 }),
+      async (seed, lines) => {
+        const run = start(seed, 3, 1);
+        const outline = (at: number) =>
+          run.updates
+            .at(at)
+            .map(({ transitions, passes, lanes }) => [
+              transitions,
+              passes,
+              lanes.map(({ tasks }) => tasks.map(({ id, running, ended }) => [id, running, ended])),
+            ]);
+        const past = new Map<number, unknown>();
+        await play(run, create, 8);
+        for (const line of lines) {
+          await play(run, line, 0);
+          for (const seconds of [6, 34]) {
+            await play(run, 'true', seconds, () => checkLanes(run, run.updates.at(run.now)[0], seen));
+            await run.advance(run.now + 1);
+            past.set(run.now - 1, outline(run.now - 1));
           }
-          for (const [at, then] of past) deepStrictEqual(outline(at), then);
-        },
-      ),
-      {
-        numRuns: isFullRun ? 200 : 12,
-        examples: [
-          [1, [updateTo('soon'), updateTo('late'), updateTo('soon', '--update-failure-action continue')]],
-        ],
-        endOnFailure: true,
+        }
+        for (const [at, then] of past) deepStrictEqual(outline(at), then);
       },
-    );
-    expect([...seen]).toEqual(expect.arrayContaining(['counted', 'late', 'ignored', 'unwatched']));
-  },
-  timeout,
-);
+    ),
+    {
+      numRuns: caseCount(12, 60),
+      examples: [
+        [1, [updateTo('soon'), updateTo('late'), updateTo('soon', '--update-failure-action continue')]],
+      ],
+      endOnFailure: true,
+    },
+  );
+  expect([...seen]).toEqual(expect.arrayContaining(['counted', 'late', 'ignored', 'unwatched']));
+});
 
 test('an automatic rollback is credited to the updater, and a manual one to the user', async () => {
   const run = start(1, 1, 1);

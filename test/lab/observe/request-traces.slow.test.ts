@@ -11,7 +11,7 @@ import { RequestTraces } from '../../../src/lab/observe/view-model/network/reque
 import type { SwarmTypes } from '../../../src/simulation/cluster/types.ts';
 import { hour } from '../../../src/simulation/model/duration.ts';
 import type { SimEvent } from '../../../src/simulation/sim/event.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 
 const create = 'docker service create -d --name';
 const onManager = '--constraint node.role==manager';
@@ -182,7 +182,7 @@ test("the drawn path of a request is the request's real path", async () => {
       }
     }),
     {
-      numRuns: isFullRun ? 100 : 3,
+      numRuns: caseCount(3, 30),
       seed: 65,
       examples: [
         [
@@ -201,7 +201,7 @@ test("the drawn path of a request is the request's real path", async () => {
   );
   const kinds = ['dns', 'virtual-ip', 'mesh', 'tunnel', 'closed port', 'off', 'no shared network'];
   expect([...seen]).toEqual(expect.arrayContaining(kinds));
-}, 600_000);
+});
 
 test('a request goes by name, DNS, virtual IP and tunnel, with the addresses that docker shows', async () => {
   const run = await start();

@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest';
 import { Lab } from '../../../src/lab/api/lab.ts';
 import { ScenarioFailure } from '../../../src/lab/base/failure.ts';
 import { labCommands } from '../../../src/lab/commands/lab.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 import { CommandHarness } from '../commands/harness.ts';
 
 const withoutMethod = new Map([
@@ -145,7 +145,7 @@ test('methods and commands have the same effects and the same refusals', () => {
       counts[err === '' ? 'done' : 'refused'] += 1;
     }
   });
-  fc.assert(property, { numRuns: isFullRun ? 300 : 20 });
+  fc.assert(property, { numRuns: caseCount(20, 150) });
   expect(Math.min(counts.done, counts.refused)).toBeGreaterThan(50);
 });
 

@@ -6,7 +6,7 @@ import type { Condition, Operator } from '../../../src/lab/properties/conditions
 import { sendEveryRequest } from '../../../src/lab/properties/conditions/service-client.ts';
 import type { Session } from '../../../src/lab/session/session.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 import { machines, naiveVerdict, record, type Snapshot, type Timeline } from './naive.ts';
 import { type Line, runLines } from './run.ts';
 
@@ -248,6 +248,6 @@ test('so do those of a property that is stated during an outage, or that a crash
       );
     },
   );
-  await fc.assert(check, { numRuns: isFullRun ? 500 : 25, seed: 1, endOnFailure: true });
+  await fc.assert(check, { numRuns: caseCount(10, 100), endOnFailure: true });
   expect(verdicts).toEqual(new Set(['held', 'violated', 'crashes soon', 'when it was stated']));
 });

@@ -3,7 +3,6 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import process from 'node:process';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { sendEveryRequest, setForecaster } from '../../../src/lab/properties/conditions/service-client.ts';
@@ -13,11 +12,11 @@ import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { millisecond, second } from '../../../src/simulation/model/duration.ts';
 import { openSource, readSource } from '../../../src/tools/project/source.ts';
 import { checkSubject } from '../../../src/tools/run/check-test.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount, firstSeed } from '../../cases.ts';
 import { type PollingCase, pollingCases } from './polling-cases.ts';
 
-const seed = Number(process.env.FIRST_SEED ?? 1);
-const cases = fc.sample(fc.noBias(pollingCases), { seed, numRuns: isFullRun ? 300 : 4 });
+const seed = firstSeed;
+const cases = fc.sample(fc.noBias(pollingCases), { seed, numRuns: caseCount(4, 50) });
 
 function subjectOf({ files, script }: PollingCase) {
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-polling-'));

@@ -8,7 +8,7 @@ import { createServer, type Server } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { isFullRun } from '../../full-run.ts';
+import { isFullRun } from '../../cases.ts';
 import { isInstalled } from '../../installed.ts';
 import { defaultEngine } from './default-engine.ts';
 import { engines } from './engines.ts';

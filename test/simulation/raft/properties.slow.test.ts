@@ -4,6 +4,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { propose, reportSnapshot } from '../../../src/simulation/raft/index.ts';
+import { caseCount } from '../../cases.ts';
 import type { Cluster, Raft } from './cluster.ts';
 import {
   act,
@@ -23,7 +24,7 @@ describe('figure 3', () => {
       fc.property(runOf(FIXED_MEMBERS), (run) => {
         checkedRun(run);
       }),
-      { numRuns: 600 },
+      { numRuns: caseCount(150, 1_200) },
     );
   });
 
@@ -32,7 +33,7 @@ describe('figure 3', () => {
       fc.property(runOf(LEADER_CHURN, 3), (run) => {
         checkedRun(run);
       }),
-      { numRuns: 2_000 },
+      { numRuns: caseCount(500, 4_000) },
     );
   });
 
@@ -41,7 +42,7 @@ describe('figure 3', () => {
       fc.property(runOf(CHANGING_MEMBERS), (run) => {
         checkedRun(run);
       }),
-      { numRuns: 600 },
+      { numRuns: caseCount(150, 1_200) },
     );
   });
 

@@ -51,7 +51,7 @@ describe("agrees with JavaScript's engine", () => {
       fc.pre(!(hasGroupInLoop && source.includes('\\1')));
       expect(ours?.map((at, i) => (hasGroupInLoop && native?.[i] === -1 ? -1 : at))).toEqual(native);
     });
-    fc.assert(agrees, { seed: 1, numRuns: 3_000 });
+    fc.assert(agrees, { numRuns: 3_000 });
   });
 
   test('on where a match begins, if a loop can be empty', () => {
@@ -59,7 +59,7 @@ describe("agrees with JavaScript's engine", () => {
       const { ours, native } = both(source, given, text);
       expect(ours?.[0]).toBe(native?.[0]);
     });
-    fc.assert(agrees, { seed: 1, numRuns: 3_000 });
+    fc.assert(agrees, { numRuns: 3_000 });
   });
 
   test.each([

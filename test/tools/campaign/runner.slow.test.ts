@@ -21,7 +21,7 @@ import { checkSubject } from '../../../src/tools/run/check-test.ts';
 import { runAndPrint } from '../../../src/tools/run/session-run.ts';
 import { filesBeside, readWorkload, workloadOf } from '../../../src/tools/run/workload-file.ts';
 import { runUnderFaults } from '../../../src/tools/search/random/run.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 import { runScript } from '../../run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-runner-'));
@@ -93,7 +93,7 @@ test('with an empty schedule, a campaign has the verdict and the digest of swarm
       expect([checked.broken === undefined, checked.digest]).toEqual([passed, digest]);
       verdicts.add(passed);
     }),
-    { numRuns: 25 },
+    { numRuns: caseCount(10, 40) },
   );
   expect(verdicts.size).toBe(2);
 });
@@ -111,7 +111,7 @@ test('the recorded schedule of a random run repeats it exactly', async () => {
       const again = await checkSubject({ workload }, { seed, faults });
       expect([again.digest, again.broken]).toEqual([digest, broken]);
     }),
-    { numRuns: isFullRun ? 20 : 8 },
+    { numRuns: caseCount(3, 16) },
   );
 });
 

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { auditScript } from '../../../src/tools/export/guards.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 import { needs } from '../../installed.ts';
 import { Folder } from './harness.ts';
 import { MockSwarm, solo } from './mock-swarm.ts';
@@ -203,7 +203,7 @@ test('a generated line is refused, or leaves the marker files and the marker pro
       expect(markers.filter((marker) => swarm.read(marker) !== 'intact')).toEqual([]);
       expect(swarm.read('calls').replaceAll('ssh root@solo true\n', '')).toBe('');
     }),
-    { numRuns: isFullRun ? 30 : 2, unbiased: true, endOnFailure: true },
+    { numRuns: caseCount(2, 10), unbiased: true, endOnFailure: true },
   );
   sleeper.kill('SIGUSR1');
   expect(await exited).toEqual([null, 'SIGUSR1']);

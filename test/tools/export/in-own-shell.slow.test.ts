@@ -1,8 +1,8 @@
 // Exported scripts, run in swarmlab's own shell against simulated machines.
 
 import { describe, expect, test } from 'vitest';
+import { caseSeeds, cases } from '../../cases.ts';
 import { generateTest } from '../../conformance/real-swarm/verdicts/draw.ts';
-import { isFullRun } from '../../full-run.ts';
 import { confirm, Folder, swarmFile, verdictsIn } from './harness.ts';
 
 const cluster = 'lab cluster --managers 1 --workers 2\n';
@@ -11,7 +11,7 @@ const limit = 'db.running >= 1 within 5s';
 const workload = 'the workload succeeds';
 
 describe('for generated tests, the verdicts equal those of the original run', () => {
-  const numbers = isFullRun ? Array.from({ length: 30 }, (_, i) => i + 1) : [1, 3, 4, 10, 12];
+  const numbers = cases([1, 12], [3, 4, 10, ...caseSeeds(0, 8)]);
   test.each(numbers.map(generateTest))('$name: $faults', async ({ script, faults }) => {
     const folder = new Folder();
     const { code } = await folder.export('a.sh', script, { faults });

@@ -1,8 +1,11 @@
 // A fix is printed only if it works: each one here is applied to the script, as its author would, and run again.
 
 import { expect, test } from 'vitest';
+import { fixSearch } from '../../../src/tools/fixes/diagnose.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
+
+fixSearch.isEnabled = true;
 
 const { campaign, run } = commandsOnScripts();
 const script = (image: string, flags: string, property: string) => [

@@ -5,11 +5,14 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { TrialProgress } from '../../../src/apps/cli/check/progress.ts';
 import { TestProgress } from '../../../src/apps/testing/progress.ts';
 import { assertScenario, holds, plans } from '../../../src/testing.ts';
+import { fixSearch } from '../../../src/tools/fixes/diagnose.ts';
 import { ServiceEdits } from '../../../src/tools/fixes/service-edits.ts';
 import { Progress } from '../../../src/tools/io/output.ts';
 import { ViolationCauses } from '../../../src/tools/run/violation-causes.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { folderWith } from '../project/folders.ts';
+
+fixSearch.isEnabled = true;
 
 const create = 'docker service create -q --name web --constraint node.hostname==worker1 nginx';
 const property = 'web.running >= 1 within 30s';

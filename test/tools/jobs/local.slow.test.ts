@@ -41,7 +41,7 @@ test('the seeds whose processes are killed are named, and the others have their 
   const running = runAndEnd({ ...work, onOutcome }, { run: notHere, workers: 2, timeLeft: () => 0 });
   await expect(running).rejects.toThrow(/^the process of run \d exited with SIGKILL \(and 1 more\)$/);
   expect(heard).toHaveLength(3);
-  await vi.waitUntil(() => children().length === 0, { timeout: 60_000 });
+  await vi.waitUntil(() => children().length === 0, { timeout: 300_000 });
 });
 
 test('a process that cannot be started is reported', async () => {

@@ -9,7 +9,7 @@ import { commandBlocks, isExercise, plainText, questionOf } from '../../../src/t
 import { shapeProblems, translationProblem } from '../../../src/tools/lessons/lint.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
 import { causesOf, hasVariants, variantOf } from '../../../src/tools/lessons/variant.ts';
-import { isFullRun } from '../../full-run.ts';
+import { isFullRun } from '../../cases.ts';
 import { open } from './lessons.ts';
 
 const lessons = course().filter(({ isExercise }) => !isExercise);
@@ -31,7 +31,7 @@ test.each(['en', 'zh'] as const)('no goal is shown as a command that succeeds or
   expect(texts.filter((text) => / (?:succeeds|fails)\.$|执行(?:成功|失败)。$/.test(text))).toEqual([]);
 });
 
-// `.ci/full` plays every cause, with 20 seeds.
+// `.ci/full` plays every cause.
 describe.each(exercises)('$name', ({ name, number, folder }) => {
   const [en, zh] = [readLesson(join(folder, 'en.md')), readLesson(join(folder, 'zh.md'))];
 
@@ -42,7 +42,7 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
       ...(await playProblems(en, [String(number)])),
     ];
     expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
-  }, 60_000);
+  });
 
   test('names two wrong repairs, which do not count', async () => {
     const causes = causesOf(en).map(({ wrongRepairs }) => wrongRepairs);
@@ -57,7 +57,7 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
         expect(player.goal.isReachedByWaiting(), `line ${repair.line}`).toBe(false);
       }
     }
-  }, 60_000);
+  });
 
   test('has a translation, varies with the seed, and names the lessons to repeat', () => {
     expect([en.language, zh.language, isExercise(en), hasVariants(en)]).toEqual(['en', 'zh', true, true]);
@@ -76,19 +76,17 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
   });
 });
 
-describe.each(lessons)('$name', ({ folder }) => {
-  test.each(['en', 'zh'])(
-    'plays in %s',
-    async (language) => {
-      const lesson = readLesson(join(folder, `${language}.md`));
-      expect(lesson.language).toBe(language);
-      expect(lesson.steps.filter((step) => questionOf(step) !== undefined)).not.toHaveLength(0);
-      expect(translationProblem(lesson, readLesson(join(folder, 'en.md')), 'en.md')).toBeUndefined();
-      const problems = [...shapeProblems(lesson), ...(await playProblems(lesson, ['1']))];
-      expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
-    },
-    60_000,
-  );
+describe.each(lessons)('$name', ({ folder, number }) => {
+  test.each(['en', 'zh'])('plays in %s', async (language) => {
+    const lesson = readLesson(join(folder, `${language}.md`));
+    expect(lesson.language).toBe(language);
+    expect(lesson.steps.filter((step) => questionOf(step) !== undefined)).not.toHaveLength(0);
+    expect(translationProblem(lesson, readLesson(join(folder, 'en.md')), 'en.md')).toBeUndefined();
+    // A translation has the same commands, and so repeats the same events.
+    const isPlayed = language === 'en' || number === 1 || isFullRun;
+    const problems = [...shapeProblems(lesson), ...(isPlayed ? await playProblems(lesson, ['1']) : [])];
+    expect(problems.filter(({ isWarning }) => !isWarning)).toEqual([]);
+  });
 
   test.each(['en', 'zh'])('names the moment that proves its answer in %s', (language) => {
     // Without a goal, the output of the step's own command is the answer.
@@ -137,18 +135,14 @@ test.each([
     5,
     'sed -i s/site_v1/site_v2/ shop.yml; docker service rm shop_web; docker stack deploy -d -c shop.yml shop',
   ],
-])(
-  'lesson %i, step %i ends after other commands than the suggested ones',
-  async (number, step, commands) => {
-    const folder = lessons.find((each) => each.number === number)?.folder ?? '';
-    const lesson = readLesson(join(folder, 'en.md'));
-    const { player, type } = await open(lesson, { step: step - 1 });
-    await type(commands);
-    expect(await player.wait(), player.unmet()?.expected.text).toBe(true);
-    expect(player.state.grade?.right.length ?? 1).toBe(1);
-  },
-  60_000,
-);
+])('lesson %i, step %i ends after other commands than the suggested ones', async (number, step, commands) => {
+  const folder = lessons.find((each) => each.number === number)?.folder ?? '';
+  const lesson = readLesson(join(folder, 'en.md'));
+  const { player, type } = await open(lesson, { step: step - 1 });
+  await type(commands);
+  expect(await player.wait(), player.unmet()?.expected.text).toBe(true);
+  expect(player.state.grade?.right.length ?? 1).toBe(1);
+});
 
 const leader = "$(docker node ls --format '{{.Hostname}} {{.ManagerStatus}}' | awk '/Leader/ {print $1}')";
 
@@ -199,5 +193,4 @@ test.each(otherSolutions.slice(0, isFullRun ? undefined : 3))(
     await type(commands);
     expect(await player.wait(), player.unmet()?.expected.text).toBe(true);
   },
-  60_000,
 );

@@ -7,7 +7,7 @@ import { lessonTexts } from '../../../src/tools/lessons/catalogue/texts.ts';
 import { plainText } from '../../../src/tools/lessons/lesson.ts';
 import type { Price } from '../../../src/tools/lessons/price.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
-import { isFullRun } from '../../full-run.ts';
+import { isFullRun } from '../../cases.ts';
 import { open } from './lessons.ts';
 
 async function repaired(id: string, seed: string, commands: string, language: 'en' | 'zh') {
@@ -84,14 +84,10 @@ test.each([
     /web:2 was changed with lab image/,
     /被 lab image 改动过/,
   ],
-])(
-  '%s with seed %s refuses `%s`',
-  async (id, seed, commands, english, chinese) => {
-    expect(await refusal(id, seed, commands, 'en')).toMatch(english);
-    if (isFullRun) expect(await refusal(id, seed, commands, 'zh')).toMatch(chinese);
-  },
-  60_000,
-);
+])('%s with seed %s refuses `%s`', async (id, seed, commands, english, chinese) => {
+  expect(await refusal(id, seed, commands, 'en')).toMatch(english);
+  if (isFullRun) expect(await refusal(id, seed, commands, 'zh')).toMatch(chinese);
+});
 
 const digestOf = (image: string) => `$(docker inspect -f '{{index .RepoDigests 0}}' ${image})`;
 const shop2 = 'registry.example.com/shop:2';
@@ -200,5 +196,4 @@ test.each([...someRepairs, ...(isFullRun ? moreRepairs : [])])(
     expect(prices.map(({ kind }) => kind)).toEqual(kinds);
     for (const price of prices) expect(plainText(lessonTexts.zh.price(price))).toMatch(/。$/);
   },
-  60_000,
 );

@@ -21,7 +21,7 @@ import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { outcomeOf, type RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { runName } from '../../../src/tools/sweep/run-name.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount, isFullRun } from '../../cases.ts';
 import { checkAndFix } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 
@@ -211,10 +211,10 @@ test('all front ends agree, before and after the proposed fixes, which make no h
       expect(mildness(after)).toBeGreaterThanOrEqual(mildness(before));
       seen.add(before).add(after);
     }),
-    { numRuns: isFullRun ? 40 : 2, endOnFailure: true },
+    { numRuns: caseCount(2, 40), endOnFailure: true },
   );
   if (isFullRun) expect([...seen]).toEqual(expect.arrayContaining([...harms]));
-}, 900_000);
+});
 
 test('the host paths that the check supplies do not change the winner of a race', async () => {
   const stacks = stacksOf({
@@ -223,4 +223,4 @@ test('the host paths that the check supplies do not change the winner of a race'
   });
   const harm = await agreedHarm(stacks, { kind: 'daemon-restart', victim: 'data_db', seed: '31' });
   expect(harm).toBe('down for a time');
-}, 900_000);
+});

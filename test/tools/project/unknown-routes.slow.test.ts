@@ -11,7 +11,7 @@ import { english } from '../../../src/tools/stack-check/catalogue/english.ts';
 import { fixesFor } from '../../../src/tools/stack-check/fixes/remedies.ts';
 import { GridBuilder } from '../../../src/tools/stack-check/grid/grid.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 import { checkAndFix, graded } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 import { check, load, oneMachine, onManagers, rowOf, socket } from './sites.ts';
@@ -188,7 +188,7 @@ test.each<[string, (word: string) => ReturnType<typeof load>]>([
     expect(graded(result).join()).toMatch(/stale-addresses|proxy-ignores-labels/);
     expect(rowOf(result)).toMatch(/fails|down/);
   });
-  await fc.assert(property, { seed: 1, numRuns: isFullRun ? 10 : 1, endOnFailure: true });
+  await fc.assert(property, { numRuns: caseCount(1, 5), endOnFailure: true });
 });
 
 test('a virtual IP is the verified fix for an upstream that nginx resolves once', async () => {

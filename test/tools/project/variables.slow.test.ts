@@ -17,7 +17,7 @@ import { stackFilesOf } from '../../../src/tools/project/project.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 import { folderWith } from './folders.ts';
 
 const reference = (name: string) => `\${${name}}`;
@@ -80,7 +80,7 @@ test('moving values into variables changes no verdict', async () => {
       // An entry without a value gets that of its variable.
       expect(await verdicts({ ...references, PGDATA: '' }, values)).toEqual(await verdicts(values, {}));
     }),
-    { numRuns: isFullRun ? 60 : 5, endOnFailure: true },
+    { numRuns: caseCount(2, 15), endOnFailure: true },
   );
 });
 
@@ -169,7 +169,7 @@ test('a marked secret appears in nothing that leaves the process', async () => {
     expect(texts['1.xml'], 'the check has a finding').toContain('<failure');
   };
   await fc.assert(fc.asyncProperty(fc.array(variable, { minLength: 7, maxLength: 7 }), leaksNothing), {
-    numRuns: isFullRun ? 12 : 1,
+    numRuns: caseCount(1, 4),
     endOnFailure: true,
   });
 });

@@ -3,7 +3,7 @@
 
 import fc from 'fast-check';
 import { test } from 'vitest';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 import { expectRecovery } from '../../simulation/cluster/recovery.ts';
 import { plans, swarmAfter } from './generated.ts';
 
@@ -15,6 +15,6 @@ test.each([
 ])('a swarm keeps its invariants and recovers from %s', async (_what, workload, fullRuns) => {
   await fc.assert(
     fc.asyncProperty(plans(workload), async (plan) => expectRecovery(await swarmAfter(plan))),
-    { numRuns: isFullRun ? fullRuns : Math.ceil(fullRuns / 2) },
+    { numRuns: caseCount(Math.ceil(fullRuns / 2), fullRuns) },
   );
 });

@@ -1,8 +1,7 @@
 // A property test of the fixes, over generated stack files. The rules are checked on the YAML, independently
-// of the guard in the product. SWARMLAB_FIX_RUNS sets the number of files, and SWARMLAB_FIX_SEED the seed.
+// of the guard in the product.
 
 import { spawnSync } from 'node:child_process';
-import process from 'node:process';
 import { applyPatch } from 'diff';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -12,14 +11,14 @@ import { reportMarkdown } from '../../../src/tools/report/markdown.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { unifiedDiff } from '../../../src/tools/stack-check/report/diff.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount, firstSeed } from '../../cases.ts';
 import { isInstalled } from '../../installed.ts';
 import { checkAndFix } from './checks.ts';
 import { reportText } from './report-text.ts';
 import { type GeneratedStack, stackFiles } from './stack-generator.ts';
 
-const numRuns = Number(process.env.SWARMLAB_FIX_RUNS ?? (isFullRun ? 8 : 4));
-const seed = Number(process.env.SWARMLAB_FIX_SEED ?? 1);
+const numRuns = caseCount(1, 8);
+const seed = firstSeed;
 /** A small swarm keeps the test quick. */
 const settings = { managers: 3, workers: 1 };
 

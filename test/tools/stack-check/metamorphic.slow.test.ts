@@ -2,7 +2,6 @@
 // and an assumed second do not matter, and following a hint adds no error.
 // Machines have room for every replica, because a replica that does not fit is rightly a new finding.
 
-import process from 'node:process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
@@ -12,9 +11,9 @@ import { occurrences } from '../../../src/tools/stack-check/finding.ts';
 import type { Change } from '../../../src/tools/stack-check/fixes/change.ts';
 import { changeLines } from '../../../src/tools/stack-check/fixes/yaml-fragment.ts';
 import { type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount, isFullRun } from '../../cases.ts';
 
-const numRuns = Number(process.env.SWARMLAB_METAMORPHIC_RUNS ?? (isFullRun ? 40 : 1));
+const numRuns = caseCount(1, 5);
 const quickGroups = new Set<TrialGroup>(['new image', 'bad image']);
 
 const maybe = <T>(...values: T[]) => fc.constantFrom<T | undefined>(undefined, ...values);

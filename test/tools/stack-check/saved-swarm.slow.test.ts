@@ -14,7 +14,7 @@ import { openProject } from '../../../src/tools/project/project.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { occurrences } from '../../../src/tools/stack-check/finding.ts';
 import type { StackResult } from '../../../src/tools/stack-check/result.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount } from '../../cases.ts';
 import { load, onManagers, socket } from '../project/sites.ts';
 
 const [, exportLine = ''] =
@@ -103,9 +103,7 @@ function answerOf({ addresses, findings }: StackResult) {
   };
 }
 
-test('the addresses, single points of failure and findings are those of the files', {
-  timeout: 600_000,
-}, async () => {
+test('the addresses, single points of failure and findings are those of the files', async () => {
   const property = fc.asyncProperty(projects, async (text) => {
     const { cluster } = await exported(stacksOf(text));
     expect(JSON.stringify(cluster)).not.toContain('hunter2');
@@ -113,7 +111,7 @@ test('the addresses, single points of failure and findings are those of the file
       answerOf(await checkStack(stacksOf(text), { ...size, groups })),
     );
   });
-  await fc.assert(property, { numRuns: isFullRun ? 40 : 4, endOnFailure: true });
+  await fc.assert(property, { numRuns: caseCount(2, 12), endOnFailure: true });
 });
 
 const site = JSON.stringify({

@@ -8,6 +8,7 @@ import { Terminals } from '../../../src/lab/shell/terminals.ts';
 import { campaignProgram } from '../../../src/tools/lessons/campaign-program.ts';
 import { maxFaultsOf } from '../../../src/tools/search/fault-targets.ts';
 import { randomRounds } from '../../../src/tools/search/random/rounds.ts';
+import { caseCount } from '../../cases.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const { write, run, campaign } = commandsOnScripts();
@@ -80,7 +81,7 @@ test('a campaign, the course, holds() and the replay of its schedule agree', asy
       verdict === 'violated',
     ]);
   });
-  await fc.assert(agree, { numRuns: 8, endOnFailure: true });
+  await fc.assert(agree, { numRuns: caseCount(4, 12), endOnFailure: true });
   expect(seen.size).toBeGreaterThan(1);
 });
 
@@ -115,7 +116,7 @@ test('a search and `swarmlab run` agree about each set', async () => {
       seen.add(isBroken);
     }
   });
-  await fc.assert(agree, { numRuns: 5, endOnFailure: true });
+  await fc.assert(agree, { numRuns: caseCount(5, 15), endOnFailure: true });
   expect(seen.size).toBe(2);
 });
 
@@ -151,7 +152,7 @@ test('`success` and `responds` see what `lab load` sees on the same route', asyn
     seen.add(Math.sign(failed) + Number(failed >= 300));
   });
   await fc.assert(agree, {
-    numRuns: 6,
+    numRuns: caseCount(4, 10),
     endOnFailure: true,
     examples: [
       [['via lb', 'lb:80'], 'true', 1],

@@ -3,6 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { holds, plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
+import { cases } from '../../cases.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const { write, run, campaign, search } = commandsOnScripts();
@@ -27,10 +28,15 @@ describe('a campaign', () => {
     );
   });
 
-  test.each(['77', 'any'])('meets them whatever its first seed is, such as %s', async (seed) => {
-    const lines = ['lab cluster --managers 1 --workers 8', pinned];
-    expect((await campaign(lines, { seeds: [seed], property: ['db.running >= 1 within 5m'] })).code).toBe(1);
-  });
+  test.each(cases(['any'], ['77', 'any']))(
+    'meets them whatever its first seed is, such as %s',
+    async (seed) => {
+      const lines = ['lab cluster --managers 1 --workers 8', pinned];
+      expect((await campaign(lines, { seeds: [seed], property: ['db.running >= 1 within 5m'] })).code).toBe(
+        1,
+      );
+    },
+  );
 
   test('names the only manager if a service has run there', async () => {
     const lines = [small, 'docker service create -q --name web --mode global nginx'];

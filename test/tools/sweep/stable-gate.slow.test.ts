@@ -2,24 +2,20 @@
 
 import { holds, plans } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount, caseSeeds } from '../../cases.ts';
 
-const seeds = Array.from({ length: isFullRun ? 20 : 2 }, (_, i) => i + 1);
+const seeds = caseSeeds(1, 2);
 
-test.each(seeds)(
-  'with seed %i it has no caveat to accept',
-  async (seed) => {
-    const swarms = plans({
-      managers: [3, 5],
-      workers: [2, 3, 4, 5, 6],
-      setup: ['docker service create --name web --replicas 3 nginx'],
-    });
-    const properties = holds('web.running >= 1 within 2m', 'eventually web.running = 3', {
-      failOn: 'caveat',
-      accept: [],
-    });
-    await properties.assert(swarms, { seed, numRuns: isFullRun ? 100 : 4 });
-    expect([properties.verdict, properties.caveats]).toEqual(['held', []]);
-  },
-  300_000,
-);
+test.each(seeds)('with seed %i it has no caveat to accept', async (seed) => {
+  const swarms = plans({
+    managers: [3, 5],
+    workers: [2, 3, 4, 5, 6],
+    setup: ['docker service create --name web --replicas 3 nginx'],
+  });
+  const properties = holds('web.running >= 1 within 2m', 'eventually web.running = 3', {
+    failOn: 'caveat',
+    accept: [],
+  });
+  await properties.assert(swarms, { seed, numRuns: caseCount(4, 100) });
+  expect([properties.verdict, properties.caveats]).toEqual(['held', []]);
+});

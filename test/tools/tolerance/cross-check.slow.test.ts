@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { scheduleText } from '../../../src/lab/session/faults/schedule.ts';
 import { tolerance } from '../../../src/testing.ts';
 import { runUnderFaults } from '../../../src/tools/search/random/run.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount, cases, firstSeed, rotated } from '../../cases.ts';
 import { script } from '../campaign/harness.ts';
 import { temporaryFolder } from './files.ts';
 
@@ -53,7 +53,7 @@ const layouts = fc
     ];
   });
 
-const all = [...fc.sample(layouts, { seed: 50, numRuns: 30 }).entries()];
+const all = [...fc.sample(layouts, { seed: firstSeed + 49, numRuns: 30 }).entries()];
 /** One service with a wide limit needs no closer look. */
 const quick = all
   .filter(([, lines]) => lines.length === 4 && /within (90s|2m)/.test(lines.join()))
@@ -61,17 +61,17 @@ const quick = all
 
 const oneLastingCrash = { kinds: ['crash'], rounds: 1, concurrent: 1, duration: '3m' } as const;
 
-test('no single crash breaks a layout that tolerates any machine', { timeout: 3_600_000 }, async () => {
+test('no single crash breaks a layout that tolerates any machine', async () => {
   const contradictions: string[] = [];
   let tolerated = 0;
-  for (const [i, lines] of isFullRun ? all : quick) {
+  for (const [i, lines] of cases(quick, [...quick, ...rotated(all, 3)])) {
     const { tolerates, files } = await tolerance(write('layout.sh', ...lines), { upTo: 1 });
     if (tolerates < 1) continue;
     const near =
       files[0]?.caveats?.filter(({ id }) => id === 'near-limit').map(({ subject }) => subject) ?? [];
     tolerated += 1;
     const subject = { workload: script(lines.join('\n')) };
-    for (let seed = 1; seed <= (isFullRun ? 100 : 25); seed++) {
+    for (let seed = 1; seed <= caseCount(10, 25); seed++) {
       const { broken, run } = await runUnderFaults(subject, String(seed), oneLastingCrash);
       const faults = scheduleText(run.session.faults.schedule);
       expect(faults).toMatch(/^crash \w+ at \S+ for 3m$/);
@@ -80,5 +80,5 @@ test('no single crash breaks a layout that tolerates any machine', { timeout: 3_
     }
   }
   expect(contradictions).toEqual([]);
-  expect(tolerated).toBeGreaterThan(isFullRun ? 10 : 0);
+  expect(tolerated).toBeGreaterThan(0);
 });

@@ -13,7 +13,7 @@ import { Sweep } from '../../../src/tools/sweep/sweep.ts';
 import { answerOf } from '../../../src/tools/tolerance/answer.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../../src/tools/tolerance/search.ts';
-import { isFullRun } from '../../full-run.ts';
+import { caseCount, isFullRun } from '../../cases.ts';
 import { temporaryFolder } from './files.ts';
 import { fromScratch } from './naive.ts';
 
@@ -87,7 +87,7 @@ test.each([
         expect(outcomeOf(name, forked).properties).toEqual(outcomeOf(name, scratch).properties);
       }
     });
-    await fc.assert(agrees, { seed: 1, numRuns: isFullRun ? 3 : 1, endOnFailure: true });
+    await fc.assert(agrees, { numRuns: caseCount(1, 3), endOnFailure: true });
   },
 );
 
@@ -116,7 +116,7 @@ test.each([false, true])(
         for (const { verdict } of sets) verdicts.add(verdict);
       }
     });
-    await fc.assert(agrees, { seed: 1, numRuns: isFullRun ? 2 : 1, endOnFailure: true });
+    await fc.assert(agrees, { numRuns: caseCount(1, 2), endOnFailure: true });
     expect(verdicts).toEqual(new Set(['held', 'violated']));
   },
 );

@@ -7,7 +7,7 @@ import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { splitCommandLine } from '../../../../src/lab/base/shell-words.ts';
 import { cli } from '../../../built.ts';
-import { isFullRun } from '../../../full-run.ts';
+import { isFullRun } from '../../../cases.ts';
 import { nodeFlags } from '../../../node-flags.ts';
 import { inProcess } from '../in-process.ts';
 

@@ -9,7 +9,7 @@ import { afterAll, expect, test } from 'vitest';
 import { course } from '../../../../src/apps/cli/learn/lesson-files.ts';
 import { drawTest } from '../../../../src/tools/lessons/final-test.ts';
 import { cli } from '../../../built.ts';
-import { isFullRun } from '../../../full-run.ts';
+import { isFullRun } from '../../../cases.ts';
 import { fence, lessonText } from '../../../tools/lessons/lessons.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-learn-'));
@@ -64,7 +64,7 @@ test('a lesson is played to its end over a damaged progress file, and is then li
     lessons: { '01-first-service': { step: 1, done: true, tasks: { 5: 'skipped' } } },
   });
   expect(learn([], [], { LC_ALL: 'zh_CN.UTF-8' }).stdout).toContain('第一个服务 [已完成]');
-}, 60_000);
+});
 
 test('a lesson plays although the progress cannot be written', () => {
   const file = join(folder, 'file');
@@ -72,7 +72,7 @@ test('a lesson plays although the progress cannot be written', () => {
   const { stdout, status } = learn(['1', '--lang', 'zh', '--step', '3'], ['2', ''], { XDG_STATE_HOME: file });
   expect(stdout).toContain('预测正确');
   expect(status).toBe(0);
-}, 60_000);
+});
 
 test('the check names the file and the line, and fails', () => {
   const [good, bad] = [join(folder, 'good.md'), join(folder, 'bad.md')];
@@ -83,7 +83,7 @@ test('the check names the file and the line, and fails', () => {
   expect(stdout).toContain('bad.md:13: the command fails with exit code 1 (seed 1; 2 of 2 seeds fail)');
   expect(stdout).toContain('missing.md: there is no such lesson or file');
   expect(status).toBe(1);
-}, 60_000);
+});
 
 test('an exercise hides its setup, and shows its cause and solution at the end', () => {
   const { stdout } = learn(
@@ -93,7 +93,7 @@ test('an exercise hides its setup, and shows its cause and solution at the end',
   const [before, after] = stdout.split('Repaired.');
   expect(before).not.toMatch(/sdd|mistyped|worker1/);
   expect(after).toMatch(/mistyped.*One solution:.*disk=ssd worker1.*learn e1 --seed 3/s);
-}, 60_000);
+});
 
 test('the final test records each result, which is exported', () => {
   const env = { XDG_STATE_HOME: join(folder, 'test') };
@@ -112,13 +112,9 @@ test('the final test records each result, which is exported', () => {
     status: 1,
     stderr: expect.stringContaining('cannot be written'),
   });
-}, 180_000);
+});
 
-test.runIf(isFullRun)(
-  'a whole final test ends with its score',
-  () => {
-    const { stdout } = learn(['test'], Array.from({ length: 10 }, () => ['skip', '']).flat());
-    expect(stdout).toMatch(/10 of 10.*Score: 0 of 10.*Lessons to repeat:/s);
-  },
-  300_000,
-);
+test.runIf(isFullRun)('a whole final test ends with its score', () => {
+  const { stdout } = learn(['test'], Array.from({ length: 10 }, () => ['skip', '']).flat());
+  expect(stdout).toMatch(/10 of 10.*Score: 0 of 10.*Lessons to repeat:/s);
+});

@@ -11,7 +11,7 @@ import { messages } from '../../../../src/tools/lessons/catalogue/texts.ts';
 import { type Lesson, plainText, questionOf } from '../../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
 import type { LessonPlayer } from '../../../../src/tools/lessons/player.ts';
-import { isFullRun } from '../../../full-run.ts';
+import { isFullRun } from '../../../cases.ts';
 import { fence, lessonText } from '../../../tools/lessons/lessons.ts';
 
 const [columns, rows] = [80, 24];
@@ -95,7 +95,6 @@ test.each(plays)(
     });
     expect(ended).toEqual([...lesson.steps.keys()]);
   },
-  120_000,
 );
 
 test('lesson 9 draws the picture of each step, all of it in sight', async () => {
@@ -114,7 +113,7 @@ test('lesson 9 draws the picture of each step, all of it in sight', async () => 
     return pictures.length > 0 ? '' : undefined;
   });
   expect(pictures).toEqual([]);
-}, 120_000);
+});
 
 test('a task lists its goal, the evidence is one command away, and the ending waits for Enter', async () => {
   const text = lessonText(

@@ -74,7 +74,7 @@ describe.concurrent('swarmlab run', () => {
     const { code, out } = await swarmlab();
     expect(code).toBe(0);
     expect(out).toMatch(/^The tour: .*\n/);
-    expect(out).toMatch(/^tour\.ts: passed/m);
+    expect(out).toMatch(/^The tour passed/m);
   });
 
   test('prints lines of JSON with --json, the outcome last', async () => {

@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
-import { isFullRun } from '../../../full-run.ts';
+import { isFullRun } from '../../../cases.ts';
 import { folderWith } from '../../../tools/project/folders.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
@@ -71,7 +71,7 @@ async function expectLossInSight(page: Page): Promise<void> {
     stage.locator('.off .volume.has-data'),
     stage.locator('.volume:not(.has-data)'),
   ])
-    await expect.poll(() => isInSight(part), { timeout: 60_000 }).toBe(true);
+    await expect.poll(() => isInSight(part)).toBe(true);
   expect(new Set(await stage.locator('.task .name').allTextContents())).toEqual(new Set(['db.1']));
   expect(await stage.locator('.objects').count()).toBe(0);
 }

@@ -72,7 +72,7 @@ export function describePage(
     beforeAll(async () => {
       ({ address, server } = await serveFolder(folder));
       browser = await launchBrowser();
-    }, 120_000);
+    });
 
     afterEach(async () => {
       await Promise.all(browser.contexts().map((context) => context.close()));

@@ -20,7 +20,7 @@ import {
   whatIfsOf,
 } from '../../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
-import { isFullRun } from '../../../full-run.ts';
+import { cases, isFullRun, rotated } from '../../../cases.ts';
 import { exerciseText } from '../../../tools/lessons/lessons.ts';
 import { barriers, describePage } from './in-browser.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
@@ -129,7 +129,7 @@ const allPlays: readonly Play[] = [
 ];
 
 describePage('lessons', 'vite.web.config.ts', (open) => {
-  test.each(isFullRun ? allPlays : somePlays)(
+  test.each(cases(somePlays.slice(1), [...somePlays.slice(0, 1), ...rotated(allPlays, 12)]))(
     'lesson %i %s',
     async (number, how, visitor) => {
       const w = visitor.texts === t ? en : zh;
@@ -158,7 +158,6 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
       await visitor.press(button(page, w.allLessons).first());
       expect(await entry.textContent()).toContain(w.finished);
     },
-    300_000,
   );
 
   test('a link opens a step, which survives other commands, another language, a restart and a reload', async () => {
@@ -205,7 +204,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     await button(page, en.allLessons).click();
     await page.getByRole('button', { name: en.atStep(3) }).waitFor();
     await audit(page, 'list');
-  }, 300_000);
+  });
 
   test.each(isFullRun ? [mouse, thumb] : [thumb])(
     'an exercise covers the diagram until it is repaired, and can be repeated (%#)',
@@ -228,32 +227,27 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
       await page.waitForURL(/seed=3$/);
       expect(await page.locator('.node').count()).toBe(0);
     },
-    300_000,
   );
 
-  test.runIf(isFullRun)(
-    "a teacher's lesson survives a reload, and has a link",
-    async () => {
-      const page = await open('', laptop);
-      await openFile(page, 'outage.md', exerciseText);
-      await page.waitForURL(/#lesson=text&.*data=/);
-      await page.reload();
-      await button(page, en.checkRepair).waitFor();
-      await button(page, t.share).click();
-      await page.getByText(t.lessonLinkCopied).waitFor();
-      expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(page.url());
+  test.runIf(isFullRun)("a teacher's lesson survives a reload, and has a link", async () => {
+    const page = await open('', laptop);
+    await openFile(page, 'outage.md', exerciseText);
+    await page.waitForURL(/#lesson=text&.*data=/);
+    await page.reload();
+    await button(page, en.checkRepair).waitFor();
+    await button(page, t.share).click();
+    await page.getByText(t.lessonLinkCopied).waitFor();
+    expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(page.url());
 
-      await page.route('**/week1/a.md', (route) =>
-        route.fulfill({ body: exerciseText.replace('## Repair', '## Hosted') }),
-      );
-      await page.evaluate(() => location.assign('#lesson=week1/a.md'));
-      await page.getByRole('heading', { name: 'Hosted' }).waitFor();
-      await page.waitForURL(/#lesson=week1\/a.md&step=1&seed=1$/);
-      await page.evaluate(() => location.assign('#lesson=text&data=cut'));
-      await page.getByText(en.damagedLink).waitFor();
-    },
-    300_000,
-  );
+    await page.route('**/week1/a.md', (route) =>
+      route.fulfill({ body: exerciseText.replace('## Repair', '## Hosted') }),
+    );
+    await page.evaluate(() => location.assign('#lesson=week1/a.md'));
+    await page.getByRole('heading', { name: 'Hosted' }).waitFor();
+    await page.waitForURL(/#lesson=week1\/a.md&step=1&seed=1$/);
+    await page.evaluate(() => location.assign('#lesson=text&data=cut'));
+    await page.getByText(en.damagedLink).waitFor();
+  });
 
   test.runIf(isFullRun)(
     'the final test does not grade another experiment, and ends with a score that can be exported',
@@ -296,7 +290,6 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
       const { tests } = JSON.parse(readFileSync(await file.path(), 'utf8'));
       expect(tests[0].score).toEqual({ points: 1, of: 2, repeat: [1] });
     },
-    300_000,
   );
 
   test('what-if branches and free play follow the last step, with storage blocked', async () => {
@@ -323,7 +316,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     await page.getByRole('button', { name: en.freePlay }).click();
     await button(page, t.pause).waitFor();
     await audit(page, 'ending');
-  }, 300_000);
+  });
 
   test('a lesson file is shown as text, and damaged files, links and progress stop nothing', async () => {
     const page = await open('#lesson=99', laptop, () =>
@@ -349,5 +342,5 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     const links = await panel.locator('a').evaluateAll((all) => all.map((each) => each.getAttribute('href')));
     expect(links).toEqual(['https://example.org/a.png', 'https://example.org/docs']);
     expect(await page.evaluate(() => 'hacked' in window)).toBe(false);
-  }, 300_000);
+  });
 });

@@ -7,6 +7,7 @@ import { lessonTexts as lessonEn } from '../../../../src/apps/web/page/texts/en/
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
 import { lessonTexts as lessonZh } from '../../../../src/apps/web/page/texts/zh/lessons.ts';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
+import { isFullRun } from '../../../cases.ts';
 import { barriers, describePage } from './in-browser.ts';
 
 const { SHOTS: shots } = process.env;
@@ -134,7 +135,7 @@ describePage('the network view', 'vite.web.config.ts', (open) => {
     await page.locator('.net-step').getByText('No machine has that address').waitFor();
   });
 
-  test('in lesson 24, in Chinese, the picture shows what the words are about', async () => {
+  test.runIf(isFullRun)('in lesson 24, in Chinese, the picture shows what the words are about', async () => {
     const page = await open('/#lesson=24', { ...laptop, locale: 'zh-CN', colorScheme: 'dark' });
     const outcomes = () => page.locator('.net-outcomes li').allTextContents();
     await play(page, 24, 1);

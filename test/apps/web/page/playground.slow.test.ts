@@ -25,7 +25,7 @@ const rows = async (page: Page) =>
   );
 /** Waits until the visible rows of the terminal match. */
 const shows = (page: Page, pattern: RegExp) =>
-  expect.poll(async () => (await rows(page)).join('\n'), { timeout: 60_000 }).toMatch(pattern);
+  expect.poll(async () => (await rows(page)).join('\n')).toMatch(pattern);
 
 /** Pastes text into the terminal, which is much faster than a key event for each character. */
 function paste(page: Page, text: string): Promise<void> {
@@ -89,7 +89,7 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     await shows(page, /HOSTNAME.*\n.*manager1 .*Unreachable(?:.*\n){5}.*worker3/);
 
     const divider = page.getByRole('separator', { name: t.terminalHeight });
-    const rowCount = () => expect.poll(async () => (await rows(page)).length, { timeout: 60_000 });
+    const rowCount = () => expect.poll(async () => (await rows(page)).length);
     const before = (await rows(page)).length;
     await divider.press('ArrowUp');
     await rowCount().toBeGreaterThan(before);

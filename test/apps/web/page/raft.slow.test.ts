@@ -2,6 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
+import { isFullRun } from '../../../cases.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
 const laptop = { viewport: { width: 1366, height: 768 } };
@@ -62,24 +63,27 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     expect(await barriers(page)).toEqual([]);
   });
 
-  test('lesson 23 tells a committed entry from one that can be lost, and its terms apart', async () => {
-    const page = await open('/#lesson=23&step=2', { ...laptop, reducedMotion: 'reduce' });
-    await page.locator('.choices button').first().click();
-    await page.locator('button.typed').click();
-    await page.locator('.lesson[data-phase="done"]').waitFor();
-    await press(page, 'Show all');
-    const colourOf = (term: RegExp) =>
-      page
-        .locator('.log .copy', { hasText: term })
-        .first()
-        .evaluate((cell) => getComputedStyle(cell).getPropertyValue('--term-fill'));
-    expect(await colourOf(/^2 /)).not.toBe(await colourOf(/^[3-9] /));
-    await page.locator('.evidence > summary').click();
-    await page.locator('.evidence .when').last().click();
-    await page.getByText(/is committed, but manager2 does not know/).waitFor();
-    expect(await page.locator('.log .unconfirmed').count()).toBe(2);
-    expect(await page.locator('.log .uncommitted').count()).toBe(0);
-  });
+  test.runIf(isFullRun)(
+    'lesson 23 tells a committed entry from one that can be lost, and its terms apart',
+    async () => {
+      const page = await open('/#lesson=23&step=2', { ...laptop, reducedMotion: 'reduce' });
+      await page.locator('.choices button').first().click();
+      await page.locator('button.typed').click();
+      await page.locator('.lesson[data-phase="done"]').waitFor();
+      await press(page, 'Show all');
+      const colourOf = (term: RegExp) =>
+        page
+          .locator('.log .copy', { hasText: term })
+          .first()
+          .evaluate((cell) => getComputedStyle(cell).getPropertyValue('--term-fill'));
+      expect(await colourOf(/^2 /)).not.toBe(await colourOf(/^[3-9] /));
+      await page.locator('.evidence > summary').click();
+      await page.locator('.evidence .when').last().click();
+      await page.getByText(/is committed, but manager2 does not know/).waitFor();
+      expect(await page.locator('.log .unconfirmed').count()).toBe(2);
+      expect(await page.locator('.log .uncommitted').count()).toBe(0);
+    },
+  );
 
   test('lesson 15 keeps an update apart from its automatic rollback', async () => {
     const page = await open('/#lesson=15&step=5', { ...laptop, reducedMotion: 'reduce' });

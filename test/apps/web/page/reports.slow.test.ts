@@ -51,7 +51,7 @@ describe.skipIf(!hasBrowser)('the report of', () => {
   let browser: Browser;
   beforeAll(async () => {
     browser = await launchBrowser();
-  }, 120_000);
+  });
   afterAll(() => browser?.close());
 
   test.each([

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { Frame, ToPage, ToWorker } from '../../../../src/apps/web/protocol.ts';
+import { cases } from '../../../cases.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
 declare global {
@@ -37,7 +38,7 @@ describePage('the page', 'test/apps/web/page/vite.config.ts', (openPage) => {
     expect(await barriers(page)).toEqual([]);
   });
 
-  test.each(['rest', 'election', 'compare', 'many'])(
+  test.each(cases(['election'], ['rest', 'election', 'compare', 'many']))(
     '%s at four times its size needs no scrolling sideways, and shows each machine by its whole name',
     async (scene) => {
       const page = await open(scene, { viewport: { width: 320, height: 256 }, reducedMotion: 'reduce' });

@@ -11,7 +11,7 @@ import { barriers, launchBrowser, phone } from './in-browser.ts';
 
 const folder = 'site/dist';
 
-describe.runIf(process.env.TEST_SITE)('the site', { timeout: 240_000 }, () => {
+describe.runIf(process.env.TEST_SITE)('the site', () => {
   let browser: Browser;
   let server: Server;
   let address: string;
@@ -22,7 +22,7 @@ describe.runIf(process.env.TEST_SITE)('the site', { timeout: 240_000 }, () => {
     server = served.server;
     address = `${served.address}/${folder}/`;
     browser = await launchBrowser();
-  }, 120_000);
+  });
 
   afterEach(async () => {
     await Promise.all(browser.contexts().map((context) => context.close()));

@@ -20,7 +20,7 @@ import {
 import { subjectLine } from '../../../../src/tools/lessons/subject.ts';
 import { variantOf } from '../../../../src/tools/lessons/variant.ts';
 import type { Watched } from '../../../../src/tools/stack-check/grid/replay.ts';
-import { isFullRun } from '../../../full-run.ts';
+import { cases, rotated } from '../../../cases.ts';
 import { barriers, describePage } from './in-browser.ts';
 import { outOfSight, resize, sizes, smallTexts } from './in-sight.ts';
 import { answers, type Claim, drawingOf, goalClaims } from './subject-claims.ts';
@@ -125,7 +125,7 @@ test('every step of the course has a subject, and every question the claims of i
 });
 
 describePage('subjects', 'vite.web.config.ts', (open, folder) => {
-  test.each(isFullRun ? allTours : someTours)(
+  test.each(cases(someTours.slice(0, -1), [...someTours.slice(-1), ...rotated(allTours, 8)]))(
     'lesson %s (%s) shows the subject of each step',
     async (id, language, steps) => {
       const stops = stopsOf(id, lessonOf(id, language)).filter(
@@ -140,7 +140,6 @@ describePage('subjects', 'vite.web.config.ts', (open, folder) => {
       }
       expect(problems).toEqual([]);
     },
-    600_000,
   );
 
   test('a finding in a large swarm is shown on the machines that it concerns most', async () => {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { isFullRun } from '../../../full-run.ts';
+import { isFullRun } from '../../../cases.ts';
 import { runScript } from '../../../run-script.ts';
 import { PROFILES } from './profiles.ts';
 import { generateScript, writeScript } from './script.ts';

@@ -61,7 +61,7 @@ describe.skipIf(!hasTools)('the same as the real tools', () => {
     expected = runReal().split(separator);
     actual = (await runWith(script)).all.split(separator);
     expect(expected).toHaveLength(lines.length + 1);
-  }, 120_000);
+  });
 
   test.for(lines.map((line, i) => [line, i] as const))('%s', ([, i]) => {
     expect(actual[i]).toBe(expected[i]);

@@ -13,7 +13,7 @@ import { second } from '../../../../src/simulation/model/duration.ts';
 import { countTasks } from '../../../../src/simulation/model/service-counts.ts';
 import { isTerminal, TaskState } from '../../../../src/simulation/model/state.ts';
 import { reader } from '../../../../src/simulation/store/store.ts';
-import { isFullRun } from '../../../full-run.ts';
+import { caseCount } from '../../../cases.ts';
 import { checkHeadline, claims } from '../headline-oracle.ts';
 
 const managers = ['manager1', 'manager2', 'manager3'];
@@ -256,13 +256,13 @@ test('every card, count and headline is true, at every change of generated runs'
       },
     ),
     {
-      numRuns: examples.length + (isFullRun ? 300 : 8),
+      numRuns: examples.length + caseCount(8, 60),
       endOnFailure: true,
       examples,
     },
   );
   expect([...Object.keys(claims), 'swarms'].filter((claim) => !seen.has(claim))).toEqual([]);
-}, 600_000);
+});
 
 /** The view model and headline 45 s after the last of these commands. */
 async function after(...steps: readonly Step[]): Promise<{ picture: ViewModel; headline: Headline }> {

@@ -15,6 +15,7 @@ import { mirrorFolder } from '../../../../src/tools/io/folder.ts';
 import { runPlan } from '../../../../src/tools/run/plan.ts';
 import type { ScriptOptions, ScriptOutcome } from '../../../../src/tools/run/session-run.ts';
 import { writePlan } from '../../../../src/tools/run/write-plan.ts';
+import { caseCount } from '../../../cases.ts';
 import { runScript } from '../../../run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-export-'));
@@ -167,7 +168,7 @@ test('any cluster', async () => {
       const cluster = { ...small, preVote, nodes: { worker1 } };
       await exported(planOf(['docker node inspect worker1'], { cluster, seed: `s${seed}` }));
     }),
-    { seed: 1, numRuns: 25 },
+    { numRuns: caseCount(10, 50) },
   );
 });
 
@@ -212,7 +213,7 @@ test('any lines', async () => {
     fc.asyncProperty(fc.array(line, { minLength: 2, maxLength: 5 }), async (lines) => {
       await exported(planOf(lines, { until: '10s' }));
     }),
-    { seed: 1, numRuns: 60 },
+    { numRuns: caseCount(30, 120) },
   );
 });
 
@@ -221,7 +222,7 @@ test('a plan recorded from a script keeps the bytes of input, files and argument
     'a\r\nb\udcff',
     'a\n^C\n^D\n\tEND\nEND\n',
     'x <<Y\n|',
-    ...fc.sample(hostileText, { seed: 1, numRuns: 10 }),
+    ...fc.sample(hostileText, { numRuns: 10 }),
   ];
   const contents = texts.map((text) => Buffer.from(bytesOfText(`.${text}`)));
   const commands = contents.map((bytes, i) => {

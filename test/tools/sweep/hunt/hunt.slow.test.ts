@@ -3,26 +3,22 @@
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import process from 'node:process';
 import fc from 'fast-check';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Caveat } from '../../../../src/tools/sweep/caveats.ts';
+import { caseCount, firstSeed } from '../../../cases.ts';
 import { temporaryFolder } from '../../tolerance/files.ts';
 import { type Flaw, flaws } from './flaws.ts';
 import { answersOf, failsWith, someOptions } from './front-ends.ts';
 import { filesOf, type System, soundSystems } from './system.ts';
 
 const { folder, write } = temporaryFolder();
-const count = Number(process.env.HUNT_CASES ?? 2);
-const seed = Number(process.env.PROPERTY_SEED ?? 1);
-
-// A system of ten machines takes a minute.
-vi.setConfig({ testTimeout: 600_000 });
+const count = caseCount(2, flaws.length);
 
 const cases = fc
-  .sample(fc.noBias(fc.tuple(soundSystems, someOptions)), { seed, numRuns: count })
+  .sample(fc.noBias(fc.tuple(soundSystems, someOptions)), { numRuns: count })
   .flatMap(([sound, options], i) => {
-    const flaw = flaws[(seed + i) % flaws.length];
+    const flaw = flaws[(firstSeed + i) % flaws.length];
     return flaw === undefined ? [] : { i, sound, options, flaw, name: flaw.name };
   });
 
@@ -42,7 +38,8 @@ function covers({ id, kind, text, properties }: Caveat, flaw: Flaw, frontEnd: st
   return id !== 'engine-never-restarted' && machines.some((each) => text.includes(each));
 }
 
-test.each(cases)('$i: a sound system passes', async ({ i, sound, options }) => {
+// A sound system takes longest, because no violation ends its search.
+test.each(cases.slice(0, caseCount(1, 10)))('$i: a sound system passes', async ({ i, sound, options }) => {
   const isDefault = Object.keys(options.narrowing).length === 0;
   for (const answer of await answersOf(projectOf(`sound-${i}`, sound), sound, options)) {
     const context = JSON.stringify({ answer, options, sound });
