@@ -12,11 +12,13 @@ address() { docker node inspect self --format '{{.ManagerStatus.Addr}}'; }
 ready_workers() { docker node ls --filter role=worker --format '{{.Status}}' | grep -c Ready || true; }
 old=$(address)
 
-ssh manager1 'systemctl stop docker; tar cf - -C /var/lib/docker swarm' >backup.tar
+ssh manager1 'systemctl stop docker; tar cf /tmp/backup.tar -C /var/lib/docker swarm'
+scp manager1:/tmp/backup.tar backup.tar
 lab crash manager1
 
 restore() {
-  ssh "$1" 'systemctl stop docker; rm -rf /var/lib/docker/swarm; tar xf - -C /var/lib/docker; systemctl start docker' <backup.tar
+  scp backup.tar "$1":/tmp/backup.tar
+  ssh "$1" 'systemctl stop docker; rm -rf /var/lib/docker/swarm; tar xf /tmp/backup.tar -C /var/lib/docker; systemctl start docker'
   export DOCKER_CONTEXT=$1
   docker swarm init --force-new-cluster --advertise-addr eth0 >/dev/null
   sleep 40

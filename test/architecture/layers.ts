@@ -41,6 +41,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'search',
     'fixes',
     'report',
+    'chapters',
     'jobs',
     'stack-check',
     'campaign',
@@ -50,7 +51,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'lessons',
   ],
   // An entry point directly in src/ is a layer too; cli.ts and testing.ts share theirs with a folder.
-  apps: ['serve', 'client', 'web', 'index', 'server', 'testing', 'cli'],
+  apps: ['serve', 'client', 'web', 'server', 'testing', 'index', 'cli'],
 };
 
 export const layers: readonly string[] = Object.values(groups).flat();

@@ -34,6 +34,12 @@ export default workload({ workers: 2000, tasks: 28000, services: 7 });`;
   return [...swarmlab, 'run', file];
 }
 
+/** The first test of the testing guide. In the folder of a build, `swarmlab` names that build. */
+const propertyTest = `import { holds, plans } from 'swarmlab/testing';
+const setup = ['docker service create --name web --replicas 3 nginx'];
+await holds('web.running >= 1 within 2m', 'eventually web.running = 3')
+  .assert(plans({ managers: [3, 5], workers: [2, 3, 4, 5, 6], setup }), { seed: 1 });`;
+
 const comparisons: Readonly<Record<string, Comparison>> = {
   tolerance: search('tolerance', '--up-to 1'),
   campaign: search('campaign', '--seeds 1..20 --json'),
@@ -45,6 +51,12 @@ const comparisons: Readonly<Record<string, Comparison>> = {
     command: () => [...swarmlab, 'run', 'sim-scenarios/random-faults.ts', '--seeds', '1..20'],
     rounds: 3,
   },
+  tour: { commit: release080, command: () => ['npm', 'start'], rounds: 5 },
+  'property-test': {
+    commit: release080,
+    command: () => [process.execPath, '--input-type=module', '-e', propertyTest],
+  },
+  placements: { ...search('campaign', '--seeds 1..20 --json'), commit: release080 },
   large: { commit: release030, command: largeSwarm },
 };
 

@@ -42,12 +42,27 @@ function arbitraryOf(methods: Pick<Arbitrary<TestPlan>, 'generate' | 'shrink'>):
   })();
 }
 
+/** The shrink contexts of the arbitraries that `plans()` returns. */
+const planContexts = new WeakSet<object>();
+
 /** Wraps the arbitrary of `plans()`, so that it draws from the separate plan stream if there is one. */
 export function fromPlanStream(plans: Arbitrary<TestPlan>): Arbitrary<TestPlan> {
+  const marked = (generated: Value<TestPlan>): Value<TestPlan> => {
+    if (isRecord(generated.context)) planContexts.add(generated.context);
+    return generated;
+  };
   return arbitraryOf({
-    generate: (random, bias) => plans.generate(planStreams.get(random) ?? random, bias),
-    shrink: (plan, context) => plans.shrink(plan, context),
+    generate: (random, bias) => marked(plans.generate(planStreams.get(random) ?? random, bias)),
+    shrink: (plan, context) => plans.shrink(plan, context).map(marked),
   });
+}
+
+/** By a plan's `chainedValues`, which its copies share. */
+const choices = new WeakMap<object, readonly unknown[]>();
+
+/** The user's arbitrary, and all that it has chosen on the way to a plan. Undefined without chained values. */
+export function choicesOf({ chainedValues }: TestPlan): readonly unknown[] | undefined {
+  return chainedValues && choices.get(chainedValues);
 }
 
 /** Wraps the user's arbitrary: sets up the two streams, and records the chained values in each plan. */
@@ -62,6 +77,7 @@ export function withChainedValues(plans: Arbitrary<TestPlan>): Arbitrary<TestPla
       ...(generated.value.faultLines && { [fc.toStringMethod]: () => planText.call(planToRun(plan)) }),
     };
     origins.set(plan, generated);
+    choices.set(chainedValues, [plans, ...choicesIn(generated.context)]);
     // fast-check shrinks only a value that has a context.
     return new fc.Value(plan, generated);
   };
@@ -97,6 +113,19 @@ function valuesIn(context: unknown): readonly unknown[] {
   if (!isRecord(context)) return [];
   const { originalValue: value, originalContext, chainedContext } = context;
   if (!('chainedArbitrary' in context)) return valuesIn(originalContext);
-  const isPlan = isRecord(value) && value.swarmlab === 'plan';
-  return [...(isPlan ? valuesIn(originalContext) : [value]), ...valuesIn(chainedContext)];
+  return [...(isPlan(value) ? valuesIn(originalContext) : [value]), ...valuesIn(chainedContext)];
+}
+
+/** As `valuesIn`, with the branches of `oneof` and the inputs of `map`. An unknown context equals no other. */
+function choicesIn(context: unknown): readonly unknown[] {
+  if (isRecord(context) && planContexts.has(context)) return [];
+  if (!isRecord(context) || !('originalContext' in context)) return [Symbol()];
+  const { originalValue: value, originalContext, chainedContext, selectedIndex } = context;
+  const own =
+    'originalValue' in context && !isPlan(value) ? [value] : [selectedIndex, ...choicesIn(originalContext)];
+  return 'chainedArbitrary' in context ? [...own, ...choicesIn(chainedContext)] : own;
+}
+
+function isPlan(value: unknown): boolean {
+  return isRecord(value) && value.swarmlab === 'plan';
 }

@@ -48,7 +48,8 @@ import { type PlanVerdict, testEveryRequest, testPlan, verdictOf } from './plan-
 import { TestProgress } from './progress.ts';
 import { savedPlans } from './regressions.ts';
 import { printCaveats, problemsText } from './review-text.ts';
-import { type System, SystemSearch, Systems } from './systems.ts';
+import { SetupKeys } from './setup-key.ts';
+import { type SearchLimits, type System, SystemSearch, Systems } from './systems.ts';
 
 /**
  * The predicate for `fc.asyncProperty`. It resolves if every property held, and rejects with a report
@@ -145,7 +146,8 @@ class PlanTests {
   #caveatOptions: CaveatOptions;
   readonly #outcomes: RunOutcome[] = [];
   #isUnderFaults = false;
-  readonly #systems = new Systems();
+  readonly #setups = new SetupKeys();
+  readonly #systems = new Systems(this.#setups);
   /** The search results for direct calls. A failure is cached too, so it recurs while fast-check shrinks. */
   readonly #searches = new Map<System, readonly RunOutcome[] | Error>();
   readonly search = new SystemSearch();
@@ -176,7 +178,7 @@ class PlanTests {
     const { outcome, checked, describe } = await this.#run(plan, progress);
     if (describe !== undefined) {
       this.#hasPlanFailed = true;
-      const key = JSON.stringify([this.#systems.setupOf(plan), checked.broken?.property]);
+      const key = JSON.stringify([this.#setups.of(plan), checked.broken?.property]);
       const report = (planToRun(plan).faults && this.#reports.get(key)) ?? (await describe());
       this.#reports.set(key, report);
       throw report;
@@ -207,7 +209,7 @@ class PlanTests {
     let result = this.#searches.get(system);
     if (result === undefined) {
       const cases: RunOutcome[] = [];
-      const describe = await this.#searchSystem(system, cases, progress, /* isShrinking */ false);
+      const describe = await this.#searchSystem(system, cases, progress);
       result = describe === undefined ? cases : await describe();
       this.#searches.set(system, result);
     }
@@ -225,15 +227,14 @@ class PlanTests {
     system: System,
     passed: RunOutcome[],
     progress: TestProgress,
-    isShrinking: boolean,
+    limits: SearchLimits = {},
   ): Promise<PlanVerdict['describe']> {
     const record = (plan: TestPlan, verdict: PlanVerdict): RunOutcome => {
       const outcome = this.#record(plan, verdict);
       if (verdict.describe === undefined) passed.push(outcome);
       return outcome;
     };
-    return (await this.search.run(system, { ...this.#expectations, progress }, record, isShrinking))
-      ?.describe;
+    return (await this.search.run(system, { ...this.#expectations, progress }, record, limits))?.describe;
   }
 
   async assert(plans: Arbitrary<TestPlan>, parameters: AssertParameters = {}): Promise<void> {
@@ -246,8 +247,8 @@ class PlanTests {
       if (verdict.describe === undefined) passed.push(verdict.outcome);
       return verdict;
     };
-    await searchPlans(plans, parameters, run, (system, isShrinking) =>
-      this.#searchSystem(system, passed, progress, isShrinking),
+    await searchPlans(plans, parameters, new Systems(this.#setups), run, (system, limits) =>
+      this.#searchSystem(system, passed, progress, limits),
     );
     requireEvidence(this.#withCaveats(judgeRuns(passed, hasFaults)));
   }
@@ -299,7 +300,7 @@ class PlanTests {
 
   /** Replays the counterexamples in the `regressions` file, and returns the verdict of the first to fail. */
   async #replaySaved(given: TestPlan, expectations: Expectations): Promise<PlanVerdict | undefined> {
-    const setup = this.#systems.setupOf(given);
+    const setup = this.#setups.of(given);
     if (this.#replayed.has(setup)) return undefined;
     for (const [plan, saved] of savedPlans(withFaultsBeside(given))) {
       const subject = await subjectOf(plan, expectations);
@@ -350,7 +351,9 @@ function summaryText(tests: PlanTests, checksInvariants: boolean): string {
     `Faults injected: ${faultCountsText(faults)}`,
     ...properties.map((each) => evidenceText(each, 'run')),
     ...(checksInvariants && outcomes.length > 0 ? [invariantsText()] : []),
-    ...(bound ? [`${boundText(bound, count(tests.runs, 'random plan'), outcomes.length)}.`] : []),
+    ...(bound
+      ? [`${boundText(bound, count(tests.runs, 'random plan'), tests.search.seeds, outcomes.length)}.`]
+      : []),
     ...(excused > 0
       ? [`In ${count(excused, 'run')}, a command failed only because its own machine was down or cut off.`]
       : []),

@@ -4,17 +4,22 @@
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../../tools/run/check-test.ts';
+import type { Workload } from '../../tools/run/workload.ts';
 import { runUnderFaults } from '../../tools/search/random/run.ts';
 import { type ClientTest, runClientUnderFaults } from '../client/random-run.ts';
 import type { TestPlan } from './plan-options.ts';
 import { hasClient } from './plan-subject.ts';
 
-export function runPlanOnce(plan: TestPlan, subject: Subject): Promise<CheckedRun> {
+export function runPlanOnce(
+  plan: TestPlan,
+  subject: Subject,
+  onDeployed?: (fork: Workload) => void,
+): Promise<CheckedRun> {
   const { seed, schedule, faults } = plan;
   if (schedule !== undefined)
     return checkSubject(subject, { seed, faults: fromSchedule(parseSchedule('schedule', schedule)) });
   if (hasClient(plan)) return runClientUnderFaults(clientTestOf(plan, subject), faults?.rounds);
-  if (faults !== undefined) return runUnderFaults(subject, seed, faults.options, faults.rounds);
+  if (faults !== undefined) return runUnderFaults(subject, seed, faults.options, faults.rounds, onDeployed);
   return checkSubject(subject, { seed });
 }
 

@@ -4,24 +4,30 @@
 
 import type { Arbitrary, Parameters } from 'fast-check';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { rejectMisspelt } from '../../lab/base/validate.ts';
+import { boolean, rejectMisspelt } from '../../lab/base/validate.ts';
 import { systemChecks } from '../../tools/project/system.ts';
 import { caveatChecks } from '../../tools/sweep/caveat-options.ts';
+import type { Gap } from '../../tools/sweep/gaps.ts';
 import { withChainedValues, withSmallerValues } from './chained-values.ts';
 import { fastCheckLoaded, fc } from './fast-check.ts';
 import { type AbortOptions, checkSignal } from './open-system.ts';
 import { planToRun, systemPlanOf } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
 import type { PlanVerdict } from './plan-test.ts';
-import { type System, Systems } from './systems.ts';
+import { deadlineAfter } from './progress.ts';
+import type { SearchLimits, System, Systems } from './systems.ts';
 
 /** Not an interface: in a project without fast-check, an interface could not extend the missing type. */
-export type AssertParameters = Parameters<[TestPlan]> & AbortOptions;
+export type AssertParameters = Parameters<[TestPlan]> &
+  AbortOptions & {
+    /** False leaves out the runs with chosen faults, so that `numRuns` is the number of runs. Default: true. */
+    readonly search?: boolean;
+  };
 
 type RunPlan = (plan: TestPlan) => Promise<PlanVerdict>;
 type Describe = NonNullable<PlanVerdict['describe']>;
 /** Resolves to undefined if every case has passed. */
-type SearchSystem = (system: System, isShrinking: boolean) => Promise<Describe | undefined>;
+type SearchSystem = (system: System, limits: SearchLimits) => Promise<Describe | undefined>;
 
 /** Defers the costly report: while fast-check shrinks, only the last plan that fails needs a report. */
 class FailedPlan extends Error {
@@ -36,25 +42,29 @@ class FailedPlan extends Error {
 /** Rejects as `fc.assert` does, with the report as the cause. */
 export async function searchPlans(
   given: Arbitrary<TestPlan>,
-  { signal, ...parameters }: AssertParameters,
+  { signal, search: searches = true, ...parameters }: AssertParameters,
+  systems: Systems,
   run: RunPlan,
   search: SearchSystem,
 ): Promise<void> {
   await fastCheckLoaded;
   checkParameters(parameters);
   if (signal !== undefined) checkSignal('assert.signal', signal);
+  boolean('assert.search', searches);
   const plans = withChainedValues(given);
-  const systems = new Systems();
+  const isTimeUp = timeLimitOf(parameters);
+  let latestRun: Promise<PlanVerdict> | undefined;
   let failedSetup: string | undefined;
   const property = fc.asyncProperty(plans, async (plan) => {
     // This error interrupts fast-check. Any other error would count as a failure and start shrinking.
     if (signal?.aborted) throw new fc.PreconditionFailure(true);
     // Skip plans with the setup that has just failed. The report shrinks the swarm and the faults itself
     // (shrink.ts), so fast-check only has to shrink the user's values.
-    const setup = planToRun(plan).faults && systems.setupOf(plan);
+    const setup = planToRun(plan).faults && systems.setups.of(plan);
     if (setup !== undefined && setup === failedSetup) return;
-    const { describe } = await run(plan);
-    if (describe === undefined) return void systems.add(plan);
+    latestRun = run(plan);
+    const { describe, fork } = await latestRun;
+    if (describe === undefined) return void systems.add(plan, fork);
     failedSetup = setup;
     throw needsReportEarly(parameters) ? await describe() : new FailedPlan(describe);
   });
@@ -65,7 +75,45 @@ export async function searchPlans(
     throw await withReportAsCause(error);
   }
   signal?.throwIfAborted();
-  for (const system of systems.all) await searchAndShrink(system, plans, search);
+  // At its time limit, fast-check does not wait for the plan that is running.
+  const { describe } = (await latestRun) ?? {};
+  if (describe !== undefined && isTimeUp()) throw await describe();
+  let wasInterrupted = false;
+  const reasonToStop = (): Gap | undefined => {
+    if (!searches) return searchOff;
+    wasInterrupted = isTimeUp();
+    return wasInterrupted ? timeUp : undefined;
+  };
+  for (const system of systems.all) await searchAndShrink(system, plans, search, { reasonToStop });
+  if (wasInterrupted && settingOf(parameters, 'markInterruptAsFailure') === true)
+    throw new Error(`Property interrupted during the runs with chosen faults: ${timeUp.remedy}.`);
+}
+
+const searchOff = {
+  id: 'search-off',
+  subject: 'the plans',
+  message: 'chosen faults, such as the loss of each machine: the plans got only random faults',
+  remedy: 'remove `search: false`',
+};
+
+const timeUp = {
+  id: 'search-cut-short',
+  subject: 'the plans',
+  message: 'some chosen faults, such as the loss of each machine: the time limit has ended their search',
+  remedy: 'raise the time limit, or lower numRuns',
+};
+
+/** A parameter of fast-check, which its installed version need not declare. */
+function settingOf(parameters: object, name: string): unknown {
+  return new Map(Object.entries({ ...fc.readConfigureGlobal(), ...parameters })).get(name);
+}
+
+/** Returns a function that tells whether fast-check's time limit has passed since this call. */
+function timeLimitOf(parameters: object): () => boolean {
+  const limits = ['interruptAfterTimeLimit', 'skipAllAfterTimeLimit'].map((name) =>
+    settingOf(parameters, name),
+  );
+  return deadlineAfter(Math.min(...limits.filter((limit) => typeof limit === 'number')));
 }
 
 /** Whether fast-check quotes a plan's error, or passes it to the user's code, before `fc.assert` rejects. */
@@ -106,12 +154,15 @@ async function searchAndShrink(
   system: System,
   plans: Arbitrary<TestPlan>,
   search: SearchSystem,
-  isShrinking = false,
+  limits: SearchLimits,
 ): Promise<void> {
-  const describe = await search(system, isShrinking);
+  const describe = await search(system, limits);
   if (describe === undefined) return;
   for (const plan of withSmallerValues(plans, system.plan))
-    await searchAndShrink({ ...system, plan }, plans, search, true);
+    await searchAndShrink({ ...system, plan, deployed: new Map() }, plans, search, {
+      ...limits,
+      isShrinking: true,
+    });
   const lines = ['Property failed after the loss of a machine that it depends on'];
   if (system.plan.chainedValues !== undefined)
     lines.push(`Counterexample: ${fc.stringify([systemPlanOf(system.plan)])}`);
@@ -133,5 +184,5 @@ function checkParameters(parameters: object): void {
     throw new ScenarioFailure(
       `assert has no option ${misplaced}: it takes those of fc.assert, such as numRuns and seed`,
     );
-  rejectMisspelt('assert', parameters, ['numRuns', 'seed', 'endOnFailure', 'signal']);
+  rejectMisspelt('assert', parameters, ['numRuns', 'seed', 'endOnFailure', 'signal', 'search']);
 }

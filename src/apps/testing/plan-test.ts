@@ -8,6 +8,7 @@ import { emptySchedule } from '../../lab/session/faults/schedule.ts';
 import { underSchedule } from '../../tools/report/rerun.ts';
 import type { CheckedRun, Subject } from '../../tools/run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../../tools/run/failed-commands.ts';
+import type { Workload } from '../../tools/run/workload.ts';
 import { Sweep } from '../../tools/sweep/sweep.ts';
 import type { Finding } from '../client/findings.ts';
 import { ClientSearch, type SearchResult } from '../client/search.ts';
@@ -24,6 +25,8 @@ import { shrunk } from './shrink.ts';
 
 export interface PlanVerdict extends Pick<PlanSubject, 'deployments'> {
   readonly checked: CheckedRun;
+  /** A copy of the run after its setup, from which the search of its system can start. */
+  readonly fork?: Workload | undefined;
   /** Builds the error of a failed plan; absent if it passed. It shrinks the faults, which takes many runs. */
   readonly describe?: () => Promise<Error>;
 }
@@ -32,7 +35,8 @@ export async function testPlan(given: TestPlan, expectations: Expectations): Pro
   const plan = planToRun(given);
   const subject = await subjectOf(plan, expectations);
   const { deployments } = subject;
-  const checked = await runPlanOnce(plan, subject);
+  const forks: Workload[] = [];
+  const checked = await runPlanOnce(plan, subject, (fork) => forks.push(fork));
   // If the setup has called `lab faults begin`, fault commands after the setup come too late. Only a run
   // reveals that call, so run the plan again with its faults as data.
   const withFaultData = withFaultsBeside(plan);
@@ -42,7 +46,7 @@ export async function testPlan(given: TestPlan, expectations: Expectations): Pro
   const problem = await whyNotTested(plan, subject, checked);
   if (problem !== undefined)
     return { checked, deployments, describe: async () => new Error(`The plan was not tested: ${problem}.`) };
-  return verdictOf(plan, subject, checked);
+  return { ...verdictOf(plan, subject, checked), fork: forks[0] };
 }
 
 export function verdictOf(plan: TestPlan, subject: PlanSubject, checked: CheckedRun): PlanVerdict {

@@ -43,3 +43,9 @@ export class TestProgress {
     return sweep.outcomes;
   }
 }
+
+/** Returns a function that tells whether this many milliseconds have passed since this call. */
+export function deadlineAfter(time: number): () => boolean {
+  const start = performance.now();
+  return () => performance.now() - start >= time;
+}

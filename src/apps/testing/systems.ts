@@ -7,17 +7,18 @@
 
 import { count } from '../../lab/base/wording.ts';
 import { assert } from '../../simulation/sim/assert.ts';
+import type { Workload } from '../../tools/run/workload.ts';
 import type { Bound } from '../../tools/search/bound.ts';
 import { type CasePlan, type PlannedCase, planCases } from '../../tools/search/plan.ts';
 import { CaseRunner } from '../../tools/search/runner.ts';
 import { CaseSearch } from '../../tools/search/search.ts';
 import type { Gap } from '../../tools/sweep/gaps.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
-import { Sweep } from '../../tools/sweep/sweep.ts';
 import { swarmOf, systemPlanOf } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
 import { type Expectations, subjectOf } from './plan-subject.ts';
 import { type PlanVerdict, verdictOf } from './plan-test.ts';
+import type { SetupKeys } from './setup-key.ts';
 
 export interface System {
   /** The first plan that tested this system. */
@@ -26,35 +27,44 @@ export interface System {
   readonly seeds: string[];
   /** A key that is equal for systems that differ only in their swarms. */
   readonly setup: string;
+  /** Copies of those plans' runs after their setup, by seed. */
+  readonly deployed: Map<string, Workload>;
 }
+
+/** Limits the memory that the copies of deployed swarms take. */
+const maxForks = 100;
 
 /** Groups plans by system. */
 export class Systems {
-  /** Gives each setup function a number for the setup key, because JSON omits functions. */
-  readonly #scripts = new Map<unknown, number>();
+  readonly setups: SetupKeys;
   readonly #byKey = new Map<string, System>();
+  #forks = 0;
+
+  constructor(setups: SetupKeys) {
+    this.setups = setups;
+  }
 
   get all(): readonly System[] {
     return [...this.#byKey.values()];
   }
 
-  setupOf(plan: TestPlan): string {
-    // Ignore the function's identity under `chain`, which creates a new function for each plan. The chained
-    // values identify the setup instead.
-    const script = plan.chainedValues === undefined ? plan.scenario?.script : undefined;
-    if (!this.#scripts.has(script)) this.#scripts.set(script, this.#scripts.size);
-    const { seed, cluster, machines, projectSwarm, swarms, ...rest } = systemPlanOf(plan) ?? plan;
-    return JSON.stringify([{ ...rest, faults: rest.faults?.options }, this.#scripts.get(script)]);
-  }
-
-  add(plan: TestPlan): System {
-    const setup = this.setupOf(plan);
+  /** @param fork a copy of the plan's run after its setup */
+  add(plan: TestPlan, fork?: Workload): System {
+    const setup = this.setups.of(plan);
     const key = JSON.stringify([setup, swarmOf(plan)]);
-    const system = this.#byKey.get(key) ?? { plan, seeds: [], setup };
+    const system: System = this.#byKey.get(key) ?? { plan, seeds: [], setup, deployed: new Map() };
     this.#byKey.set(key, system);
     if (!system.seeds.includes(plan.seed)) system.seeds.push(plan.seed);
+    if (fork !== undefined && this.#forks++ < maxForks) system.deployed.set(plan.seed, fork);
     return system;
   }
+}
+
+export interface SearchLimits {
+  /** Skips no case, because a case has failed with a larger value from the user's `chain`. */
+  readonly isShrinking?: boolean;
+  /** Asked before each run. A gap ends the search, and says why. */
+  readonly reasonToStop?: () => Gap | undefined;
 }
 
 /**
@@ -70,12 +80,19 @@ export class SystemSearch {
   /** How far the search of each system gets, such as every crash of up to two machines. */
   readonly #bounds: Bound[] = [];
   #systemsCutShort = 0;
-  #swarms = 0;
+  readonly #searched: System[] = [];
+  readonly #stops = new Set<Gap>();
+
+  /** How many seeds the searched systems have by now. */
+  get seeds(): number {
+    return this.#searched.flatMap(({ seeds }) => seeds).length;
+  }
 
   /** The coverage that every system has reached so far. Undefined if any search was cut short. */
   get bound(): Bound | undefined {
     const [least] = this.#bounds.toSorted((one, other) => one.size - other.size);
-    return this.#systemsCutShort > 0 ? undefined : least;
+    if (least === undefined || this.#systemsCutShort + this.#stops.size > 0) return undefined;
+    return { ...least, seeds: this.#bounds.reduce((sum, { seeds = 1 }) => sum + seeds, 0) };
   }
 
   /** What the searches have left untried. The user sees each as a caveat. */
@@ -89,43 +106,50 @@ export class SystemSearch {
     const gaps = [
       ...this.#bounds.flatMap((each) => each.gaps),
       ...(this.#systemsCutShort > 0 ? [cutShort] : []),
+      ...this.#stops,
     ];
     return [...new Map(gaps.map((gap) => [gap.message, gap])).values()];
   }
 
   /**
    * @param record is called after each run
-   * @param isShrinking skips no case, because a case has failed with a larger value from the user's `chain`
    * @returns the verdict of the first case that fails
    */
   async run(
-    { plan: given, seeds, setup }: System,
+    system: System,
     expectations: Expectations,
     record: (plan: TestPlan, verdict: PlanVerdict) => RunOutcome,
-    isShrinking: boolean,
+    { isShrinking, reasonToStop }: SearchLimits,
   ): Promise<PlanVerdict | undefined> {
-    const plan = systemPlanOf(given);
+    const { seeds, setup, deployed } = system;
+    const plan = systemPlanOf(system.plan);
     if (plan?.faults === undefined) return undefined;
+    const swarm = this.#searched.push(system);
+    let runs = 0;
+    const goesOn = async (): Promise<boolean> => {
+      await expectations.progress.step(`${count(runs, 'run')} with chosen faults in swarm ${swarm}`);
+      const gap = reasonToStop?.();
+      if (gap !== undefined) this.#stops.add(gap);
+      return gap === undefined;
+    };
+    if (!(await goesOn())) return undefined;
     const subject = await subjectOf(plan, expectations);
     const { options } = plan.faults;
-    const all = await planCases(subject, seeds, options);
+    const all = await planCases(subject, seeds, options, { deployed, goesOn });
     const search = new CaseSearch(isShrinking ? all : this.#untried(all, setup));
-    const runner = new CaseRunner(subject, options);
-    let failed: PlanVerdict | undefined;
-    const run = async (name: string): Promise<RunOutcome> => {
-      const chosen = search.caseOf(name);
-      assert(chosen !== undefined, 'a run is handed out before it is made');
-      const verdict = verdictOf({ ...plan, seed: chosen.seed }, subject, await runner.run(chosen));
-      if (verdict.describe !== undefined) failed = verdict;
-      return { ...record(plan, verdict), run: name };
-    };
-    let runs = 0;
-    this.#swarms += 1;
-    for await (const _ of new Sweep({ runs: () => [], laterRuns: search.phases, run }).steps()) {
-      if (failed !== undefined) break;
-      await expectations.progress.step(`${count(++runs, 'run')} with chosen faults in swarm ${this.#swarms}`);
-    }
-    return failed;
+    const runner = new CaseRunner(subject, options, deployed);
+    const outcomes: RunOutcome[] = [];
+    for (const phase of search.phases)
+      for (const name of phase(outcomes)) {
+        if (!(await goesOn())) return undefined;
+        const chosen = search.caseOf(name);
+        assert(chosen !== undefined, 'a run is handed out before it is made');
+        const verdict = verdictOf({ ...plan, seed: chosen.seed }, subject, await runner.run(chosen));
+        runs = outcomes.push({ ...record(plan, verdict), run: name });
+        if (verdict.describe !== undefined) return verdict;
+      }
+    deployed.clear();
+    return undefined;
   }
 
   #untried(plan: CasePlan, setup: string): CasePlan {

@@ -1,14 +1,24 @@
 // Enumerates the sets of machines, or of zones, that can fail together.
 
 /** Every set of `size` members of the pool. Sets and their members are in the order of the pool. */
-export function* setsOf<T>(pool: readonly T[], size: number): Generator<readonly T[]> {
+export function setsOf<T>(pool: readonly T[], size: number): Generator<readonly T[]> {
+  return selections(
+    pool.map((member) => [member]),
+    size,
+  );
+}
+
+/**
+ * Each way to take `size` items from the groups, if the items of a group are interchangeable. For example,
+ * the groups [a, b] and [c] give the pairs [a, c] and [a, b], but not [b, c].
+ */
+export function* selections<T>(groups: readonly (readonly T[])[], size: number): Generator<readonly T[]> {
   if (size === 0) yield [];
-  else {
-    for (const [i, first] of pool.entries()) {
-      if (pool.length - i < size) return;
-      for (const others of setsOf(pool.slice(i + 1), size - 1)) yield [first, ...others];
-    }
-  }
+  else if (groups.flat().length >= size)
+    for (const [i, group] of groups.entries())
+      for (let taken = 1; taken <= Math.min(size, group.length); taken++)
+        for (const rest of selections(groups.slice(i + 1), size - taken))
+          yield [...group.slice(0, taken), ...rest];
 }
 
 /** How many sets `setsOf` gives. */

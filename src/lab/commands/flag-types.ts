@@ -40,8 +40,8 @@ export const percent: FlagType = {
 export const clockSpeed: FlagType = {
   name: 'percent',
   check: (given) => {
-    if (!/^\d{1,4}(?:\.\d{1,4})?$/.test(given) || Number(given) < 1 || Number(given) > 1_000)
-      throw new ParseFailure('must be a number from 1 to 1000');
+    if (!/^\d{1,4}(?:\.\d{1,4})?$/.test(given) || Number(given) < 1 || Number(given) > 5_000)
+      throw new ParseFailure('must be a number from 1 to 5000');
   },
 };
 

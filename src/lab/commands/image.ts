@@ -26,6 +26,7 @@ export const image = {
     { name: 'denied', kind: bool, usage: 'The registry denies access to the repository' },
     { name: 'private', kind: bool, usage: 'The registry requires credentials' },
     { name: 'pull', kind: time, usage: 'Time to pull the image' },
+    { name: 'pull-error', kind: string, usage: 'Pulls fail with this error message' },
     { name: 'start', kind: time, usage: 'Time to start a container' },
     { name: 'start-error', kind: string, usage: 'Containers fail to start with this error message' },
     { name: 'exit', kind: integerRange(0, 255), usage: 'The program exits with this code' },
@@ -93,7 +94,7 @@ export const image = {
 
 /** Sets of mutually exclusive flags. */
 const exclusiveFlags: readonly (readonly string[])[] = [
-  ['missing', 'denied', 'private', 'pull'],
+  ['missing', 'denied', 'private', 'pull', 'pull-error'],
   ['exit', 'out-of-memory'],
   ['start', 'start-error'],
   ['on', 'one-off-exit'],
@@ -108,6 +109,8 @@ function checkConflicts(flags: Flags): void {
     if (other !== undefined)
       throw new ScenarioFailure(`--${one} and --${other} cannot be combined: use only one`);
   }
+  if (/^\d/.test(flags.text('pull-error')))
+    throw new ScenarioFailure('--pull-error must start with a word, as in "error 503"');
   if (flags.changed('after') && !flags.changed('exit') && !flags.on('out-of-memory')) {
     throw new ScenarioFailure('--after requires --exit or --out-of-memory');
   }
@@ -125,7 +128,7 @@ function checkConflicts(flags: Flags): void {
 
 function imageScript({ flags }: LabCall): ImageScript {
   const pullError = ['missing', 'denied', 'private'].find((name) => flags.on(name));
-  const pull = pullError ?? flags.ifGiven('pull', flags.text);
+  const pull = pullError ?? flags.ifGiven('pull-error', flags.text) ?? flags.ifGiven('pull', flags.text);
   const start = flags.ifGiven('start', flags.text);
   const after = flags.text('after');
   const from = flags.ifGiven('healthy-after', flags.text);

@@ -31,6 +31,7 @@ export class Quiescence {
   #wakeAt = 0;
   #updatedTasks = 0;
   #busySince: number;
+  #outlook: { readonly key: string; readonly willAct: () => boolean } | undefined;
 
   /**
    * @param awaitsExitsFrom virtual time. That a container may later exit or turn unhealthy by itself is a
@@ -63,6 +64,15 @@ export class Quiescence {
     return this.#swarm.world.now - this.#busySince;
   }
 
+  #willManagersAct(state: Reader, versions: string): boolean {
+    const swarm = this.#swarm;
+    const key = `${versions} ${swarm.changes}`;
+    // A manager that joins can vote before any commit or change shows it.
+    if (this.#outlook?.key !== key || swarm.machines.some(({ name }) => swarm.memoryOf(name)?.joining))
+      this.#outlook = { key, willAct: outlookOf(swarm, state) };
+    return this.#outlook.willAct();
+  }
+
   #check(now: number): boolean {
     const swarm = this.#swarm;
     const state = swarm.state();
@@ -87,7 +97,7 @@ export class Quiescence {
       containers.some(isChanging) ||
       awaited.some(isSetToFail) ||
       isProgramStarting(swarm) ||
-      willManagersAct(swarm, state);
+      (state !== undefined && this.#willManagersAct(state, versions));
     this.#versions = versions;
     if (isPending) {
       this.#quietSince = now;
@@ -127,22 +137,26 @@ export function electableManagers(swarm: Swarm): ReturnType<Swarm['managers']> {
     .filter(([host]) => isAbleToVote(swarm, host));
 }
 
-/** Changes that may take longer than the quiet period: reconnects, elections, missed heartbeats, restart delays, pulls. */
-function willManagersAct(swarm: Swarm, state: Reader | undefined): boolean {
+/**
+ * Looks for changes that may take longer than the quiet period: reconnects, elections, missed heartbeats, restart
+ * delays, pulls. The returned function reads the leader and the connections, which change without a fault or commit.
+ */
+function outlookOf(swarm: Swarm, state: Reader): () => boolean {
   const electable = electableManagers(swarm);
-  if (state === undefined || electable.length === 0) return false;
+  if (electable.length === 0) return () => false;
   const hosts = electable.map(([host]) => host);
-  return (
-    !hosts.includes(swarm.leader() ?? '') ||
-    electable.some(([host, manager]) =>
-      [...manager.members.values()].some(
-        ({ raftId, host: peer }) =>
-          hosts.includes(peer) && reachesManager(swarm, host, peer) && !isConnected(manager, raftId),
-      ),
-    ) ||
-    state.list('node').some((node) => willBeMarkedDown(swarm, node, hosts)) ||
-    state.list('task').some(isStarting)
+  const links = electable.flatMap(([host, manager]) =>
+    [...manager.members.values()]
+      .filter(({ host: peer }) => hosts.includes(peer) && reachesManager(swarm, host, peer))
+      .map(({ raftId }) => ({ manager, raftId })),
   );
+  const isBusy =
+    state.list('node').some((node) => willBeMarkedDown(swarm, node, hosts)) ||
+    state.list('task').some(isStarting);
+  return () =>
+    isBusy ||
+    !hosts.includes(swarm.leader() ?? '') ||
+    links.some(({ manager, raftId }) => !isConnected(manager, raftId));
 }
 
 function willBeMarkedDown(swarm: Swarm, { status, description }: Node, managers: readonly string[]): boolean {

@@ -198,7 +198,12 @@ function isBackgroundTraffic(body: SimEvent<SwarmTypes>['body']): boolean {
     case 'requests.next':
     case 'requests.timeout':
     case 'agent.heartbeat':
+    case 'manager.saved':
+    case 'manager.reactor':
+    case 'manager.retry':
       return true;
+    case 'reply':
+      return body.route.length > 0 || body.reply.method === 'dispatcher.heartbeat';
     case 'request.answered':
       return body.probe !== undefined;
     case 'agent.network':

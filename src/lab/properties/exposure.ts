@@ -95,11 +95,12 @@ export class Exposures {
   recheck(): void {
     this.#obligations.check();
     this.#lasting = this.#lasting.filter(({ lasts }) => lasts?.());
-    if (this.#lasting.length === 0 || this.#isUnchanged()) return;
+    if (this.#lasting.length === 0) return;
     const { properties, swarm } = this.#host;
     const unexposed = properties.inForce.filter(
       ({ monitor }) => monitor.result.exposure !== 'exposed' || monitor.isStarting,
     );
+    if (unexposed.length === 0 || this.#isUnchanged()) return;
     for (const [stated, dependencies] of this.#dependents(unexposed, second)) {
       for (const impact of this.#lasting)
         if (apply(impact, stated, dependencies, false, swarm))

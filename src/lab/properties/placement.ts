@@ -85,7 +85,7 @@ export function placementTraits(
 }
 
 /** Whether its tasks can leave a machine without room for those of another such service. */
-function takesRoom({ spec: { task, endpoint } }: Service): boolean {
+export function takesRoom({ spec: { task, endpoint } }: Service): boolean {
   const { nanoCpus, memoryBytes, generic } = task.reservations;
   const hasHostPort = endpoint?.ports.some(({ publishMode }) => publishMode === 'host') === true;
   return nanoCpus > 0 || memoryBytes > 0 || generic.length > 0 || hasHostPort;

@@ -41,7 +41,7 @@ import { Monitor, type MonitorState } from './monitor.ts';
 import { noteOpenOutage, type PropertyResult } from './result.ts';
 import { ServiceHistory } from './service-history.ts';
 import { Startups } from './startups.ts';
-import { Wakeups } from './wakeups.ts';
+import { TickWait, Wakeups } from './wakeups.ts';
 
 /** A property whose condition is a function, as `swarmlab/testing` accepts it. */
 export interface CustomProperty extends Omit<Property, 'condition'> {
@@ -455,20 +455,12 @@ export class Properties {
   *#timer(wakeups: Wakeups): Fiber<void> {
     const { world } = this.#host.swarm;
     const startups = new Startups(this.#host);
-    let tick = 0;
-    // Yield the same object each time, because an object with a getter is slow to create.
-    const wait = {
-      until: () => false,
-      // Deadlines move with every event.
-      get deadline() {
-        return Math.min(tick, wakeups.sleepsUntil + 1);
-      },
-    };
+    const wait = new TickWait(wakeups);
     for (;;) {
-      tick = world.now - (world.now % second) + second;
+      wait.tick = world.now - (world.now % second) + second;
       yield wait;
       wakeups.sample();
-      if (world.now < tick) continue;
+      if (world.now < wait.tick) continue;
       this.exposures.recheck();
       startups.check(this.#stated);
     }

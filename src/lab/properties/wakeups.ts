@@ -82,3 +82,22 @@ export class Wakeups {
     this.#sleepsUntil = Math.min(this.#sleepsUntil, next);
   }
 }
+
+/** A wait until `tick` or the next deadline. A class, because V8 keeps a literal with a getter as a dictionary. */
+export class TickWait {
+  tick = 0;
+  readonly #wakeups: Wakeups;
+
+  constructor(wakeups: Wakeups) {
+    this.#wakeups = wakeups;
+  }
+
+  until(): boolean {
+    return false;
+  }
+
+  /** Deadlines move with every event. */
+  get deadline(): number {
+    return Math.min(this.tick, this.#wakeups.sleepsUntil + 1);
+  }
+}

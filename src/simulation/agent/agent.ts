@@ -119,7 +119,7 @@ export function dropTasksAtShutdown(context: AgentContext, state: AgentState): v
 
 export function removeDrained(context: AgentContext, state: AgentState): void {
   for (const taskId of state.unremoved ?? []) context.erase(taskContainerKey(taskId, 'exit'));
-  delete state.unremoved;
+  state.unremoved = undefined;
 }
 
 /** Handles one event: a timer, a manager's message or a registry's reply. */

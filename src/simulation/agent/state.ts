@@ -89,7 +89,7 @@ export interface AgentState {
   /** The daemon is about to exit: it accepts no assignments and restarts no containers. */
   shuttingDown: boolean;
   /** Set in a shutdown until drained containers are removed: the tasks whose containers have exited so far. */
-  unremoved?: string[];
+  unremoved?: string[] | undefined;
   /** The exit codes of the containers that the previous daemon did not get to remove, by task ID. */
   leftExitCodes?: Map<string, number>;
   /** The last session's ID; empty before the first. */

@@ -58,6 +58,9 @@ export function bootNode(context: NodeContext, config: NodeConfig, kept?: KeptNo
     saving: 'no',
     lives: 0,
     agentLife: 0,
+    startup: undefined,
+    managerStarting: undefined,
+    failure: undefined,
   };
   resumeDaemon(context, config, memory, kept?.containers ?? []);
   if (memory.locked === undefined) resume(context, config, memory, kept);

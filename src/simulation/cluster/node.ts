@@ -139,7 +139,7 @@ export function handleNode(
       stopAwaitingSwarm(context, config, memory);
       return;
     case 'node.manager-ready':
-      delete memory.managerStarting;
+      memory.managerStarting = undefined;
       return;
     case 'node.join-retry':
       joinRetry(context, config, memory);

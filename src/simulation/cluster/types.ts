@@ -160,14 +160,14 @@ export interface NodeMemory {
   /** The same object as `daemon` while the node's agent runs. */
   agent: AgentState | undefined;
   /** Set until the daemon answers requests. */
-  startup?: Startup;
+  startup?: Startup | undefined;
   /** Set from a manager's restart until the daemon has a connection to it (R-R241). */
-  managerStarting?: true;
+  managerStarting?: true | undefined;
   /** Set from when the daemon is told to stop until it exits. */
   shutdown: Shutdown | undefined;
   joining: Joining | undefined;
   /** Set once the swarm node has stopped on its own (R-R154). */
-  failure?: NodeFailure;
+  failure?: NodeFailure | undefined;
   renewal: Renewal | undefined;
   /** When the node found that its certificate had expired or was not yet valid, by its own clock. */
   expiredAt: number | undefined;

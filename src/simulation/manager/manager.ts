@@ -192,6 +192,7 @@ function start(
     retrying: false,
     snapshotIndex: stored.snapshot?.index ?? 0,
     expelled: false,
+    sessionCalls: undefined,
   };
   if (stored.snapshot !== null) {
     const { data } = stored.snapshot;

@@ -22,6 +22,7 @@ export function connect(manager: ManagerState, member: Member): void {
       awaitingSince: undefined,
       snapshotSent: false,
       connection: idle,
+      queued: undefined,
     });
   }
 }

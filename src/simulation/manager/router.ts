@@ -139,7 +139,7 @@ export function forwardQueuedCalls(context: ManagerContext, manager: ManagerStat
   const member = manager.members.get(raftId);
   if (peer === undefined || member === undefined) return;
   for (const { message } of unexpired(context, peer)) forward(context, manager, member, message);
-  delete peer.queued;
+  peer.queued = undefined;
 }
 
 function unexpired(context: ManagerContext, { queued = [] }: Peer): readonly WaitingCall[] {

@@ -19,7 +19,7 @@ export interface Peer {
   snapshotSent: boolean;
   connection: Connection;
   /** The forwarded calls that wait behind the unacknowledged data of a stalled connection (R-R235). */
-  queued?: readonly WaitingCall[];
+  queued?: readonly WaitingCall[] | undefined;
 }
 
 /**
@@ -116,7 +116,7 @@ export interface ManagerState {
   readonly waiting: WaitingCall[];
   retrying: boolean;
   /** By the agent's host, the last session call that has arrived on a connection to this manager. */
-  sessionCalls?: Map<string, number>;
+  sessionCalls?: Map<string, number> | undefined;
   snapshotIndex: number;
   /** Whether it has learned that it was removed from the Raft group; the manager has stopped then (R-R44). */
   expelled: boolean;

@@ -12,8 +12,8 @@ export class WorldError extends Error {
   }
 }
 
-/** How many handled events the buffer holds. */
-const capacity = 4096;
+/** How many handled events the buffer holds. More would outlive the young generation of the heap, which is slow. */
+const capacity = 64;
 
 /** The maximum length of a chain of causes. */
 const maxChainLength = 20;

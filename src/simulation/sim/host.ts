@@ -15,9 +15,9 @@ export interface Host<T extends WorldTypes> {
   config: T['config'];
   up: boolean;
   /** Set while the machine is on but its program has exited. `up` is false then. */
-  exited?: true;
+  exited?: true | undefined;
   /** When a machine or program that has stopped starts again by itself, in world time. */
-  restartAt?: number;
+  restartAt?: number | undefined;
   paused: boolean;
   /** How often the machine has booted. Events that were meant for an earlier boot are dropped. */
   boots: number;
@@ -48,13 +48,15 @@ export function createHost<T extends WorldTypes>(name: string, config: T['config
     disk: createDisk(defaultSyncLatency),
     state: undefined,
     backlog: [],
+    exited: undefined,
+    restartAt: undefined,
   };
 }
 
 /** Forgets how the host was last stopped. */
 export function clearStop<T extends WorldTypes>(host: Host<T>): void {
-  if (host.exited) delete host.exited;
-  if (host.restartAt !== undefined) delete host.restartAt;
+  host.exited = undefined;
+  host.restartAt = undefined;
 }
 
 /** Stops the machine or its process. Its volatile state and its backlog are lost. */

@@ -88,9 +88,11 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
   // A stale counterexample is a saved one that passes, but whose faults no longer touch its property.
   const stale = seeds.filter(({ isStale }) => isStale).length;
   const passed = testedNothing ? 0 : seeds.length - failedWithLine.length - stale;
-  const random = count(seeds.filter((each) => !isSaved(each)).length, 'random seed');
+  const random = seeds.filter((each) => !isSaved(each)).length;
   const bound =
-    verdict === 'held' && !isPart && run?.search ? boundText(run.search, random, outcomes.length) : undefined;
+    verdict === 'held' && !isPart && run?.search
+      ? boundText(run.search, count(random, 'random seed'), random, outcomes.length)
+      : undefined;
   return {
     ...judgement,
     run,

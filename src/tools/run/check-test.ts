@@ -91,8 +91,8 @@ export async function checkTest(
     ...options,
     onSession: (session) => {
       startedSession = session;
-      counter.watch(session.swarm);
-      session.onWorldReplaced(() => counter.watch(session.swarm));
+      counter.watch(session);
+      session.onWorldReplaced(() => counter.watch(session));
       if (maxEvents !== undefined) stopAfter(session, maxEvents);
       // The swarm goes on changing after a violation, so the cause is read at once.
       session.properties.onFailure = (failure, probed) =>

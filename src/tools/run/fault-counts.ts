@@ -1,7 +1,7 @@
 // Counts the faults that reach the world of a run.
 
 import { type RequestFault, requestFaultKinds } from '../../lab/session/faults/request-place.ts';
-import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { Session } from '../../lab/session/session.ts';
 import { type HitKind, hitKinds, watchHits } from '../../simulation/faults/hits.ts';
 
 type CountedKind = HitKind | RequestFault['kind'];
@@ -12,6 +12,8 @@ export interface FaultCounts {
   readonly byKind: Readonly<Partial<Record<CountedKind, number>>>;
   /** How many of the faults hit the machine that was the Raft leader at that moment. */
   readonly leader: number;
+  /** How many of those were the workload's own, in runs that also have injected faults. Absent if none. */
+  readonly leaderByWorkload?: number;
 }
 
 export const noFaults: FaultCounts = { total: 0, byKind: {}, leader: 0 };
@@ -22,7 +24,13 @@ export function addFaultCounts(one: FaultCounts, other: FaultCounts): FaultCount
     const count = (one.byKind[kind] ?? 0) + (other.byKind[kind] ?? 0);
     if (count > 0) byKind[kind] = count;
   }
-  return { total: one.total + other.total, byKind, leader: one.leader + other.leader };
+  const leaderByWorkload = (one.leaderByWorkload ?? 0) + (other.leaderByWorkload ?? 0);
+  return {
+    total: one.total + other.total,
+    byKind,
+    leader: one.leader + other.leader,
+    ...(leaderByWorkload > 0 && { leaderByWorkload }),
+  };
 }
 
 export function withRequestFaults(counts: FaultCounts, faults: readonly RequestFault[]): FaultCounts {
@@ -43,13 +51,18 @@ export class FaultCounter {
   counts = noFaults;
 
   /** Counts in this world too, such as one that was loaded. */
-  watch(swarm: Swarm): void {
+  watch({ swarm, faults }: Session): void {
     watchHits(swarm, ({ kind, hosts }) => {
-      const hitsLeader = kind !== 'container' && hosts.includes(swarm.leader() ?? '');
+      const leader = swarm.leader() ?? '';
+      const hitsLeader = kind !== 'container' && hosts.includes(leader);
+      // Some injected faults, such as a drain, take effect after the injector has acted.
+      const isInjected =
+        faults.isActing || faults.schedule.faults.some(({ targets }) => targets.includes(leader));
       this.counts = addFaultCounts(this.counts, {
         total: 1,
         byKind: { [kind]: 1 },
         leader: Number(hitsLeader),
+        leaderByWorkload: Number(hitsLeader && faults.hasSource && !isInjected),
       });
     });
   }

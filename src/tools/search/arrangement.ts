@@ -1,7 +1,9 @@
 // Computes the arrangement of a quiet swarm: which manager leads, and which machines run the tasks that the
 // test's properties need. The fault search uses it to choose the machines that each of its runs hits.
 
+import { compareNames } from '../../lab/base/name-order.ts';
 import { withNeeds } from '../../lab/observe/addresses.ts';
+import { allowedMachinesOf } from '../../lab/observe/allowed-machines.ts';
 import { balancedMachines } from '../../lab/observe/request-routes.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import { boundsOf } from '../../lab/properties/bounds.ts';
@@ -9,7 +11,7 @@ import { isAboutRequests } from '../../lab/properties/conditions/condition.ts';
 import { dependenciesOf, isAboutManagers, serviceDependencies } from '../../lab/properties/dependencies.ts';
 import { hiddenTraits } from '../../lab/properties/machine-traits.ts';
 import type { OpenTarget } from '../../lab/properties/obligations.ts';
-import { fatalSet, rivalsFromElsewhere } from '../../lab/properties/placement.ts';
+import { fatalSet, rivalsFromElsewhere, takesRoom } from '../../lab/properties/placement.ts';
 import { type PropertyResult, reactionTime } from '../../lab/properties/result.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { type Layout, layoutOf, leadersOf } from '../../lab/setup/layout.ts';
@@ -26,18 +28,26 @@ export interface Need {
   readonly hosts: readonly string[];
   /** How many of those entries the property can do without. */
   readonly spare: number;
+  /** The machines on which the service may run. */
+  readonly allowed?: readonly string[];
 }
 
-export interface Arrangement {
-  readonly options: FaultOptions;
+/** Where the tasks run that the properties depend on. */
+export interface Placement {
   readonly layout: Layout;
-  /** The managers that may be made the leader, beginning with the one that leads. */
-  readonly leaders: readonly string[];
   readonly needs: readonly Need[];
+  /** The services that reserve resources or host ports, if a needed service does too. */
+  readonly occupants: readonly Need[];
   /** For each needed service, the fewest machines whose loss leaves no room for its required tasks. */
   readonly rooms: readonly (readonly string[])[];
   /** The class of each machine. Interchangeable machines have the same string, even in different swarms. */
   readonly classes: ReadonlyMap<string, string>;
+}
+
+export interface Arrangement extends Placement {
+  readonly options: FaultOptions;
+  /** The managers that may be made the leader, beginning with the one that leads. */
+  readonly leaders: readonly string[];
   /** The obligations (faults that must be tried before a property counts as held) that are not yet met. */
   readonly obligations: readonly OpenTarget[];
   /** How long a fault lasts, in microseconds: longer than every time limit, unless the options set it. */
@@ -46,23 +56,32 @@ export interface Arrangement {
   readonly hasOverlay: boolean;
 }
 
-export function arrangementOf(session: Session, options: FaultOptions): Arrangement {
-  const { swarm, properties } = session;
+export function placementOf({ swarm, properties }: Session): Placement {
   const layout = layoutOf(swarm);
   const results = properties.inForce
     .map(({ monitor }) => monitor.result)
     .filter(({ operator }) => operator !== 'sometimes');
   const needs = results.flatMap((result) => needsOf(swarm, result));
+  return {
+    layout,
+    needs,
+    occupants: occupantsOf(swarm, needs),
+    rooms: needs.flatMap((need) => roomOf(swarm, need)),
+    classes: classesOf(swarm, layout, needs),
+  };
+}
+
+export function arrangementOf(session: Session, options: FaultOptions): Arrangement {
+  const { swarm } = session;
+  const placement = placementOf(session);
+  const { layout } = placement;
   const obligations = openTargets(session, options);
   const mayHitLeader = allowedMachines(layout, options).some(({ name }) => name === layout.leader);
   return {
+    ...placement,
     options,
-    layout,
     // If the options spare the leader, the user is not testing elections, so the leader is never changed.
     leaders: leadersOf(layout).slice(0, mayHitLeader ? undefined : 1),
-    needs,
-    rooms: needs.flatMap((need) => roomOf(swarm, need)),
-    classes: classesOf(swarm, layout, needs),
     obligations,
     duration: durationFor(
       session,
@@ -119,7 +138,8 @@ function needsOf(swarm: Swarm, result: PropertyResult): readonly Need[] {
       running.length > 0 ? running : (direct.find((each) => each.service === service)?.hosts ?? []);
     const atLeast = service === result.service ? boundsOf(result).atLeast : 1;
     // `atLeast` is 0 for a property about an upper bound or about data. Losing any one task can break those.
-    return { service, hosts, spare: needsAll || atLeast === 0 ? 0 : Math.max(0, hosts.length - atLeast) };
+    const spare = needsAll || atLeast === 0 ? 0 : Math.max(0, hosts.length - atLeast);
+    return { service, hosts, spare, allowed: allowedMachinesOf(swarm, service) };
   });
   const backends = condition && isAboutRequests(condition) ? balancedMachines(condition, swarm) : [];
   return [
@@ -143,6 +163,15 @@ function rivalsOf(swarm: Swarm, { service: name = '', hosts }: Need): readonly N
   const service = swarm.state()?.findByName('service', name);
   const rivals = service === undefined ? [] : rivalsFromElsewhere(swarm, service, hosts.length);
   return rivals.map((rival) => hostsOf(swarm, rival)).map((each) => ({ hosts: each, spare: each.length }));
+}
+
+function occupantsOf(swarm: Swarm, needs: readonly Need[]): readonly Need[] {
+  const names = (swarm.state()?.list('service') ?? []).filter(takesRoom).map(({ spec }) => spec.name);
+  if (!needs.some(({ service = '' }) => names.includes(service))) return [];
+  return names
+    .sort(compareNames)
+    .map((name) => hostsOf(swarm, name))
+    .map((hosts) => ({ hosts, spare: hosts.length }));
 }
 
 function roomOf(swarm: Swarm, { service: name = '', hosts, spare }: Need): Arrangement['rooms'] {

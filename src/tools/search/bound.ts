@@ -10,6 +10,8 @@ export interface Bound {
   /** Every crash of up to this many machines, or values of the label `by` (such as zones), was tried. */
   readonly size: number;
   readonly by?: string;
+  /** For how many of the seeds that is true, each with its placement of the tasks. Default: 1. */
+  readonly seeds?: number;
   /** How long those losses lasted, in microseconds. Absent if they outlasted every property's time limit. */
   readonly duration?: number;
   /** The options, or their defaults, rule out some of those losses. */
@@ -23,11 +25,15 @@ export interface Bound {
   readonly gaps: readonly Gap[];
 }
 
-/** @param random the random runs, such as `20 random seeds` */
-export function boundText(bound: Bound, random: string, runs: number): string {
-  const { size, kinds, moments } = bound;
+/**
+ * @param random the random runs, such as `20 random seeds`
+ * @param allSeeds how many seeds those have
+ */
+export function boundText(bound: Bound, random: string, allSeeds: number, runs: number): string {
+  const { size, kinds, moments, seeds = 1 } = bound;
+  const scope = seeds < allSeeds ? ` in the task placements of ${seeds} of the seeds` : '';
   const parts = [
-    ...(size > 0 ? [lossText(bound)] : []),
+    ...(size > 0 ? [lossText(bound) + scope] : []),
     ...(kinds > 0 ? [`${count(kinds, size > 0 ? 'other kind' : 'kind')} of fault`] : []),
     ...(moments > 0 ? [`${count(moments, 'fault')} during the workload`] : []),
     random,

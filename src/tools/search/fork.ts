@@ -2,18 +2,20 @@
 // run that continues from a fork is the same, event by event, as a run that starts from scratch.
 
 import { Session } from '../../lab/session/session.ts';
+import type { Subject } from '../run/check-test.ts';
 import type { Workload } from '../run/workload.ts';
 
 const empty = { cluster: { managers: 1 }, fresh: true } as const;
 
 /**
  * Call it from a fault source, between two events, while no fault waits for its repair.
+ * @param faultFibers 0 if the faults are only about to begin
  * @returns undefined if a copy would behave differently
  */
-export function forkOf(session: Session): Workload | undefined {
+export function forkOf(session: Session, faultFibers = 1): Workload | undefined {
   const { properties, faults, fibers } = session;
   // Fibers are not copied, so refuse if any runs besides the properties' fibers and the one for faults.
-  const monitors = fibers.size > properties.fiberCount + 1 ? undefined : properties.save();
+  const monitors = fibers.size > properties.fiberCount + faultFibers ? undefined : properties.save();
   if (monitors === undefined) return undefined;
   const injector = faults.save();
   const original = new Session({ ...empty, seed: '1' });
@@ -27,6 +29,14 @@ export function forkOf(session: Session): Workload | undefined {
       return { run: () => undefined, location: () => undefined };
     },
   };
+}
+
+/** The forks that other runs of one system have made at the end of their workload, by seed. */
+export type Deployed = ReadonlyMap<string, Workload>;
+
+/** The subject of a run that continues from a fork. It adds no properties, because the fork has their monitors. */
+export function fromFork(subject: Subject, workload: Workload | undefined): Subject {
+  return workload === undefined ? subject : { ...subject, workload, properties: [], needsProperty: false };
 }
 
 /** Caches the most recently used forks, because consecutive cases often begin with the same steps. */

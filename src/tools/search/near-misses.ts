@@ -70,6 +70,12 @@ export function closerLooks<C extends Case>(
   });
 }
 
+/** Whether the first look would repeat one of the candidates. */
+export function hasNearMiss(candidates: readonly Candidate[], outcomes: readonly RunOutcome[]): boolean {
+  const byName = new Map(outcomes.map((outcome) => [outcome.run, [outcome]]));
+  return candidates.some((each) => nearestShare(each, byName.get(each.name) ?? []) > looks[0].limitShare);
+}
+
 /** The largest ratio of recovery time to limit among the properties that are not broken yet. */
 function nearestShare({ isOpen }: Candidate, outcomes: readonly RunOutcome[]): number {
   const shares = outcomes.flatMap(({ properties }) =>

@@ -1,8 +1,8 @@
-// Plans the fault search of a campaign or a property test. It runs the workload once without faults, and
-// derives the cases from that run. A case (case.ts) is one run with chosen faults. The search has seven
+// Plans the fault search of a campaign or a property test. It runs the workload without faults, and
+// derives the cases from those runs. A case (case.ts) is one run with chosen faults. The search has seven
 // levels (docs/reference/campaigns.md), of which this file plans the first five:
 //
-// 1 and 2: crashes of single machines, and of sets of machines (cases/losses.ts)
+// 1 and 2: crashes of single machines, and of sets of machines (cases/losses.ts), in each placement (cases/placements.ts)
 // 3: other kinds of fault (cases/kinds.ts)
 // 4: what else must be tried before a property counts as held (cases/obligations.ts)
 // 5: faults while the workload runs (cases/workload.ts)
@@ -14,24 +14,31 @@
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
-import type { FaultSource } from '../../lab/session/faults/injector.ts';
-import { sleepUntil } from '../../simulation/engine/fiber.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
-import { checkSubject, type Subject } from '../run/check-test.ts';
-import { type Arrangement, arrangementOf, tasksOn } from './arrangement.ts';
+import type { Subject } from '../run/check-test.ts';
+import { type Arrangement, tasksOn } from './arrangement.ts';
 import type { Bound } from './bound.ts';
 import { type Case, caseOfSteps, type Step, timedCase } from './case.ts';
 import { faultsOfOtherKinds } from './cases/kinds.ts';
-import { distinctLosses, hitsLeader, type Loss, lossKey, lossSteps, namedLosses } from './cases/losses.ts';
+import {
+  distinctLosses,
+  hitsLeader,
+  type Loss,
+  type Losses,
+  lossKey,
+  lossSteps,
+  namedLosses,
+} from './cases/losses.ts';
 import { obligationsInReach } from './cases/obligations.ts';
-import { recordTimeline, type Timeline } from './cases/timeline.ts';
+import { Placements } from './cases/placements.ts';
 import { workloadSchedules } from './cases/workload.ts';
 import { byHarmIn } from './cases/worst-loss.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { maxPicksOf } from './fault-targets.ts';
+import { type Deployed, fromFork } from './fork.ts';
 import { maxNearMissRuns } from './near-misses.ts';
+import { type FaultFreeRun, observeRun } from './observe.ts';
 import { kindsOf } from './random/rounds.ts';
-import { playStep, settle } from './steps.ts';
 
 export interface PlannedCase extends Case {
   /** The steps to use with another seed, which places the tasks elsewhere. Default: `steps`. */
@@ -53,23 +60,42 @@ export interface CasePlan {
 
 export const emptyPlan: CasePlan = { stages: [], furtherSeeds: [], properties: [] };
 
-/** How many further seeds get a case that crashes the most harmful set in their placement of the tasks. */
-const placementSeeds = 4;
+export interface PlanningOptions {
+  readonly deployed?: Deployed;
+  /** Called before each further seed. If it resolves to false, the plan covers only the seeds so far. */
+  readonly goesOn?: () => Promise<boolean>;
+}
 
-/** @param seeds the cases are derived with the first seed. The others vary the placement and the timing */
+/**
+ * Limits the work for the placements of further seeds: their runs without faults, the events of those runs, and
+ * their distinct losses. Every process that plans repeats those runs, before any case starts.
+ */
+const placementBudget = { seeds: 99, events: 1_000_000, losses: 200 };
+
+/** How many further seeds get the loss of their most harmful set, if a budget keeps them from getting all. */
+const harmfulSeeds = 4;
+
+/** @param seeds most cases have the first seed. The others vary the placement and the timing */
 export async function planCases(
   subject: Subject,
   [seed = '1', ...others]: readonly string[],
   options: FaultOptions,
+  { deployed, goesOn }: PlanningOptions = {},
 ): Promise<CasePlan> {
-  const observed = await observeRun(subject, seed, options);
+  const observe = (each: string, variesLeader?: boolean) =>
+    observeRun(fromFork(subject, deployed?.get(each)), each, options, variesLeader);
+  const observed = await observe(seed);
   // Make the failing run the only case. The seed's random run may pass, and the campaign would otherwise pass
   // without any search.
   if (observed === undefined) return { ...emptyPlan, stages: [[caseOfSteps(seed, ['none'])]] };
   const { arrangement, timeline, properties } = observed;
   // A recorded workload fits only its own seed, so it gets no further seeds.
   const furtherSeeds = subject.workload.seed === undefined ? others.slice(0, maxNearMissRuns) : [];
-  const losses = lossCases(arrangement, seed, furtherSeeds.slice(0, placementSeeds));
+  const losses = await lossCases(arrangement, seed, {
+    seeds: furtherSeeds,
+    observe: (each) => observe(each, arrangement.leaders.length > 1),
+    goesOn,
+  });
   const ofKinds = faultsOfOtherKinds(arrangement);
   const moments = await workloadSchedules(timeline, arrangement, { subject, seed });
   const last: readonly PlannedCase[] = [
@@ -88,6 +114,7 @@ export async function planCases(
     properties,
     bound: {
       ...losses.bound,
+      ...(subject.workload.seed !== undefined && { seeds: others.length + 1 }),
       kinds: new Set(ofKinds.map(({ kind }) => kind)).size,
       moments: moments.schedules.length,
       gaps: [...losses.bound.gaps, ...moments.gaps],
@@ -95,56 +122,54 @@ export async function planCases(
   };
 }
 
-interface FaultFreeRun extends Pick<CasePlan, 'properties'> {
-  readonly arrangement: Arrangement;
-  readonly timeline: Timeline;
+interface FurtherSeeds {
+  readonly seeds: readonly string[];
+  readonly observe: (seed: string) => Promise<FaultFreeRun | undefined>;
+  readonly goesOn: PlanningOptions['goesOn'];
 }
 
-/** Runs the workload without faults to observe the swarm. Undefined if it fails before the swarm is quiet. */
-async function observeRun(
-  subject: Subject,
-  seed: string,
-  options: FaultOptions,
-): Promise<FaultFreeRun | undefined> {
-  let observed: FaultFreeRun | undefined;
-  const faults: FaultSource = function* (injector, session) {
-    const timelineOf = recordTimeline(session);
-    yield* sleepUntil(Number.POSITIVE_INFINITY, () => injector.isWorkloadOver);
-    const length = injector.elapsed;
-    yield* settle(session);
-    if (session.properties.hasFailed) return;
-    const arrangement = arrangementOf(session, options);
-    const properties = session.properties.results.flatMap(({ operator, text }) =>
-      operator === 'sometimes' ? [] : text,
-    );
-    observed = { arrangement, timeline: timelineOf(length), properties };
-    // Some cases move the leadership before their fault. Check that the properties survive that move.
-    const [, other] = arrangement.leaders;
-    if (other !== undefined) yield* playStep(session, `lead ${other}`);
-  };
-  const { broken } = await checkSubject(subject, { seed, faults });
-  if (observed === undefined || broken === undefined) return observed;
-  // The change of leader alone has broken a property. That is no fault, so all cases keep the first leader.
-  const { leaders } = observed.arrangement;
-  return { ...observed, arrangement: { ...observed.arrangement, leaders: leaders.slice(0, 1) } };
+/** The losses that the placements of further seeds add, and how many of the first seeds get all of theirs. */
+async function placementCases(
+  first: Arrangement,
+  { bySize }: Losses,
+  { seeds, observe, goesOn }: FurtherSeeds,
+): Promise<{ readonly cases: readonly PlannedCase[]; readonly covered: number }> {
+  const placements = new Placements(placementBudget.losses);
+  placements.add(first, bySize);
+  const cases: PlannedCase[] = [];
+  let [covered, events] = [0, 0];
+  for (const [i, seed] of seeds.slice(0, placementBudget.seeds).entries()) {
+    if (placements.isExhausted || events > placementBudget.events || (await goesOn?.()) === false) break;
+    const observed = await observe(seed);
+    if (observed === undefined) return { cases: [...cases, caseOfSteps(seed, ['none'])], covered };
+    const { arrangement } = observed;
+    const losses = distinctLosses(arrangement).bySize.slice(0, bySize.length);
+    const chosen = placements.choose(arrangement, losses).toSorted(byHarmIn(arrangement));
+    cases.push(...chosen.map((loss) => lossCase(arrangement, seed, loss, 'crash')));
+    if (placements.isComplete && losses.length === bySize.length && covered === i) covered += 1;
+    events += observed.events;
+  }
+  return { cases, covered };
 }
 
 /** The crashes of levels 1 and 2, with one stage for each number of lost machines. */
-function lossCases(
+async function lossCases(
   arrangement: Arrangement,
   seed: string,
-  otherSeeds: readonly string[],
-): Pick<CasePlan, 'stages'> & { readonly bound: Omit<Bound, 'kinds' | 'moments'> } {
+  further: FurtherSeeds,
+): Promise<Pick<CasePlan, 'stages'> & { readonly bound: Omit<Bound, 'kinds' | 'moments'> }> {
   const { layout, options, leaders, needs } = arrangement;
   if (!kindsOf(options).includes('crash')) return { stages: [], bound: { size: 0, gaps: [] } };
-  const { bySize, isCut: isOverBudget, isNarrowed } = distinctLosses(arrangement);
+  const distinct = distinctLosses(arrangement);
+  const { bySize, isCut: isOverBudget, isNarrowed } = distinct;
+  const { cases: ofOtherSeeds, covered } = await placementCases(arrangement, distinct, further);
   const [singles = [], ...larger] = bySize.map((losses) => losses.toSorted(byHarmIn(arrangement)));
   const crash = (loss: Loss): PlannedCase => lossCase(arrangement, seed, loss, 'crash');
   // A case without a key is never skipped as equivalent to another.
   const required = ({ key: _, ...rest }: PlannedCase): PlannedCase => rest;
 
-  // Also crash the most harmful set in other placements of the tasks: the placements of other seeds, and
-  // those left behind by the crash of one machine.
+  // Also crash the most harmful set where a budget has left sets out, and in the placements that the crash
+  // of one machine leaves behind.
   const worst: Step = { worst: 'crash', size: maxPicksOf(layout.machines.length, options) };
   const movesTasks = (loss: Loss): boolean => needs.some((need) => tasksOn(need, loss.machines) > 0);
   // A manager has two losses, as leader and as follower, which share their `machines`. One is enough here.
@@ -153,7 +178,8 @@ function lossCases(
   const firstLosses = singles.filter((loss) => movesTasks(loss) && !isRepeatAsLeader(loss));
   const afterLoss = (options.rounds === 1 ? [] : firstLosses).map((loss) => crash(loss));
   const placements = [
-    ...[...(isOverBudget ? [seed] : []), ...otherSeeds].map((each) => ({
+    ...ofOtherSeeds,
+    ...[seed, ...further.seeds].slice(isOverBudget ? 0 : covered + 1, harmfulSeeds + 1).map((each) => ({
       ...caseOfSteps(each, [worst]),
       key: each,
     })),
@@ -182,6 +208,7 @@ function lossCases(
     ],
     bound: {
       size: bySize.length,
+      seeds: covered + 1,
       ...(options.by !== undefined && { by: options.by }),
       ...(options.duration !== undefined && { duration: arrangement.duration }),
       ...(isNarrowed && { isNarrowed }),

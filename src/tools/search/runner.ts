@@ -16,7 +16,7 @@ import { meetObligation } from './cases/obligations.ts';
 import { worstLoss } from './cases/worst-loss.ts';
 import { withWaitForRepair } from './evidence.ts';
 import type { FaultOptions } from './fault-options.ts';
-import { Forks, forkOf } from './fork.ts';
+import { type Deployed, Forks, forkOf, fromFork } from './fork.ts';
 import { listSimplifications } from './random/source.ts';
 import { playStep, settle } from './steps.ts';
 
@@ -24,9 +24,11 @@ export class CaseRunner {
   readonly #subject: Subject;
   readonly #faultOptions: FaultOptions | undefined;
   readonly #forks = new Forks();
+  readonly #deployed: Deployed | undefined;
 
   /** @param options absent if the user names every set of machines, as in a tolerance search */
-  constructor(subject: Subject, options?: FaultOptions) {
+  constructor(subject: Subject, options?: FaultOptions, deployed?: Deployed) {
+    this.#deployed = deployed;
     this.#subject = subject;
     this.#faultOptions = options;
   }
@@ -62,7 +64,7 @@ export class CaseRunner {
     const keyOf = (step: number, lacking = ignored): string => forkKey(seed, steps.slice(0, step), lacking);
     const cached = steps.map((_, i) => forks.get(keyOf(i)) ?? forks.get(keyOf(i, [])));
     const resumeAt = cached.findLastIndex((fork) => fork !== undefined);
-    const workload = cached[resumeAt];
+    const workload = cached[resumeAt] ?? this.#deployed?.get(seed);
     const play = (session: Session, step: Step): Fiber<void> => this.#play(session, step);
     const faults: FaultSource = function* (_, session) {
       for (const [i, step] of steps.entries()) {
@@ -75,9 +77,7 @@ export class CaseRunner {
         yield* play(session, step);
       }
     };
-    // Add no properties to a fork, because it already has their monitors.
-    const forked = workload && { workload, properties: [], needsProperty: false };
-    return checkSubject({ ...this.#subject, ...forked }, { seed, faults }, options);
+    return checkSubject(fromFork(this.#subject, workload), { seed, faults }, options);
   }
 
   *#play(session: Session, step: Step): Fiber<void> {

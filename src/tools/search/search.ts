@@ -1,11 +1,13 @@
 // Drives the fault search of a campaign or a property test. It hands out the planned cases (plan.ts) stage by
 // stage, and then repeats near misses with more seeds (near-misses.ts). It stops early once every property is
-// broken. If the search is split into shards, each shard takes every Nth case.
+// broken. If the search is split into shards, each shard takes every Nth case. Near misses compete for one
+// budget, so a shard that has one also runs the other shards' cases. It then repeats the same near misses as a
+// search without shards, and gets the same verdict.
 
 import { isFailure, type RunOutcome } from '../sweep/outcome.ts';
 import { type Shard, wholeSweep } from '../sweep/shard.ts';
 import { type Case, caseOfSteps, timedCase } from './case.ts';
-import { type Candidate, closerLooks, maxNearMissRuns } from './near-misses.ts';
+import { type Candidate, closerLooks, hasNearMiss, maxNearMissRuns } from './near-misses.ts';
 import type { CasePlan, PlannedCase } from './plan.ts';
 
 /** Returns the names of the next runs. The list `outcomes` grows as outcomes arrive. */
@@ -13,8 +15,6 @@ type Phase = (outcomes: readonly RunOutcome[]) => Iterable<string>;
 
 export class CaseSearch {
   readonly #plan: CasePlan;
-  /** The stages of the plan, with only the cases of this shard. */
-  readonly #stages: CasePlan['stages'];
   readonly #handedOut = new Map<string, Case>();
   /** The most runs for near misses. */
   readonly budget: number;
@@ -26,17 +26,24 @@ export class CaseSearch {
   constructor(plan: CasePlan, { number, of }: Shard = wholeSweep) {
     let position = 0;
     this.#plan = plan;
-    this.#stages = plan.stages.map((stage) => stage.filter(() => position++ % of === number - 1));
+    const own = plan.stages.map((stage) => stage.filter(() => position++ % of === number - 1));
     // Enough to repeat two cases with every further seed, up to `maxNearMissRuns`.
-    this.budget = Math.ceil(Math.min(2 * plan.furtherSeeds.length, maxNearMissRuns) / of);
-    this.size = this.#stages.flat().length + this.budget;
+    const repeats = Math.min(2 * plan.furtherSeeds.length, maxNearMissRuns);
+    const shared = repeats > 0 ? plan.stages : own;
+    this.budget = repeats + shared.flat().length - own.flat().length;
+    this.size = own.flat().length + this.budget;
     this.phases = [
-      ...this.#stages.map(
+      ...own.map(
         (stage): Phase =>
           (outcomes) =>
             this.#handOut(stage, outcomes),
       ),
-      ...closerLooks(plan.furtherSeeds, this.budget).map(
+      ...shared.map(
+        (stage): Phase =>
+          (outcomes) =>
+            hasNearMiss(this.#candidates(outcomes), outcomes) ? this.#handOut(stage, outcomes) : [],
+      ),
+      ...closerLooks(plan.furtherSeeds, repeats).map(
         (look): Phase =>
           (outcomes) =>
             this.#handOut(look(this.#candidates(outcomes), outcomes), outcomes),
@@ -90,7 +97,7 @@ export class CaseSearch {
 
   #candidates(outcomes: readonly RunOutcome[]): readonly Candidate[] {
     const { broken } = this.#read(outcomes);
-    return this.#stages.flat().map((planned) => ({
+    return this.#plan.stages.flat().map((planned) => ({
       name: planned.name,
       withSeed: (seed) => withSeed(planned, seed),
       isOpen: (property) => !broken.has(property),

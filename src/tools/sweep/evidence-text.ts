@@ -86,5 +86,5 @@ export function injectedText({ outcomes, faults }: Pick<Judgement, 'outcomes' | 
     ]);
   if (names.length === 0) return "none besides the workload's own";
   const kinds = groupsOf(names, String).map((alike) => `${alike.length} ${alike[0]}`);
-  return `${names.length} (${kinds.join(', ')}); the leader was hit ${count(faults.leader, 'time')}`;
+  return `${names.length} (${kinds.join(', ')}); the leader was hit ${count(faults.leader - (faults.leaderByWorkload ?? 0), 'time')}`;
 }

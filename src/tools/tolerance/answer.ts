@@ -40,9 +40,9 @@ export function answerOf(
   const { name, fault, inTurn, by, candidates, upTo, seeds, hasDefaultProperties } = plan;
   const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
   const withOutcome = (run: PlannedRun) => ({ ...run, outcome: byName.get(run.name) });
-  // Recognize the runs for near misses by their seeds, because which of them were made depends on the shards.
+  // Recognize the runs for near misses by their seeds, because which of them were made depends on the outcomes.
   const closerSeeds = new Set(plan.closerSeeds);
-  const closerRuns = outcomes
+  const closerRuns = [...byName.values()]
     .map((outcome) => ({ ...readRunName(outcome.run), outcome }))
     .filter(({ seed }) => closerSeeds.has(seed));
   const closerByFaults = new Map(

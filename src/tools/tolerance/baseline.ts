@@ -6,12 +6,11 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { PropertyResult } from '../../lab/properties/result.ts';
 import type { FaultSource } from '../../lab/session/faults/injector.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { type Layout, layoutOf } from '../../lab/setup/layout.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
 import type { Workload } from '../run/workload.ts';
+import { type Placement, placementOf } from '../search/arrangement.ts';
 import { type Moment, watchMoments } from '../search/cases/moments.ts';
-import { type Placement, placementsIn } from '../search/cases/worst-placement.ts';
 import { forkOf } from '../search/fork.ts';
 import { settle } from '../search/steps.ts';
 import { outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
@@ -30,12 +29,9 @@ export interface Baseline {
 }
 
 /** A snapshot of the swarm, taken at a time when other runs will inject their faults. */
-export interface Sight {
+export interface Sight extends Placement {
   /** That time, in microseconds since faults could begin. */
   readonly start: number;
-  readonly layout: Layout;
-  /** Where the tasks of each property's services run. */
-  readonly placements: readonly Placement[];
   /** The properties that are no longer monitored by then. */
   readonly ended: readonly PropertyResult[];
 }
@@ -69,12 +65,11 @@ export async function runBaseline(subject: Subject, seed: string): Promise<Basel
 }
 
 function snapshotOf(session: Session): Sight {
-  const { swarm, faults, properties } = session;
+  const { faults, properties } = session;
   const inForce = new Set(properties.inForce.map(({ monitor }) => monitor.result));
   return {
     start: faults.elapsed,
-    layout: layoutOf(swarm),
-    placements: placementsIn(session),
+    ...placementOf(session),
     ended: properties.results.filter((result) => !inForce.has(result)),
   };
 }

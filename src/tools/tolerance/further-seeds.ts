@@ -1,11 +1,11 @@
 // Adds seeds to the plan of a tolerance search. The seed decides where tasks run, so the regular seeds may
 // all miss the worst placement, such as both replicas in one zone. Further seeds are run without faults until
-// the worst placement has been seen (search/cases/worst-placement.ts), or `maxFurtherSeeds` is reached.
+// the worst placement has been seen (search/cases/placements.ts), or `maxFurtherSeeds` is reached.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { listOf } from '../../lab/base/wording.ts';
-import type { FailureSet, FurtherPlacement, SeedPlan } from '../search/cases/named-sets.ts';
-import { type Placement, WorstLosses } from '../search/cases/worst-placement.ts';
+import { type FurtherPlacement, lossesIn, type SeedPlan } from '../search/cases/named-sets.ts';
+import { Placements } from '../search/cases/placements.ts';
 import type { Baseline } from './baseline.ts';
 import { failureIn, type SearchPlan } from './plan.ts';
 import type { Runner } from './runs.ts';
@@ -19,24 +19,22 @@ export async function withWorstPlacements(
   runner: Runner,
   seedPlanOf: (seed: string, baseline: Baseline) => SeedPlan,
 ): Promise<SearchPlan> {
-  const worst = new WorstLosses(plan);
-  const holdsWithoutFaults = ({ property }: Placement): boolean =>
-    plan.properties.some(({ text, baseline: failure }) => text === property && failure === undefined);
-  const add = (seedPlan: SeedPlan, { settled }: Baseline): readonly FailureSet[] =>
-    worst.add(seedPlan, settled.layout, settled.placements.filter(holdsWithoutFaults));
-  for (const each of plan.seeds) add(each, await runner.baseline(each.seed));
+  // The seeds that the user has asked for get every set. Further seeds are not part of that claim.
+  const placements = new Placements(/* budget */ 0);
+  for (const each of plan.seeds)
+    placements.add((await runner.baseline(each.seed)).settled, lossesIn(plan, each));
   const furtherPlacements: FurtherPlacement[] = [];
   const failing: string[] = [];
   // `closerSeeds` are the spare seeds that the plan also uses to repeat near misses.
   for (const seed of plan.closerSeeds?.slice(0, maxFurtherSeeds) ?? []) {
-    if (worst.isReached) break;
+    if (placements.isExhausted) break;
     const baseline = await passingBaseline(plan, runner, seed);
     if (baseline === undefined) {
       failing.push(seed);
       continue;
     }
     const seedPlan = seedPlanOf(seed, baseline);
-    const sets = add(seedPlan, baseline);
+    const sets = placements.choose(baseline.settled, lossesIn(plan, seedPlan)).map(({ set }) => set);
     if (sets.length > 0) furtherPlacements.push({ ...seedPlan, sets });
   }
   const note = `Further seeds that fail even without a fault, and are not part of this answer: ${listOf(failing)} (--seeds).`;

@@ -7,18 +7,21 @@
 // 2. A run in which a node could have waited 30 s to join an overlay network is repeated with that delay
 //    forced. The repeat is called the run's slow side (search/cases/slow-side.ts).
 // 3. A near miss, a run whose recovery came close to the time limit, is repeated with the plan's
-//    `closerSeeds`, in the passes that `closerLooks` returns (search/near-misses.ts).
+//    `closerSeeds`, in the passes that `closerLooks` returns (search/near-misses.ts). Each block of sets
+//    (blocks.ts) has a budget for them.
 
+import { groupsOf } from '../../lab/base/groups.ts';
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { type Case, caseOf } from '../search/case.ts';
-import { countRuns, type FailureSet, runsOf, setsIn } from '../search/cases/named-sets.ts';
+import { type FailureSet, runsOf } from '../search/cases/named-sets.ts';
 import { withSlowSide } from '../search/cases/slow-side.ts';
-import { type Candidate, closerLooks, maxNearMissRuns } from '../search/near-misses.ts';
+import { type Candidate, closerLooks, hasNearMiss, maxNearMissRuns } from '../search/near-misses.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';
 import type { RunIdentity } from '../sweep/run-name.ts';
-import { type Shard, wholeSweep } from '../sweep/shard.ts';
+import { wholeSweep } from '../sweep/shard.ts';
 import type { Strategy } from '../sweep/sweep.ts';
+import { type Block, blocksOf, shareOf } from './blocks.ts';
 import { verdictFor } from './plan.ts';
 import type { PreparedSearch } from './prepare.ts';
 
@@ -29,8 +32,9 @@ type SetCase = Case & { readonly set: FailureSet };
 
 export class EverySet implements Strategy<RunOutcome> {
   readonly #prepared: Pick<PreparedSearch, 'plan' | 'runner'>;
-  /** If the search is split into N shards, this one takes every Nth run of phase 1. */
-  readonly #shard: Shard;
+  readonly #blocks: readonly Block[];
+  /** For each run of phase 1, whether it belongs to this shard. */
+  readonly #isOwn: readonly boolean[];
   /** The cases so far, by run name. Two sets share a run if a machine of one is yet to join the swarm. */
   readonly #handedOut = new Map<string, SetCase>();
   /** How many runs are planned for the sets in this shard. */
@@ -46,18 +50,28 @@ export class EverySet implements Strategy<RunOutcome> {
     const { plan } = prepared;
     const { closerSeeds = [] } = plan;
     this.#prepared = prepared;
-    this.#shard = shard;
-    this.planned = Math.ceil(countRuns(plan) / shard.of);
+    this.#blocks = blocksOf(plan);
+    const byBlock = shareOf(this.#blocks, shard);
+    const shares = byBlock.filter((share) => share.includes(true));
+    this.#isOwn = byBlock.flat();
+    this.planned = this.#isOwn.filter(Boolean).length;
     const hasLimits = closerSeeds.length > 0 && plan.properties.some(({ within }) => within > 0);
-    this.budget = hasLimits ? Math.ceil(maxNearMissRuns / shard.of) : 0;
+    const ofOtherShards = shares.flat().length - this.planned;
+    this.budget = hasLimits ? shares.length * maxNearMissRuns + 2 * ofOtherShards : 0;
     this.size = 2 * this.planned + this.budget;
-    this.laterRuns = [
-      (outcomes) => this.#slowJoinRepeats(outcomes),
-      ...closerLooks<SetCase>(closerSeeds, this.budget).map(
-        (choose) => (outcomes: Outcomes) =>
-          this.#handOut(choose(this.#nearMissCandidates(outcomes), outcomes)),
-      ),
-    ];
+    const slowJoins = (outcomes: Outcomes): Iterable<string> => this.#slowJoinRepeats(outcomes);
+    const looks = this.#blocks.map(() => closerLooks<SetCase>(closerSeeds, maxNearMissRuns));
+    const repeats = (looks[0] ?? []).map(
+      (_, look) => (outcomes: Outcomes) =>
+        this.#handOut(
+          this.#nearMissCandidates(outcomes).flatMap(
+            (each, block) => looks[block]?.[look]?.(each, outcomes) ?? [],
+          ),
+        ),
+    );
+    this.laterRuns = hasLimits
+      ? [slowJoins, (outcomes) => this.#restOfBlocks(outcomes), slowJoins, ...repeats]
+      : [slowJoins];
   }
 
   caseOf(name: string): Case | undefined {
@@ -72,10 +86,9 @@ export class EverySet implements Strategy<RunOutcome> {
 
   *runs(outcomes: Outcomes): Generator<string> {
     const { plan } = this.#prepared;
-    const { number, of } = this.#shard;
     let position = 0;
     for (const state of this.#setStates(outcomes)) {
-      const shardRuns = runsOf(plan, state.set).filter(() => position++ % of === number - 1);
+      const shardRuns = runsOf(plan, state.set).filter(() => this.#isOwn[position++]);
       if (state.needsRuns) yield* this.#handOut(shardRuns.map((run) => setCase(run, state)));
       else this.size -= 2 * shardRuns.length;
     }
@@ -93,15 +106,26 @@ export class EverySet implements Strategy<RunOutcome> {
     return this.#handOut(cases);
   }
 
-  #nearMissCandidates(outcomes: Outcomes): readonly Candidate<SetCase>[] {
+  /** The runs of other shards in each block that has a near miss. */
+  *#restOfBlocks(outcomes: Outcomes): Generator<string> {
+    const isNear = this.#nearMissCandidates(outcomes).map((candidates) => hasNearMiss(candidates, outcomes));
+    for (const state of this.#setStates(outcomes))
+      if (state.needsRuns && isNear[state.block])
+        yield* this.#handOut(runsOf(this.#prepared.plan, state.set).map((run) => setCase(run, state)));
+  }
+
+  /** A list for each block. */
+  #nearMissCandidates(outcomes: Outcomes): readonly (readonly Candidate<SetCase>[])[] {
     const { plan } = this.#prepared;
     const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
-    return [...this.#setStates(outcomes)].flatMap((each) =>
-      withSlowSide(runsOf(plan, each.set), byName).map(({ name, faults }) => ({
-        name,
-        withSeed: (seed: string) => setCase({ seed, faults }, each),
-        isOpen: (property: string) => !each.ignored.includes(property) && !each.violated.includes(property),
-      })),
+    return groupsOf([...this.#setStates(outcomes)], ({ block }) => block).map((states) =>
+      states.flatMap((each) =>
+        withSlowSide(runsOf(plan, each.set), byName).map(({ name, faults }) => ({
+          name,
+          withSeed: (seed: string) => setCase({ seed, faults }, each),
+          isOpen: (property: string) => !each.ignored.includes(property) && !each.violated.includes(property),
+        })),
+      ),
     );
   }
 
@@ -124,7 +148,8 @@ export class EverySet implements Strategy<RunOutcome> {
       plan.properties.map(({ text, baseline }) => [text, new Set<FailureSet>(baseline ? [[]] : [])]),
     );
     let outcomesRead = 0;
-    for (const set of setsIn(plan)) {
+    const all = this.#blocks.flatMap(({ sets }, block) => sets.map((set) => ({ set, block })));
+    for (const { set, block } of all) {
       for (const outcome of outcomes.slice(outcomesRead)) {
         const tried = this.#handedOut.get(outcome.run)?.set;
         for (const [text, sets] of failing)
@@ -135,13 +160,15 @@ export class EverySet implements Strategy<RunOutcome> {
         [...failing].flatMap(([text, sets]) => ([...sets].some(test) ? text : []));
       const ignored = brokenBy((other) => isProperSubsequence(other, set));
       const violated = brokenBy((other) => other.join() === set.join());
-      yield { set, ignored, violated, needsRuns: ignored.length < failing.size };
+      yield { set, block, ignored, violated, needsRuns: ignored.length < failing.size };
     }
   }
 }
 
 interface SetState {
   readonly set: FailureSet;
+  /** The index of its block. */
+  readonly block: number;
   /** The properties that a subset breaks. */
   readonly ignored: readonly string[];
   /** The properties that this set breaks. */

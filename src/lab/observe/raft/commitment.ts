@@ -37,7 +37,10 @@ function decidesEveryElection(entry: Position, voters: readonly ManagerState[]):
     const refusals = holders.filter((holder) => isAhead(savedEnd(holder), end)).length;
     return voters.length - refusals >= majority(voters.length);
   };
-  return holders.length > 0 && voters.every((voter) => holders.includes(voter) || !canWin(voter));
+  return (
+    holders.length >= majority(voters.length) &&
+    voters.every((voter) => holders.includes(voter) || !canWin(voter))
+  );
 }
 
 function has({ raft: { log } }: ManagerState, { index, term }: Position): boolean {

@@ -3,6 +3,7 @@
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
+import { lastIndex, termAt } from '../../../simulation/raft/index.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { apply, createStore, reader, restore, snapshot } from '../../../simulation/store/store.ts';
 import { actionsOf } from '../events/change-feed.ts';
@@ -16,7 +17,8 @@ const states = new WeakMap<object, Reader>();
 export function committedState(swarm: Swarm): Reader | undefined {
   const running = swarm.managers().map(([, manager]) => manager);
   const term = swarm.leadership()?.term;
-  if (term !== undefined && running.every(({ raft }) => raft.term <= term)) return swarm.state();
+  if (term !== undefined && running.every(({ raft: { log } }) => termAt(log, lastIndex(log)) <= term))
+    return swarm.state();
 
   // The disk of a manager that has left the swarm does not count.
   const members = running.flatMap((each) => [...each.members.values()].map(({ host }) => host));

@@ -19,7 +19,7 @@ import { minute, second } from '../../../simulation/model/duration.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import { copyPlain } from '../../../simulation/sim/copy.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
-import { type FiberHandle, Fibers } from '../../base/fibers.ts';
+import { type FiberHandle, Fibers, WorldReplaced } from '../../base/fibers.ts';
 import { count } from '../../base/wording.ts';
 import { allowanceOf, reactionTime } from '../../properties/result.ts';
 import { layoutOf, selectMachines } from '../../setup/layout.ts';
@@ -263,7 +263,7 @@ export class FaultInjector {
     this.isDuringWorkload = isDuringWorkload;
     const fibers = this.#beginFaults();
     this.#start(this.#source(this, this.#session));
-    this.#runner = this.#session.fibers.start(fibers.asFiber());
+    this.#startRunner(fibers);
   }
 
   /**
@@ -294,7 +294,14 @@ export class FaultInjector {
     this.#fibers.poll();
     // Restart the runner, so that the session sees the new deadlines.
     this.#runner?.cancel();
-    this.#runner = this.#session.fibers.start(this.#fibers.asFiber());
+    this.#startRunner(this.#fibers);
+  }
+
+  /** An error of a fault's fiber ends the run, which would otherwise wait for that fiber forever. */
+  #startRunner(fibers: Fibers): void {
+    this.#runner = this.#session.fibers.start(fibers.asFiber(), (end) => {
+      if ('error' in end && !(end.error instanceof WorldReplaced)) throw end.error;
+    });
   }
 
   #newRequests(): ClientRequests {

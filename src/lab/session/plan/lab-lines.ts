@@ -54,7 +54,7 @@ export function lineOfImage(name: string, script: ImageScript, on: string | unde
   return `lab image ${quotedForTerminal(name)}${flags({
     on,
     content,
-    ...(pullFails ? { [pull]: true } : { pull }),
+    ...(pullFails ? { [pull]: true } : { [/^\d/.test(pull ?? '') ? 'pull' : 'pull-error']: pull }),
     start,
     'start-error': startError,
     'one-off-exit': script.oneOffExit?.toString(),

@@ -41,7 +41,7 @@ export function continueStartup(context: NodeContext, config: NodeConfig, memory
   if (startup === undefined) return;
   if (agent?.sessionId !== '' && !memory.managerStarting) stopAwaitingSwarm(context, config, memory);
   const isStarting = (key: string): boolean => daemon.containers.get(key)?.phase === 'starting';
-  if (startup.swarmLimit === undefined && !startup.containers.some(isStarting)) delete memory.startup;
+  if (startup.swarmLimit === undefined && !startup.containers.some(isStarting)) memory.startup = undefined;
 }
 
 export function stopAwaitingSwarm(context: NodeContext, config: NodeConfig, memory: NodeMemory): void {

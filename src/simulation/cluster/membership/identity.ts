@@ -126,7 +126,7 @@ export function stopSwarmComponents(context: NodeContext, memory: NodeMemory): v
   if (memory.joining !== undefined) context.cancel(memory.joining.timer);
   memory.joining = undefined;
   if (memory.failure?.timer !== undefined) context.cancel(memory.failure.timer);
-  delete memory.failure;
+  memory.failure = undefined;
   if (memory.renewal !== undefined) context.cancel(memory.renewal.timer);
   memory.renewal = undefined;
 }

@@ -18,9 +18,9 @@ interface DelayedStart {
   readonly id: number;
   readonly serviceId: string;
   /** Set until the delay is over. */
-  delayTimer?: number;
+  delayTimer?: number | undefined;
   /** Set until the old task has stopped, its node is lost, or the wait has timed out. */
-  old?: { readonly taskId: string; readonly nodeId: string; readonly timer: number };
+  old?: { readonly taskId: string; readonly nodeId: string; readonly timer: number } | undefined;
 }
 
 /** Plain data. */
@@ -111,7 +111,7 @@ export function fireStartTimer(context: StartContext, starts: DelayedStarts, tim
   if (timer.kind === 'old task timeout') {
     handleOldTaskGone(context, starts, timer.taskId);
   } else {
-    delete start.delayTimer;
+    start.delayTimer = undefined;
     startIfDue(context, starts, timer.taskId);
   }
 }
@@ -137,7 +137,7 @@ function stopWaitingForOld(context: StartContext, starts: DelayedStarts, start: 
   if (start.old === undefined) return;
   context.cancel(start.old.timer);
   starts.behind.delete(start.old.taskId);
-  delete start.old;
+  start.old = undefined;
 }
 
 function startIfDue(context: StartContext, starts: DelayedStarts, taskId: string): void {

@@ -107,8 +107,13 @@ export async function openLink(
 
 /** Resolves when the signal is aborted, and never without one. */
 export async function aborted(signal: AbortSignal = new AbortController().signal): Promise<undefined> {
-  if (!signal.aborted) await once(signal, 'abort');
+  if (signal.aborted) return;
+  if (!abortions.has(signal)) abortions.set(signal, once(signal, 'abort'));
+  await abortions.get(signal);
 }
+
+/** One listener for each signal, because a search opens the queue again for each of its phases. */
+const abortions = new WeakMap<AbortSignal, Promise<unknown>>();
 
 /**
  * BullMQ duplicates the connection for its blocking commands, and closes the copies with QUIT, which a frozen

@@ -7,11 +7,14 @@
 // replica, without) instead of five, and three distinct pairs instead of ten.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
+import { selections } from '../../../lab/base/subsets.ts';
+import { compareStrings } from '../../../lab/base/wording.ts';
 import { type ScheduledFault, scheduleText } from '../../../lab/session/faults/schedule.ts';
 import { registryHost } from '../../../simulation/cluster/shape.ts';
 import { lasts } from '../../../simulation/faults/inject.ts';
 import type { FaultKind } from '../../../simulation/faults/kinds.ts';
-import { type Arrangement, tasksOn } from '../arrangement.ts';
+import { majority } from '../../../simulation/raft/quorum.ts';
+import { type Arrangement, type Placement, tasksOn } from '../arrangement.ts';
 import { firstTargets, maxPicksOf, mayFailTogether } from '../fault-targets.ts';
 import { kindsOf } from '../random/rounds.ts';
 import { leadersFor } from './failure-sets.ts';
@@ -88,17 +91,25 @@ export function hitsLeader({ machines, leader = '' }: Loss): boolean {
   return machines.includes(leader);
 }
 
-/** A key that is equal for equivalent losses, even in swarms of different sizes. */
-export function lossKey(arrangement: Arrangement, loss: Loss): string {
-  const signatures = loss.machines
-    .map((name) => signatureOf(arrangement, name))
-    .sort((a, b) => (a < b ? -1 : 1));
-  const takesRoom = arrangement.rooms.map((room) => room.every((name) => loss.machines.includes(name)));
-  return JSON.stringify([signatures, hitsLeader(loss), takesRoom]);
+/** A key that is equal for equivalent losses, even in other placements and in swarms of different sizes. */
+export function lossKey(placement: Placement, loss: Loss): string {
+  const { rooms, layout, occupants } = placement;
+  const isLost = (name: string): boolean => loss.machines.includes(name);
+  const signatures = (names: readonly string[]): readonly string[] =>
+    names.map((name) => signatureOf(placement, name)).sort(compareStrings);
+  const managers = layout.machines.filter(({ role }) => role === 'manager');
+  return JSON.stringify([
+    signatures(loss.machines),
+    hitsLeader(loss),
+    rooms.map((room) => room.every(isLost)),
+    managers.filter(({ name }) => !isLost(name)).length >= majority(managers.length),
+    // If tasks compete for room, the machines that survive decide whether the replacements fit.
+    occupants.length > 0 ? signatures(layout.machines.map(({ name }) => name)) : [],
+  ]);
 }
 
-function signatureOf({ classes, needs }: Arrangement, machine: string): string {
-  return `${classes.get(machine)} ${needs.map((need) => tasksOn(need, [machine]))}`;
+function signatureOf({ classes, needs, occupants }: Placement, machine: string): string {
+  return `${classes.get(machine)} ${[...needs, ...occupants].map((need) => tasksOn(need, [machine]))}`;
 }
 
 /** Machines that always fail together: a single machine, or all machines with one value of the label `by`. */
@@ -116,18 +127,6 @@ function equivalentUnits(arrangement: Arrangement): readonly (readonly Unit[])[]
       ? [unit.map((name) => signatureOf(arrangement, name)), lossesOf(arrangement, unit).length]
       : unit,
   );
-}
-
-/**
- * Each way to take `size` items from the groups, if the items of a group are interchangeable. For example,
- * the groups [a, b] and [c] give the pairs [a, c] and [a, b], but not [b, c].
- */
-function* selections<T>(groups: readonly (readonly T[])[], size: number): Generator<readonly T[]> {
-  if (size === 0) yield [];
-  for (const [i, group] of groups.entries())
-    for (let taken = 1; taken <= Math.min(size, group.length); taken++)
-      for (const rest of selections(groups.slice(i + 1), size - taken))
-        yield [...group.slice(0, taken), ...rest];
 }
 
 /**

@@ -7,12 +7,14 @@
 // workload calls `lab faults begin`, sets also fail at that line, and sets of one at each later "moment":
 // just after a Raft commit, or after a container starts or stops.
 
+import { groupsOf } from '../../../lab/base/groups.ts';
 import { countSequences, countSets, sequencesOf, setsOf } from '../../../lab/base/subsets.ts';
 import { scheduleText } from '../../../lab/session/faults/schedule.ts';
 import { type FaultName, kindOf } from '../../../simulation/faults/kinds.ts';
 import { type RunIdentity, runName } from '../../sweep/run-name.ts';
 import { stepsText } from '../case.ts';
 import { leadersFor } from './failure-sets.ts';
+import type { Loss } from './losses.ts';
 import type { Moment } from './moments.ts';
 
 /** Machine names, or values of the label `by`, that fail. Sorted, or with `inTurn` in order of failure. */
@@ -88,11 +90,20 @@ export function runsOf(plan: NamedSets, set: FailureSet): readonly PlannedRun[] 
   ];
 }
 
-export function machinesOf(
-  { candidates }: NamedSets,
-  member: string,
-  { machines }: Machines,
-): readonly string[] {
+/** The sets as losses in a seed's quiet swarm, by size. Of a sequence only the first counts, as tasks then move. */
+export function lossesIn(
+  plan: NamedSets,
+  seedPlan: SeedPlan,
+): readonly (readonly (Loss & { readonly set: FailureSet })[])[] {
+  const losses = Array.from(setsIn(plan.inTurn ? { ...plan, upTo: 1 } : plan), (set) => ({
+    set,
+    machines: set.flatMap((member) => machinesOf(plan, member, seedPlan.settled ?? seedPlan)),
+    leader: undefined,
+  }));
+  return groupsOf(losses, ({ set }) => set.length);
+}
+
+function machinesOf({ candidates }: NamedSets, member: string, { machines }: Machines): readonly string[] {
   return machines[candidates.indexOf(member)] ?? [];
 }
 

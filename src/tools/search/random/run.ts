@@ -3,8 +3,10 @@
 
 import type { FaultSource } from '../../../lab/session/faults/injector.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../../run/check-test.ts';
+import type { Workload } from '../../run/workload.ts';
 import { commandTimes, lengthOf, withWaitForRepair } from '../evidence.ts';
 import type { FaultOptions } from '../fault-options.ts';
+import { forkOf } from '../fork.ts';
 import { type FaultWindow, type Round, randomRounds } from './rounds.ts';
 import { fromRounds } from './source.ts';
 
@@ -15,17 +17,22 @@ const afterWorkload: FaultWindow = { length: 0, commands: [] };
  * If the workload calls `lab faults begin`, it first runs without faults. That shows how long it takes and
  * when its commands run with this seed, and that a failure in the second run is due to the faults.
  * @param rounds default: the random rounds of the seed
+ * @param onDeployed gets a fork from the end of the workload, if faults begin there
  */
 export async function runUnderFaults(
   subject: Subject,
   seed: string,
   options: FaultOptions,
   rounds?: readonly Round[],
+  onDeployed?: (fork: Workload) => void,
 ): Promise<CheckedRun> {
   const source = (window: FaultWindow): FaultSource =>
     fromRounds((maxPicks) => rounds ?? randomRounds(seed, options, maxPicks), options, window);
   const onlyAfterWorkload: FaultSource = function* (injector, session) {
-    if (!injector.isDuringWorkload) yield* source(afterWorkload)(injector, session);
+    if (injector.isDuringWorkload) return;
+    const fork = onDeployed && forkOf(session, /* faultFibers */ 0);
+    if (fork !== undefined) onDeployed?.(fork);
+    yield* source(afterWorkload)(injector, session);
   };
   const first = await checkSubject(subject, { seed, faults: onlyAfterWorkload });
   if (!first.run.session.faults.isDuringWorkload || first.broken !== undefined) return first;

@@ -166,6 +166,7 @@ export const commandHelp: LabHelp = {
       'out-of-memory': '程序因内存耗尽（OOM）被终止',
       private: '镜像仓库要求登录',
       pull: '拉取镜像所需的时间',
+      'pull-error': '拉取失败，并给出这条错误信息',
       'response-size': '每个响应的大小，例如 100k',
       'response-time': '响应一个请求所需的时间',
       start: '启动容器所需的时间',

@@ -1,0 +1,54 @@
+// Runs a workload without faults, to see the swarm from which the fault search derives its cases (plan.ts).
+
+import type { FaultSource } from '../../lab/session/faults/injector.ts';
+import { sleepUntil } from '../../simulation/engine/fiber.ts';
+import { checkSubject, type Subject } from '../run/check-test.ts';
+import { type Arrangement, arrangementOf } from './arrangement.ts';
+import { recordTimeline, type Timeline } from './cases/timeline.ts';
+import type { FaultOptions } from './fault-options.ts';
+import { playStep, settle } from './steps.ts';
+
+export interface FaultFreeRun {
+  readonly arrangement: Arrangement;
+  readonly timeline: Timeline;
+  /** The properties that a fault can break. */
+  readonly properties: readonly string[];
+  /** How many events it took until the swarm was quiet. */
+  readonly events: number;
+}
+
+/** Ends a run whose verdict is not needed. */
+class Observed extends Error {}
+
+/**
+ * @param variesLeader whether cases may move the leadership. Default: the run tries it, and goes on to its verdict
+ * @returns undefined if the run fails before the swarm is quiet
+ */
+export async function observeRun(
+  subject: Subject,
+  seed: string,
+  options: FaultOptions,
+  variesLeader?: boolean,
+): Promise<FaultFreeRun | undefined> {
+  let observed: FaultFreeRun | undefined;
+  const faults: FaultSource = function* (injector, session) {
+    const timelineOf = recordTimeline(session);
+    yield* sleepUntil(Number.POSITIVE_INFINITY, () => injector.isWorkloadOver);
+    const length = injector.elapsed;
+    yield* settle(session);
+    if (session.properties.hasFailed) return;
+    const arrangement = arrangementOf(session, options);
+    const properties = session.properties.results.flatMap(({ operator, text }) =>
+      operator === 'sometimes' ? [] : text,
+    );
+    observed = { arrangement, timeline: timelineOf(length), properties, events: session.swarm.world.handled };
+    if (variesLeader !== undefined) throw new Observed();
+    const [, other] = arrangement.leaders;
+    if (other !== undefined) yield* playStep(session, `lead ${other}`);
+  };
+  const { broken } = await checkSubject(subject, { seed, faults });
+  if (observed === undefined || (variesLeader ?? broken === undefined)) return observed;
+  // A change of leader alone breaks a property. That is no fault, so all cases keep the first leader.
+  const { leaders } = observed.arrangement;
+  return { ...observed, arrangement: { ...observed.arrangement, leaders: leaders.slice(0, 1) } };
+}

@@ -1,0 +1,69 @@
+// The included scenarios in the built playground, served as a static site.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { assert, expect, test } from 'vitest';
+import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
+import { type ScenarioTopic, scenarioListPath } from '../../../../src/apps/web/scenario-list.ts';
+import type { Narration } from '../../../../src/lab/session/plan/narration.ts';
+import { barriers, describePage, phone } from './in-browser.ts';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const shows = (page: Page, text = '') =>
+  expect.poll(() => page.locator('.chapter-text').textContent()).toBe(text);
+
+describePage('scenarios', 'vite.web.config.ts', (open, folder) => {
+  const read = (path: string) => JSON.parse(readFileSync(join(folder, path), 'utf8'));
+
+  async function choose(name: string) {
+    const topics: ScenarioTopic[] = read(scenarioListPath);
+    const listed = topics.flatMap(({ scenarios }) => scenarios).find((each) => each.name === name);
+    assert(listed !== undefined);
+    const { chapters }: Narration = read(listed.path).narration;
+    const page = await open('', { reducedMotion: 'reduce' });
+    await button(page, t.scenarios.title).click();
+    await page.getByRole('button', { name: listed.title }).click();
+    await page.getByRole('heading', { name: listed.title }).waitFor();
+    await shows(page, t.scenarios.howToStart);
+    return { page, texts: chapters.map(({ text }) => text) };
+  }
+
+  async function playAll(name: string, next: (page: Page) => Promise<void>) {
+    const { page, texts } = await choose(name);
+    for (const text of texts) {
+      await next(page);
+      await shows(page, text);
+    }
+    return { page, texts };
+  }
+
+  const clickNext = (page: Page) => button(page, t.scenarios.next).click();
+
+  test('the arrow keys move through the chapters', async () => {
+    const { page, texts } = await playAll('label-constraints', ({ keyboard }) =>
+      keyboard.press('ArrowRight'),
+    );
+    await page.keyboard.press('ArrowLeft');
+    await shows(page, texts.at(-2));
+    expect(await barriers(page)).toEqual([]);
+  });
+
+  test('the learner can take over, and return', async () => {
+    const { page, texts } = await playAll('drain', clickNext);
+    await button(page, t.scenarios.back).click();
+    await shows(page, texts.at(-2));
+    await page.getByRole('textbox', { name: 'Terminal input' }).pressSequentially('lab crash worker1\n');
+    await button(page, t.scenarios.resume).click();
+    await shows(page, texts.at(-2));
+  });
+
+  test('a link keeps the narration, also on a phone', async () => {
+    const { page, texts } = await playAll('tour', clickNext);
+    await button(page, t.share).click();
+    await page.getByText(t.linkCopied).waitFor();
+    const shared = await open(await page.evaluate(() => navigator.clipboard.readText()), phone);
+    await shows(shared, texts.at(-1));
+    expect(await barriers(shared)).toEqual([]);
+  });
+});

@@ -1,0 +1,93 @@
+// Chapters in the terminal and on a saved page.
+
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { expect, test } from 'vitest';
+import { inProcess } from '../../apps/cli/in-process.ts';
+import { cli } from '../../built.ts';
+import { needs } from '../../installed.ts';
+import { temporaryFolder } from '../tolerance/files.ts';
+
+const { write } = temporaryFolder();
+const cluster = 'lab cluster --managers 1 --workers 1';
+const create = 'docker service create -q --name shop --replicas 2 --constraint node.role==worker';
+const told = [
+  cluster,
+  'lab say "First <b>part</b>"',
+  `${create} -e DB_PASSWORD=kx7Qw9zz41 nginx:1`,
+  'lab say Second part',
+  'docker service update -q --image nginx:2 shop',
+  'lab expect converged shop',
+];
+
+async function pageOf(command: string, lines: readonly string[], ...flags: string[]) {
+  const file = write('story.sh', ...lines);
+  const { code } = await inProcess([command, file, '--html', `${file}.html`, ...flags]);
+  return { code, page: readFileSync(`${file}.html`, 'utf8') };
+}
+
+test('the tour fits 80 lines of 100 columns, and ends with its outcome and what to try', async () => {
+  const { code, out } = await inProcess([]);
+  const lines = out.trimEnd().split('\n');
+  expect([code, lines.length <= 80, lines.filter(({ length }) => length > 100)]).toEqual([0, true, []]);
+  expect(out).toMatch(/--constraint.*--mode global.*completed its update.*rolled back.*won the election/s);
+  expect(lines.slice(-4).join('\n')).toMatch(/^The tour passed.*play tour.*learn/s);
+});
+
+test('`lab say` starts a chapter, with its commands, checks and picture', async () => {
+  const { out } = await inProcess(['run', write('story.sh', ...told), '--chapters']);
+  expect(out).toMatch(/1 {2}First.*service create.*nginx:1\].*2 {2}Second part.*service update.*nginx:2\]/s);
+  expect(out).toMatch(/Second part.*converged/s);
+  expect(out).not.toContain('kx7Qw9zz41');
+});
+
+test('without narration, each command and fault is a chapter', async () => {
+  const file = write('story.sh', cluster, `${create} nginx`, 'lab crash worker1', 'sleep 30');
+  expect((await inProcess(['run', file, '--chapters'])).out).toMatch(
+    /^1 .*service create.*^2 .*lab crash worker1/ms,
+  );
+});
+
+test('--step asks for Enter after each chapter', () => {
+  needs('script');
+  const command = `${process.execPath} ${cli} run ${write('story.sh', ...told)} --step`;
+  const { status, stdout } = spawnSync('script', ['-qec', command, '/dev/null'], {
+    input: '\n\n',
+    encoding: 'utf8',
+  });
+  expect([status, stdout.match(/Press Enter/g)?.length]).toEqual([0, 2]);
+});
+
+test('the page of a pass has the chapters as text, no password, and a lane for the update', async () => {
+  const { code, page } = await pageOf('run', told);
+  expect(code).toBe(0);
+  for (const text of ['Second part', 'update of shop', 'ends as completed']) expect(page).toContain(text);
+  expect(page).not.toMatch(/<b>part|kx7Qw9zz41|(?:src|href)="http/);
+});
+
+test("a campaign's chart goes on until the violation shows", async () => {
+  const lines = [cluster, `${create} nginx`, "lab property 'shop.running >= 2'"];
+  const { code, page } = await pageOf(
+    'campaign',
+    lines,
+    '--seeds',
+    '1',
+    '--processes',
+    '1',
+    '--fault-kinds',
+    'crash',
+  );
+  expect([code, page.includes('0/2')]).toEqual([1, true]);
+});
+
+test('an included scenario runs by its name from any folder, and a misspelt name gets the nearest', async () => {
+  const folder = dirname(write('story.sh'));
+  expect((await inProcess(['run', 'drain', '--quiet'], folder)).code).toBe(0);
+  expect(await inProcess(['run', 'drian'], folder)).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('scenario drain?'),
+  });
+  // A missing script of the user's must not pass as ours.
+  expect((await inProcess(['run', 'restore.sh'], folder)).code).toBe(1);
+});
