@@ -20,7 +20,7 @@ export default {
   },
 
   script(lab) {
-    lab.say('A swarm of six machines, called nodes. Three are managers, and they have elected a leader.');
+    lab.say('A swarm of six machines, called nodes. Three managers elect a leader, which assigns the work.');
     const leader = lab.untilLeader();
     lab.expectEqual('the number of managers', lab.managers().length, 3);
 
@@ -55,7 +55,7 @@ export default {
       lab.running('web').every((task) => task.image === 'nginx:1.28'),
     );
 
-    lab.say('A bad image fails after three seconds. The update pauses, and spares the other tasks.');
+    lab.say('A bad image fails after three seconds. The update pauses before it reaches all tasks.');
     lab.image('nginx:1.29-broken', { exits: { after: '3s', code: 1 } });
     lab.service.update('web', { image: 'nginx:1.29-broken', update: { monitor: '10s' } });
     lab.untilUpdate('web', 'paused');

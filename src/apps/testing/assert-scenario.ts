@@ -11,6 +11,7 @@ import type { Seed } from '../../lab/base/validate.ts';
 import { boolean, checkedLater, seed as checkSeed, list, options } from '../../lab/base/validate.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { diagnose, type RunFailure } from '../../tools/fixes/diagnose.ts';
+import type { Assumption } from '../../tools/project/assumptions.ts';
 import { type SystemOptions, systemChecks } from '../../tools/project/system.ts';
 import { eventLog } from '../../tools/report/event-log.ts';
 import { failureLine } from '../../tools/report/failure-entry.ts';
@@ -116,6 +117,7 @@ async function assertSeeds<Result>(
         checked,
         await withPage(diagnosed, `${name} with seed ${seed}`, run),
         verdictError,
+        guesses,
       );
     }
     if (isUnderFaults && !session.faults.isDuringWorkload && session.properties.results.length === 0)
@@ -138,6 +140,7 @@ function errorOf(
   { run }: CheckedRun,
   diagnosed: RunFailure,
   verdictError: Error,
+  guesses: readonly Assumption[] = [],
 ): Error {
   const { session } = run;
   const thrown = run.error ?? run.failure?.cause;
@@ -145,8 +148,9 @@ function errorOf(
   const headline = `${JSON.stringify(title)} with seed ${seed} at ${formatTime(session.swarm.world.now)}`;
   const repeat = `seeds: ${literalOf([seed])}, // an option of assertScenario()`;
   const hint = row('hint', thrown instanceof Rejection && thrown.remedy);
+  const assumed = guesses.flatMap(({ about, text }) => row('assumed', about === 'swarm' && text));
   const log = (): string => eventLog(session, violation?.subject);
-  const report = runReport(headline, diagnosed, { repeat, rows: hint, log });
+  const report = runReport(headline, diagnosed, { repeat, rows: [...hint, ...assumed], log });
   if (!isError(thrown) || Object.isFrozen(thrown) || violation !== undefined)
     return appendToMessage(
       verdictError,

@@ -47,13 +47,14 @@ export function changeReader(): (event: LabEvent) => Change | undefined {
         return { subject: name, predicate: `got the status ${status}` };
       }
       case 'task': {
-        const { name, slot, node, state, error } = event.task;
+        const { name, slot, node, state, desired, error } = event.task;
         // The name of a global service's task has the ID of its node.
         const subject = slot === 0 ? event.service : name;
         // A machine that returns reports the tasks that ended with its power, which is old news.
         if (state === 'failed' && crashed.has(node)) return undefined;
         if (state === 'running') crashed.delete(node);
         if (state === 'running') return { subject, predicate: 'started' };
+        if (desired === 'remove') return state === 'shutdown' ? { subject, predicate: 'stopped' } : undefined;
         if (state === 'complete') return { subject, predicate: 'finished' };
         return state === 'failed' || state === 'rejected'
           ? { subject, predicate: `failed (${error})` }

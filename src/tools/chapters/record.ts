@@ -5,6 +5,7 @@
 
 import { quoted } from '../../lab/base/shell-words.ts';
 import { watchEvents } from '../../lab/observe/events/watch-events.ts';
+import type { Check } from '../../lab/session/checks.ts';
 import { isMutation } from '../../lab/session/plan/changes.ts';
 import type { Chapter, ChapterCheck } from '../../lab/session/plan/narration.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -13,6 +14,7 @@ import type { SwarmTypes } from '../../simulation/cluster/types.ts';
 import { faultText, isFault, isReverse } from '../../simulation/faults/records.ts';
 import type { Sender, SimEvent } from '../../simulation/sim/event.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
+import { assertionLine } from '../run/session-run.ts';
 import { type Change, changeReader, changeSentences } from './changes.ts';
 import { type Picture, pictureOf } from './picture.ts';
 
@@ -41,6 +43,8 @@ export class ChapterRecorder {
   readonly #sections: Section[] = [];
   /** The commands that have a section. One command can change the swarm several times. */
   readonly #senders = new WeakSet<Sender>();
+  /** Where each open check began. Only the end of the run shows whether it has failed. */
+  readonly #sectionOf = new Map<Check, Section>();
   #current: Section;
   #lastFault: Fault | undefined;
 
@@ -60,9 +64,12 @@ export class ChapterRecorder {
     });
   }
 
-  /** @param problems why the run has failed. They become failed checks of the last chapter */
+  /** @param problems why the run has failed. Apart from assertions, they become failed checks of the last chapter */
   chapters(problems: readonly string[]): readonly RecordedChapter[] {
-    this.#current.checks.push(...problems.map((text) => ({ text, held: false })));
+    const sections = new Map(
+      this.#session.failedAssertions.map((check) => [assertionLine(check), this.#sectionOf.get(check)]),
+    );
+    for (const text of problems) (sections.get(text) ?? this.#current).checks.push({ text, held: false });
     const isNarrated = this.#sections.some(({ kind }) => kind === 'narration');
     const groups: [Section, ...Section[]][] = [];
     for (const section of this.#sections) {
@@ -129,6 +136,8 @@ export class ChapterRecorder {
   }
 
   #begin(kind: Section['kind'], text: string): void {
+    for (const check of this.#session.openChecks)
+      if (!this.#sectionOf.has(check)) this.#sectionOf.set(check, this.#current);
     this.#current.end = endOf(this.#current);
     this.#current = this.#open(kind, text);
   }

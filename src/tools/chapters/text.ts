@@ -41,10 +41,10 @@ export function chapterTexts(
       ...linesOf(text, 'bold'),
       ...atMost(maxActions, actions).flatMap((action) => linesOf(action, 'cyan')),
       ...(changes.length === 0 ? [] : linesOf(changesText(chapter))),
-      ...pictureLines(picture, chapters[i - 1]?.picture, width).flatMap((line) => linesOf(line)),
       ...checks
         .filter(({ held }) => listsChecks || !held)
         .flatMap((check) => linesOf(`${check.held ? '✓' : '✕'} ${check.text}`, check.held ? 'green' : 'red')),
+      ...pictureLines(picture, chapters[i - 1]?.picture, width).flatMap((line) => linesOf(line)),
     ];
     return paint('bold', `${i + 1} `.padEnd(indent.length)) + lines.join(`\n${indent}`);
   });

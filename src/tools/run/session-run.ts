@@ -3,7 +3,7 @@
 import type { Outcome } from '../../lab/api/scenario.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { propertyFailureText } from '../../lab/properties/failure.ts';
-import { checkText } from '../../lab/session/checks.ts';
+import { type Check, checkText } from '../../lab/session/checks.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { simulatorErrorText } from '../../lab/session/simulator-error.ts';
 import { runTest, type Test, type TestOptions, type TestRun } from './test.ts';
@@ -58,11 +58,15 @@ export function problemLines(run: TestRun): readonly string[] {
   return [
     ...(stop === undefined ? [] : [`${location}: ${stop}`]),
     ...properties.failures.map(propertyFailureText),
-    ...failedAssertions.map((check) => (check.place === undefined ? check.message : checkText(check))),
+    ...failedAssertions.map(assertionLine),
     ...(faults.problem === undefined ? [] : [`the faults were not tested: ${faults.problem}`]),
     ...(run.strictProblem === undefined ? [] : [run.strictProblem]),
     ...(run.failure?.advice ?? []),
   ];
+}
+
+export function assertionLine(check: Check): string {
+  return check.place === undefined ? check.message : checkText(check);
 }
 
 export function scriptOutcome(run: TestRun): ScriptOutcome {

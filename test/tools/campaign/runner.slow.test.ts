@@ -93,7 +93,7 @@ test('with an empty schedule, a campaign has the verdict and the digest of swarm
       expect([checked.broken === undefined, checked.digest]).toEqual([passed, digest]);
       verdicts.add(passed);
     }),
-    { numRuns: caseCount(10, 40) },
+    { numRuns: caseCount(25, 40) },
   );
   expect(verdicts.size).toBe(2);
 });

@@ -91,3 +91,14 @@ test('an included scenario runs by its name from any folder, and a misspelt name
   // A missing script of the user's must not pass as ours.
   expect((await inProcess(['run', 'restore.sh'], folder)).code).toBe(1);
 });
+
+test('a failed assertion stands once, in its own chapter', async () => {
+  const lines = [
+    ...told,
+    'docker service scale shop=1',
+    "lab expect 'shop.running = 9'",
+    'lab say Third part',
+  ];
+  const { out } = await inProcess(['run', write('story.sh', ...lines), '--chapters']);
+  expect(out).toMatch(/^[^✕]*Second part[^✕]*stopped[^✕]*✕[^✕]*Third part[^✕]*$/);
+});

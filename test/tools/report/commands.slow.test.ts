@@ -75,7 +75,7 @@ describe('a tolerance search', () => {
       ['manager1 ✓', 'manager2 ✕ ✓', 'manager3 ✕ ✕ ✓', 'worker1 ✓ ✓ ✓ ✓'],
     ]);
     expect(text).toMatch(
-      /fails with any 2 of manager1, manager2, manager3 .* leader none with a quorum for 1m /,
+      /fails with any 2 of manager1, manager2, manager3 .* leader none with a quorum for 1m[\d.]+s /,
     );
     expect(text.match(/swarmlab run /g)).toHaveLength(5);
     expect(text).not.toContain('no timeline');

@@ -42,7 +42,8 @@ export function settledProbe({ withExemptions }: ConditionOf<'all settled'>, hos
   // The check reads the whole swarm, so it runs only once per virtual second, and when a settled swarm changes.
   const check = (): Settlement => {
     const version = swarm.changes + swarm.world.journal.length;
-    const mayHaveEnded = settlement.difference === undefined && version !== checkedVersion;
+    const mayHaveEnded =
+      settlement.difference === undefined && settlement.exempt.size === 0 && version !== checkedVersion;
     if (swarm.world.now < checkedAt + second && !mayHaveEnded) return settlement;
     checkedVersion = version;
     checkedAt = swarm.world.now;

@@ -290,7 +290,10 @@ function servicesOf({ replicas }: Timeline, first: string | undefined, axis: Axi
 }
 
 function replicaLane(service: string, spans: readonly Span<Replicas>[], axis: Axis): Lane {
-  const worst = worstOf(sinceFirstFault(spans, axis));
+  // The first start of a service is no outage.
+  const started = spans.findIndex(({ value }) => value.desired > 0 && deviation(value) === 0);
+  const isNew = (spans[0]?.from ?? 0) > axis.from;
+  const worst = worstOf(sinceFirstFault(spans.slice(isNew ? Math.max(0, started) : 0), axis));
   const draw = (span: Span<Replicas>): Html => {
     const { running, desired } = span.value;
     const text = `${running}/${desired}`;
