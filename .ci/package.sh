@@ -167,13 +167,13 @@ run_property_test() {
   grep -m 1 -F "$(grep -o -m 1 'web.running >= 3: violated at.*' report)" replayed
 }
 
-# The examples of the testing guide compile and pass.
+# The examples of the testing guide compile and pass. `.ci/full` runs `sizes`, a larger case of the README's test.
 # Needs the packages of link_test_packages.
 run_typed_examples() {
   cp -r "$checkout/test/apps/testing/examples" .
   configure_vitest
   "$checkout/node_modules/.bin/tsc" examples/*.ts --noEmit --strict --target es2023 --module preserve --types node --skipLibCheck
-  node_modules/.bin/vitest run --reporter=tap-flat examples/
+  node_modules/.bin/vitest run --reporter=tap-flat examples/ --exclude '**/sizes.*'
 }
 
 # Each of them fails once its setup has a flaw. Needs what run_typed_examples has left in the project.

@@ -45,7 +45,8 @@ export async function recordListed({ file, description }: ListedFile): Promise<r
 export function scenarioPlans(): Plugin {
   return {
     name: 'scenario-plans',
-    async generateBundle() {
+    async generateBundle(_options, _bundle, isWrite) {
+      if (!isWrite) return;
       const emit = (fileName: string, data: unknown): string =>
         this.emitFile({ type: 'asset', fileName, source: JSON.stringify(data) });
       const topics: ScenarioTopic[] = [];

@@ -23,6 +23,7 @@ export const mayAwait: readonly string[] = [
   'src/apps/serve/swarm-start.ts',
   'src/tools/search/cases/workload.ts',
   'src/tools/search/random/run.ts',
+  'src/tools/search/observe.ts',
   'src/tools/search/plan.ts',
   'src/tools/search/runner.ts',
   'src/tools/campaign/strategy.ts',

@@ -3,15 +3,24 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { codeBlocks } from '../../site/markdown.ts';
+import { isFullRun } from '../cases.ts';
 import { needs } from '../installed.ts';
 import { examplePages, withCurrentOutput } from './examples.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
 
-test.each(examplePages)('the examples of %s', async (path) => {
-  needs('gnu');
-  expect(await withCurrentOutput(path, read(path))).toBe(read(path));
-});
+/** Their long searches repeat what the tests of those commands and the README's examples show. */
+const longPages = ['tolerance', 'sites', 'campaigns', 'checking', 'many-machines'].map(
+  (name) => `docs/guides/${name}.md`,
+);
+
+test.each(examplePages.filter((path) => isFullRun || !longPages.includes(path)))(
+  'the examples of %s',
+  async (path) => {
+    needs('gnu');
+    expect(await withCurrentOutput(path, read(path))).toBe(read(path));
+  },
+);
 
 test('the Chinese README has the examples of the English one', () => {
   const examples = (path: string) =>

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
-import { isFullRun } from '../cases.ts';
+import { isFullRun, rotated } from '../cases.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios/', import.meta.url));
 const scenarios = readdirSync(folder)
@@ -28,7 +28,7 @@ test('another seed gives a different run', () => {
   expect(new Set(digests).size).toBe(2);
 });
 
-describe.each(scenarios)('%s', (name, scenario) => {
+describe.each(isFullRun ? scenarios : rotated(scenarios, 12))('%s', (name, scenario) => {
   test.each(isFullRun && name !== long ? ['2', '7'] : [])('passes with seed %s', (seed) => {
     expect(runScenario(scenario, { seed }).failure).toBeUndefined();
   });

@@ -43,6 +43,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
   'What passes:': ['--property', '--fail-on', '--strict', '--keep-going', '--invariants', '--write-baseline'],
   'Reports and files:': [
     '--json',
+    '--chapters',
     '--step',
     '--html',
     '--markdown',

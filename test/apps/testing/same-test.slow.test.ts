@@ -26,6 +26,8 @@ inFolderWith({
     deploy: { placement: { constraints: [node.hostname==worker1] } }
 `,
   'site.yml': 'services: { web: { image: "nginx:$SITE_TAG" } }',
+  'large.yml':
+    'services: { db: { image: nginx, deploy: { resources: { reservations: { memory: 512G } } } } }',
   'site.env': 'SITE_TAG=1.27\n',
   'own.sh': 'lab cluster --managers 1 --workers 0\ndocker service create --name web nginx\n',
   'begin.sh': 'lab faults begin\nsleep 10\n',
@@ -213,6 +215,11 @@ test('a cluster that is not used is said', async () => {
     'differs from its `cluster`',
   );
   await expect(tolerance('own.sh', { cluster })).rejects.toThrow('a swarm of its own');
+});
+
+test('a failure names the guessed size of the machines', async () => {
+  const properties = ['eventually large_db.running = 0'];
+  await expect(assertScenario('large.yml', { properties })).rejects.toThrow(/assumed .*machine/);
 });
 
 test('tolerance prints its caveats', async () => {

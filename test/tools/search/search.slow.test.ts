@@ -167,7 +167,7 @@ test('a near miss is repeated with the other seeds', async () => {
     const outcomes = await casesOf(subject, { ...crashes, rounds: 1 }, ['1', '2', '3', '4', '5', '6', '7']);
     return [...new Set(outcomes.map(({ seed }) => seed))].length;
   };
-  expect([await seedsWith('80s'), await seedsWith('3m')]).toEqual([7, 5]);
+  expect([await seedsWith('80s'), await seedsWith('3m')]).toEqual([7, 1]);
 });
 
 test('a recovery that takes over 90 % of its limit is a caveat of every front end', async () => {

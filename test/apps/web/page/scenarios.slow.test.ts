@@ -63,7 +63,8 @@ describePage('scenarios', 'vite.web.config.ts', (open, folder) => {
     await button(page, t.share).click();
     await page.getByText(t.linkCopied).waitFor();
     const shared = await open(await page.evaluate(() => navigator.clipboard.readText()), phone);
-    await shows(shared, texts.at(-1));
+    await clickNext(shared);
+    await shows(shared, texts[0]);
     expect(await barriers(shared)).toEqual([]);
   });
 });

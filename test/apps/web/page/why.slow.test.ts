@@ -90,8 +90,7 @@ describePage('the Why panel', 'vite.web.config.ts', (open) => {
 
   test.each([
     ['in English', en, {}, /its update is paused, because nginx:1.29 .* "task: non-zero exit \(1\)"/],
-    ['in Chinese', zh, { locale: 'zh-CN' }, /更新已暂停.*nginx:1.29/],
-    ['on a phone', zh, { ...phone, locale: 'zh-CN' }, /更新已暂停/],
+    ['on a phone, in Chinese', zh, { ...phone, locale: 'zh-CN' }, /更新已暂停.*nginx:1.29/],
   ])('"Why?" in the menu of a service opens the panel %s', async (name, texts, options, title) => {
     const page = await openPaused(failedUpdate, options);
     await page.locator('button.svc').first().click();
