@@ -63,7 +63,7 @@ test('the page of a pass has the chapters as text, no password, and a lane for t
   const { code, page } = await pageOf('run', told);
   expect(code).toBe(0);
   for (const text of ['Second part', 'update of shop', 'ends as completed']) expect(page).toContain(text);
-  expect(page).not.toMatch(/<b>part|kx7Qw9zz41|(?:src|href)="http/);
+  expect(page).not.toMatch(/<b>part|kx7Qw9zz41|down to 0|(?:src|href)="http/);
 });
 
 test("a campaign's chart goes on until the violation shows", async () => {
