@@ -6,6 +6,7 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { type BenchRow, budgetOf, readRecorded, record } from './budget.ts';
 import { benchCampaign, benchEightSites } from './campaign.ts';
+import { benchCauses } from './causes.ts';
 import { benchCheck, benchSites } from './check.ts';
 import { benchFlaws } from './flaws.ts';
 import { benchInvariants } from './invariants.ts';
@@ -43,6 +44,7 @@ const suites: ReadonlyMap<string, () => Promise<BenchRow[]>> = new Map([
   ['campaign/small', benchCampaign],
   ['campaign/eight-sites', benchEightSites],
   ['flaws', benchFlaws],
+  ['causes', benchCauses],
   ['systems', benchSystems],
   ['sites', benchSites],
   ['tolerance', benchTolerance],

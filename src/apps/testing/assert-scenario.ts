@@ -10,7 +10,7 @@ import { formatTime } from '../../lab/base/time.ts';
 import type { Seed } from '../../lab/base/validate.ts';
 import { boolean, checkedLater, seed as checkSeed, list, options } from '../../lab/base/validate.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
-import { diagnose, type RunFailure } from '../../tools/fixes/diagnose.ts';
+import { diagnose, type RunFailure } from '../../tools/diagnosis/diagnose.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
 import { type SystemOptions, systemChecks } from '../../tools/project/system.ts';
 import { eventLog } from '../../tools/report/event-log.ts';

@@ -2,7 +2,7 @@
 // first line is never wrapped, because test runners list that line and users' tests match it.
 
 import { isError } from '../../lab/base/is-error.ts';
-import type { RunFailure } from '../../tools/fixes/diagnose.ts';
+import type { RunFailure } from '../../tools/diagnosis/diagnose.ts';
 import { masked } from '../../tools/io/hiding/masks.ts';
 import { columnsOf, wantsVerboseErrors } from '../../tools/io/output.ts';
 import { failureEntry } from '../../tools/report/failure-entry.ts';

@@ -6,7 +6,7 @@ import { linesThatWrite } from '../../lab/session/plan/input.ts';
 import { withProperties } from '../../lab/session/plan/with-properties.ts';
 import { scheduleReport } from '../../tools/campaign/report/counterexample-text.ts';
 import { savedScriptCommand } from '../../tools/campaign/report/plan-text.ts';
-import { diagnose } from '../../tools/fixes/diagnose.ts';
+import { diagnose } from '../../tools/diagnosis/diagnose.ts';
 import { failureLine } from '../../tools/report/failure-entry.ts';
 import { codeRow, lastOf, listRows, row } from '../../tools/report/report.ts';
 import { type Run, underSchedule } from '../../tools/report/rerun.ts';

@@ -165,9 +165,13 @@ function replayOfSchedule(replay: Replay, given: PlanOptions, setup: Setup): Arb
   const needsSize = given.cluster === undefined && !isDeployedFirst(setup);
   if (needsSize && (managers === undefined || workers === undefined))
     throw new ScenarioFailure('plans.replay needs `managers` and `workers`: copy the line from the report');
+  // Shrinking never goes below the smallest size of an option. A larger one is a fix that the user has made since.
+  const sizeOf = (replayed: number, stated: readonly number[] = [0]) => [
+    Math.max(replayed, Math.min(...stated)),
+  ];
   const size = {
-    ...(managers !== undefined && { managers: [managers] }),
-    ...(workers !== undefined && { workers: [workers] }),
+    ...(managers !== undefined && { managers: sizeOf(managers, given.managers) }),
+    ...(workers !== undefined && { workers: sizeOf(workers, given.workers) }),
   };
   const optionsWithSize = given.cluster === undefined ? { ...given, ...size } : given;
   // Keep the replay's size for a stack file: replays up to 0.6.0 name the machines of a generated swarm.

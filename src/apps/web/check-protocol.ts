@@ -2,10 +2,10 @@
 // each of which simulates one failure. Its "grid" shows how each address and service fares in each failure.
 
 import type { Language } from '../../lab/base/language.ts';
+import type { Change } from '../../lab/fixes/change.ts';
 import type { Severity } from '../../tools/project/load/finding-records.ts';
 import type { UnsetVariable } from '../../tools/project/load/variables.ts';
 import type { Row, Table } from '../../tools/report/report.ts';
-import type { Change } from '../../tools/stack-check/fixes/change.ts';
 import type { Grid } from '../../tools/stack-check/grid/grid.ts';
 import type { Replay } from '../../tools/stack-check/grid/replay.ts';
 import type { Section } from '../../tools/stack-check/report/content.ts';

@@ -81,6 +81,10 @@ export class DockerClients {
     driver.session.onWorldReplaced(() => this.#engines.clear());
   }
 
+  get typedServices(): Set<string> {
+    return this.#driver.session.typedServices;
+  }
+
   get swarm(): Swarm {
     return this.#driver.session.swarm;
   }

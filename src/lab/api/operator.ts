@@ -95,6 +95,7 @@ export class Operator {
       const { image } = given;
       if (image === undefined) throw new ScenarioFailure(`service ${name} needs an image`);
       if (given.withRegistryAuth === true) this.#clients.logIn(image);
+      this.#clients.typedServices.add(name);
       return this.#run([
         'service',
         'create',

@@ -2,11 +2,17 @@
 // line that names the cause, and further sentences about the settings and Swarm rules behind it.
 
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
-import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
+import {
+  defaultRestartDelay,
+  defaultUpdateConfig,
+  defaultUpdateMonitor,
+} from '../../simulation/model/defaults.ts';
 import { formatDuration } from '../../simulation/model/duration.ts';
 import { formatBytes } from '../../simulation/model/encoding/size.ts';
 import { isJob } from '../../simulation/model/job.ts';
+import type { Service } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
+import { groupsOf } from '../base/groups.ts';
 import type {
   Cause,
   Loss,
@@ -19,7 +25,9 @@ import type {
   Slip,
   WaitingCommand,
 } from '../observe/cause/cause.ts';
+import type { NoRollback } from '../observe/cause/no-rollback.ts';
 import { senderLine } from '../observe/cause/sender.ts';
+import type { AbsentMember } from '../observe/cause/votes.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import { fitLine, list, quantity, quote } from './phrases.ts';
 
@@ -47,8 +55,35 @@ export function causeText(cause: Cause): CauseText {
   return {
     line: fitLine(msg('because', summary, clause), msg('because', name, clause)),
     clause,
-    details,
+    details: cause.noRollback ? [...details, noRollbackText(service, cause.noRollback)] : details,
   };
+}
+
+export function noRollbackText({ spec }: Service, why: NoRollback): Message {
+  const {
+    failureAction,
+    monitor = defaultUpdateMonitor,
+    maxFailureRatio,
+  } = spec.update ?? defaultUpdateConfig;
+  if (why === 'action') return msg('noRollbackByAction', failureAction);
+  if (why === 'monitor') return msg('noRollbackByMonitor', formatDuration(monitor));
+  return why === 'ratio' ? msg('noRollbackByRatio', maxFailureRatio.toFixed(2)) : msg('noRollbackUnwatched');
+}
+
+/** One sentence for each reason why members cannot vote, with the first of those members. */
+export function absenceTexts(absent: readonly AbsentMember[]): readonly (readonly [host: string, Message])[] {
+  return groupsOf(absent, ({ why }) => why).map((group) => [
+    group[0].host,
+    msg(
+      'cannotVote',
+      list(
+        group.map(({ host }) => host),
+        3,
+      ),
+      group.length,
+      group[0].why,
+    ),
+  ]);
 }
 
 /**
@@ -68,11 +103,12 @@ export function waitText(
     : msg('because', waits, causeText(cause).clause);
 }
 
-function quorumParts({ votes, locked }: QuorumCause): Parts {
+function quorumParts({ votes, locked, absent }: QuorumCause): Parts {
   const clause =
     votes === undefined ? msg('hasNoLeader') : msg('tooFewVotes', votes.has, votes.of, votes.leader ?? '');
   return [
     clause,
+    ...absenceTexts(absent.filter(({ why }) => why !== 'locked')).map(([, text]) => text),
     msg('nothingWithoutQuorum'),
     ...(locked.length > 0 ? [msg('autolockKeeps', list(locked))] : []),
   ];
@@ -177,6 +213,8 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
       const { condition = 'any', maxAttempts = 0 } = spec.task.restart ?? {};
       return obstacleFirst(msg('policyForbids', who, condition, maxAttempts));
     }
+    case 'not retried':
+      return [msg('schedulerDropped', who), msg('ruleOutdated')];
     case 'not noticed':
       return lossFirst(msg('notNoticedYet'));
     case 'undecided':
@@ -307,7 +345,10 @@ function lossDetails(loss: Loss, cause: ServiceCount): readonly Message[] {
   return loss.kind === 'exit' && loss.code === 0 ? [msg('exitEndsTask')] : [];
 }
 
-function updateDetails({ service, hasHealthCheck }: ServiceCount): readonly Message[] {
-  if (service.spec.update?.order !== 'start-first') return [msg('stopsBeforeStart')];
+function updateDetails({ service, hasHealthCheck, wanted }: ServiceCount): readonly Message[] {
+  const { parallelism = 1 } = service.spec.update ?? {};
+  const batch = Math.min(parallelism || wanted, wanted);
+  if (service.spec.update?.order !== 'start-first')
+    return [msg('stopsBeforeStart'), ...(batch > 1 ? [msg('stopsAtOnce', parallelism, batch)] : [])];
   return hasHealthCheck ? [] : [msg('readyWithoutCheck')];
 }

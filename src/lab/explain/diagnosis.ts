@@ -3,12 +3,14 @@
 import type { Catalogue } from './catalogue/english.ts';
 import { type Message, msg, render, type Text } from './catalogue/message.ts';
 import type { Explanation, ExplanationLink, NodeRow, Remedy, Rule, Suggestion } from './explanation.ts';
+import { pastedLine } from './explanation.ts';
 
 export type ChainLink = ExplanationLink<Message>;
 export type NodeFindings = NodeRow<Text>;
 export type NodeRemedy = Remedy<Text>;
 export type CitedRule = Rule<Message>;
-export type Fix = Suggestion<Message>;
+/** `note` is a sentence that must be read with the command. It becomes the next suggestion. */
+export type Fix = Suggestion<Message> & { readonly note?: Message };
 
 export interface Diagnosis extends Omit<Explanation<Message>, 'nodes' | 'youCan' | 'suggestions'> {
   readonly nodes?: readonly NodeFindings[];
@@ -26,7 +28,10 @@ export interface Diagnosis extends Omit<Explanation<Message>, 'nodes' | 'youCan'
 
 /** Renders a diagnosis in the language of `catalogue`. */
 export function localize(diagnosis: Diagnosis, catalogue: Catalogue): Explanation {
-  const { subject, line, chain, faults, since, nodes, decidedBy, rule, next, ifOnly, youCan } = diagnosis;
+  const { subject, line, chain, faults, since, nodes, decidedBy, rule, next, ifOnly } = diagnosis;
+  const youCan = diagnosis.youCan?.flatMap(({ note, ...fix }): Fix[] =>
+    note ? [fix, { text: note }] : [fix],
+  );
   const text = (value: Text) => render(value, catalogue);
   const link = (step: ChainLink) => ({
     ...step,
@@ -62,7 +67,7 @@ function localizeRow({ ifOnly, ...row }: NodeFindings, text: (value: Text) => st
   };
 }
 
-function sentenceOf({ text, command, host }: Fix): Message {
-  if (command === undefined) return text;
-  return host === undefined ? msg('suggestion', text, command) : msg('suggestionOn', text, command, host);
+function sentenceOf(fix: Fix): Message {
+  const line = pastedLine(fix);
+  return line === undefined ? fix.text : msg('suggestion', fix.text, line);
 }

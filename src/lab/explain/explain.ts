@@ -37,7 +37,7 @@ import { explainResource } from './services/resources.ts';
 import { explainRemoved, explainService } from './services/service.ts';
 import { explainStandalone, findStandalone } from './tasks/container.ts';
 import { explainHistory } from './tasks/forgotten-tasks.ts';
-import { explainTask, findTask, isIdOf } from './tasks/task.ts';
+import { explainSlot, explainTask, findTask, isIdOf } from './tasks/task.ts';
 import { explainTerm } from './terms.ts';
 import { troubledServices, troubledSubjects } from './triage.ts';
 
@@ -187,7 +187,7 @@ function find(record: RunRecord, subject: string): Diagnosis | undefined {
   const service = record.state()?.findByName('service', subject);
   if (service !== undefined) return explainService(record, service);
   return (
-    explainTask(record, findTask(record, subject)) ??
+    explainSlot(record, findTask(record, subject)) ??
     explainContainer(record, subject) ??
     explainResource(record, subject) ??
     explainRemoved(record, subject) ??

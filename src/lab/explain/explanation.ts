@@ -3,6 +3,7 @@
 // and a message in diagnosis.ts. A "trial" tries out a change on a copy of the simulated state.
 
 import { equalData } from '../../simulation/model/equal.ts';
+import { quoted } from '../base/shell-words.ts';
 
 /**
  * A cause from outside the swarm. A chain starts at a `command`, a `fault` or the behaviour of an `image`.
@@ -97,6 +98,12 @@ export interface Suggestion<Text = string> {
   readonly host?: string;
 }
 
+/** The command of a suggestion as it can be pasted on any manager. */
+export function pastedLine({ command, host }: Suggestion<unknown>): string | undefined {
+  if (command === undefined || host === undefined) return command;
+  return `ssh ${host} ${/^[\w ./=:-]*$/.test(command) ? command : quoted(command)}`;
+}
+
 export interface Explanation<Text = string> {
   readonly subject: string;
   /** The cause, in at most 18 words and a quotation from Docker. For a term, its definition, and the chain is empty. */
@@ -133,6 +140,8 @@ export interface Explanation<Text = string> {
 
 /** The maximum length of a chain, to keep it readable. */
 export const maxLinks = 6;
+/** The most links of a chain that the user has caused. */
+export const maxRoots = 3;
 
 /** Whether a link is something that the user did or configured. */
 export function isUserCause({ root }: Pick<ExplanationLink, 'root'>): boolean {
@@ -142,20 +151,31 @@ export function isUserCause({ root }: Pick<ExplanationLink, 'root'>): boolean {
 /**
  * Removes duplicate links, sorts by time, and starts at the first link that the user caused. A chain longer
  * than `maxLinks` keeps that link, the last two links that the user caused, and the latest links.
+ * @param origins further links, which are kept before any other
  */
-export function chainOf<Text>(links: readonly ExplanationLink<Text>[]): readonly ExplanationLink<Text>[] {
+export function chainOf<Text>(
+  links: readonly ExplanationLink<Text>[],
+  origins: readonly ExplanationLink<Text>[] = [],
+): readonly ExplanationLink<Text>[] {
   const seen = new Set<string>();
-  const sorted = links
+  const sorted = [...origins, ...links]
     .filter(({ event, sentence }) => {
       const key = JSON.stringify([event, sentence]);
       return !seen.has(key) && seen.add(key);
     })
     .sort((a, b) => a.at - b.at)
     // One command may send several requests.
-    .filter(({ facts }, i, all) => facts.command === undefined || !equalData(facts, all[i - 1]?.facts));
+    .filter(
+      ({ facts, sentence }, i, all) =>
+        facts.command === undefined ||
+        !equalData([facts, sentence], [all[i - 1]?.facts, all[i - 1]?.sentence]),
+    );
   const chain = sorted.slice(Math.max(0, sorted.findIndex(isUserCause)));
-  const causes = chain.filter(isUserCause);
-  const kept = new Set([...causes.slice(0, 1), ...causes.slice(-2)]);
-  for (const link of chain.toReversed()) if (kept.size < maxLinks) kept.add(link);
+  // A client's request is where a failure shows, so it does not use up a root.
+  const causes = chain.filter((link, i) => isUserCause(link) && (i === 0 || link.actor !== 'client'));
+  const kept = new Set(chain.filter((link) => origins.includes(link)));
+  for (const link of [...causes.slice(0, 1), ...causes.toReversed()])
+    if (kept.size < maxLinks && causes.filter((each) => kept.has(each)).length < maxRoots) kept.add(link);
+  for (const link of chain.toReversed()) if (kept.size < maxLinks && !causes.includes(link)) kept.add(link);
   return chain.filter((link) => kept.has(link));
 }

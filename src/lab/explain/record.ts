@@ -108,6 +108,8 @@ export class RunRecord implements Watcher<SwarmTypes> {
   readonly hits = new Map<number, readonly string[]>();
   /** The sequence numbers of the events in which the registry went down. */
   readonly registryOutages = new Set<number>();
+  /** By node ID, the last command or fault that could take that identity from its machine. */
+  readonly departures = new Map<string, Event>();
   /** The index of each event in `events`, by its sequence number. */
   readonly #positions = new Map<number, number>();
   readonly #noOpFaults = new Set<number>();
@@ -187,10 +189,23 @@ export class RunRecord implements Watcher<SwarmTypes> {
       const hosts = fault.kind === 'firewall' ? [fault.host] : recordOf(fault).count?.hits(fault, this.world);
       if (hosts !== undefined) this.hits.set(event.seq, hosts);
     }
+    this.#noteDeparture(event);
     if (stopsRegistry(this.world, event.body)) this.registryOutages.add(event.seq);
     if (event.body.kind !== 'agent.container') return;
     const container = containerOf(this.world, event.to, event.body.taskId);
     if (container) this.containers.set(event.seq, { behaviour: container.behaviour, lacks: container.lacks });
+  }
+
+  #noteDeparture(event: Event): void {
+    const { body, to } = event;
+    const host =
+      body.kind === 'node.leave'
+        ? to
+        : body.kind === 'wipe' || body.kind === 'write-files'
+          ? body.host
+          : undefined;
+    const nodeId = host && this.nodeId(host);
+    if (nodeId) this.departures.set(nodeId, event);
   }
 
   draw(stream: string, bound: number, drawn: number, seq: number): void {

@@ -3,6 +3,7 @@
 import { formatTime } from '../base/time.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
 import type { Explanation, ExplanationLink, NodeRow } from './explanation.ts';
+import { pastedLine, type Suggestion } from './explanation.ts';
 
 /** Renders the summary line, the chain, the picture or node table if there is one, and the closing notes. */
 export function explanationText(explanation: Explanation): string {
@@ -25,9 +26,18 @@ export function localizedText(explanation: Explanation, catalogue: Catalogue): s
     ...note(catalogue.moreLine, rule?.page),
     ...note(catalogue.nextLine, next),
     ...note(catalogue.ifLine, ifOnly),
-    ...note(catalogue.youCanLine, youCan),
+    ...note(
+      catalogue.youCanLine,
+      explanation.suggestions?.map((each) => suggestionText(each, catalogue)).join('\n') ?? youCan,
+    ),
     ...note(catalogue.othersLine, others && catalogue.list(others, 8)),
   ].join('\n');
+}
+
+/** A command has a line of its own, so that it can be pasted. */
+function suggestionText(suggestion: Suggestion, catalogue: Catalogue): string {
+  const line = pastedLine(suggestion);
+  return line === undefined ? suggestion.text : `${catalogue.sentence(suggestion.text)}\n  ${line}`;
 }
 
 const maxFaults = 10;

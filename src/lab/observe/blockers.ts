@@ -20,11 +20,12 @@ export function cachedUntilChange<R>(swarm: Swarm, compute: () => R): () => R {
 
 /**
  * Whether a member is running or starting. A new member counts for the quorum just before its manager starts.
+ * A machine that has left and joined again is another member.
  */
-export function isAbleToVote(swarm: SwarmState, host: string): boolean {
-  return (
-    !swarm.world.isPaused(host) && (swarm.managerOf(host) ?? swarm.memoryOf(host)?.joining) !== undefined
-  );
+export function isAbleToVote(swarm: SwarmState, { host, raftId }: Member): boolean {
+  if (swarm.world.isPaused(host)) return false;
+  const manager = swarm.managerOf(host);
+  return manager === undefined ? swarm.memoryOf(host)?.joining !== undefined : manager.raft.id === raftId;
 }
 
 /** Whether a machine can connect to the manager on another. */
@@ -39,8 +40,10 @@ export function countReachedMembers(swarm: SwarmState, host: string): number {
 
 export function reachedMembers(swarm: SwarmState, host: string): readonly Member[] {
   return [...(swarm.managerOf(host)?.members.values() ?? [])].filter(
-    ({ host: peer }) =>
-      isAbleToVote(swarm, peer) && reachesManager(swarm, host, peer) && reachesManager(swarm, peer, host),
+    (peer) =>
+      isAbleToVote(swarm, peer) &&
+      reachesManager(swarm, host, peer.host) &&
+      reachesManager(swarm, peer.host, host),
   );
 }
 
@@ -61,7 +64,7 @@ export function managerShortage(swarm: Swarm): string | undefined {
   let shortage: string | undefined;
   for (const [, { members }] of swarm.managers()) {
     let running = 0;
-    for (const { host } of members.values()) if (isAbleToVote(swarm, host)) running += 1;
+    for (const member of members.values()) if (isAbleToVote(swarm, member)) running += 1;
     const needed = majority(members.size);
     if (running >= needed) return undefined;
     shortage ??= `${running} of ${members.size} managers ${running === 1 ? 'runs' : 'run'}, and ${needed} are needed`;

@@ -10,7 +10,7 @@ import type { Node, Service, Task } from '../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../simulation/model/state.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
-import { countReachedMembers, isAbleToVote, reachesManager } from './blockers.ts';
+import { countReachedMembers, reachesManager } from './blockers.ts';
 import { hasStarted, servicePrograms } from './programs.ts';
 import { ContainerTracker } from './running.ts';
 
@@ -134,7 +134,7 @@ export function electableManagers(swarm: Swarm): ReturnType<Swarm['managers']> {
   return swarm
     .managers()
     .filter(([host, { members }]) => countReachedMembers(swarm, host) >= majority(members.size))
-    .filter(([host]) => isAbleToVote(swarm, host));
+    .filter(([host]) => !swarm.world.isPaused(host));
 }
 
 /**

@@ -10,6 +10,7 @@ import type { Endpoint } from '../../simulation/engine/http.ts';
 import { ReadOnlyViolation } from '../../simulation/engine/node.ts';
 import { standardView, type View } from '../../simulation/engine/view.ts';
 import { watchInvariants, withUnchecked } from '../../simulation/invariants/harness/watch.ts';
+import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { readClock } from '../../simulation/sim/clock.ts';
 import { Streams } from '../../simulation/sim/random.ts';
 import { createTrace } from '../../simulation/sim/trace.ts';
@@ -55,13 +56,22 @@ export interface SessionOptions {
   readonly faults?: FaultSource | undefined;
   /** Every new world gets the first seed, whatever `lab cluster` and `lab seed` say. Default: false. */
   readonly keepsSeed?: boolean;
+  /** The first value of `Session.amendService`. */
+  readonly amendService?: ServiceAmendment | undefined;
 }
+
+/** @param isDefinition whether the workload creates the service, or deploys it from a stack file */
+export type ServiceAmendment = (spec: ServiceSpec, isDefinition: boolean) => ServiceSpec;
 
 export class Session implements PropertyHost {
   /** How the engines show dates and process IDs. It has no effect on the world. */
   view: View = standardView;
   /** Changes the cluster of every new world, whatever `lab cluster` says. */
   amendCluster: (cluster: ClusterRequest) => ClusterRequest = (cluster) => cluster;
+  /** Changes each service that a client creates or updates, to try out a fix. */
+  amendService: ServiceAmendment | undefined;
+  /** The services that `lab.service.create` has created. Their fixes are printed as its options. */
+  readonly typedServices = new Set<string>();
   valueWatcher: ValueWatcher | undefined;
   readonly #invariants: boolean;
   readonly #trace: ((line: string) => void) | undefined;
@@ -109,8 +119,10 @@ export class Session implements PropertyHost {
       hasStory = true,
       faults,
       keepsSeed = false,
+      amendService,
     }: SessionOptions = {},
   ) {
+    this.amendService = amendService;
     this.#keepsSeed = keepsSeed;
     this.#hasStory = hasStory;
     if (onLine !== undefined) this.listen(onLine);
@@ -415,6 +427,11 @@ export class Session implements PropertyHost {
 
   #watch(swarm: Swarm, original?: NotSimulatedList): void {
     this.notSimulated.watch(swarm, original);
+    swarm.amendService = (spec, isNew) => {
+      const isForming = swarm !== this.#swarm;
+      const isDeploy = this.commands.current?.words.includes('stack') === true;
+      return this.amendService?.(spec, !isForming && (isNew || isDeploy)) ?? spec;
+    };
     watchFirstTasks(swarm);
     watchFailedTasks(swarm);
     if (!this.#invariants) return;

@@ -4,7 +4,7 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { Property } from '../../lab/properties/conditions/condition.ts';
 import { propertyLine } from '../../lab/properties/lines.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
-import type { Session } from '../../lab/session/session.ts';
+import type { ServiceAmendment, Session } from '../../lab/session/session.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import type { Execution, Workload } from '../run/workload.ts';
@@ -26,6 +26,8 @@ export class Deployments {
   readonly #project: OpenProject;
   readonly #cwd: string | undefined;
   readonly #bySeed = new Map<string, Promise<SettledSwarm>>();
+  /** The same for each fix that is being tried. */
+  readonly #byFix = new WeakMap<ServiceAmendment, Map<string, Promise<SettledSwarm>>>();
   #described: Promise<readonly StackService[]> | undefined;
 
   /** @throws ScenarioFailure if a file has a mistake */
@@ -98,7 +100,7 @@ export class Deployments {
 
   /** As `enter`, but it only returns the properties. */
   async copyInto(session: Session, given: readonly string[], mayGrow: boolean): Promise<readonly Property[]> {
-    const deployed = await this.#deploy(session.beginning.seed);
+    const deployed = await this.#deploy(session.beginning.seed, session);
     const lines = [...new Set([...this.#project.settings.properties, ...given])];
     session.copy(deployed.session);
     for (const { fullName } of deployed.services) session.subjects.state.described.add(fullName);
@@ -134,11 +136,21 @@ export class Deployments {
     return this.#described;
   }
 
-  #deploy(seed: string): Promise<SettledSwarm> {
+  #deploy(seed: string, session?: Session): Promise<SettledSwarm> {
+    const fix = session?.amendService;
+    let [project, bySeed] = [this.#project, this.#bySeed];
+    if (session && fix) {
+      bySeed = this.#byFix.get(fix) ?? new Map();
+      this.#byFix.set(fix, bySeed);
+      project = {
+        ...project,
+        setup: { ...project.setup, cluster: session.amendCluster(project.setup.cluster) },
+      };
+    }
     const deployed =
-      this.#bySeed.get(seed) ?? this.services().then((services) => deploy(this.#project, services, seed));
-    this.#bySeed.set(seed, deployed);
-    for (const old of [...this.#bySeed.keys()].slice(0, -maxKept)) this.#bySeed.delete(old);
+      bySeed.get(seed) ?? this.services().then((services) => deploy(project, services, seed, fix));
+    bySeed.set(seed, deployed);
+    for (const old of [...bySeed.keys()].slice(0, -maxKept)) bySeed.delete(old);
     return deployed;
   }
 }

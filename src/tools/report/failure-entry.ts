@@ -14,7 +14,7 @@ import { type FaultSchedule, type ScheduledFault, timeText } from '../../lab/ses
 import { faultKindRecords } from '../../simulation/faults/kinds.ts';
 import { taskStateName } from '../../simulation/model/state.ts';
 import { taskName } from '../../simulation/model/task-name.ts';
-import { causeOfFailure, type RunFailure } from '../fixes/diagnose.ts';
+import { causeOfFailure, type RunFailure } from '../diagnosis/diagnose.ts';
 import { type CheckedRun, workloadSucceeds } from '../run/check-test.ts';
 import type { CommandError } from '../run/workload.ts';
 import { shortReplay } from './repeat.ts';

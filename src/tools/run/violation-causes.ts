@@ -3,7 +3,7 @@
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong, causeOf, isBlocked, type Question } from '../../lab/observe/cause/cause-of.ts';
-import { quorumCause } from '../../lab/observe/cause/outages.ts';
+import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import { boundsOf } from '../../lab/properties/bounds.ts';
 import { type Condition, isAboutRequests, serviceOf } from '../../lab/properties/conditions/condition.ts';

@@ -1,13 +1,13 @@
 // Applies the entries under `accept:` to the findings, and writes new entries.
 
 import { isMap, parseDocument } from 'yaml';
+import type { Change } from '../../lab/fixes/change.ts';
+import { applyChanges } from '../../lab/fixes/edit-file.ts';
+import { changeLines } from '../../lab/fixes/yaml-fragment.ts';
 import type { Acceptance } from '../project/load/settings.ts';
 import type { StackService } from '../project/services/services.ts';
 import { mountOf } from './causes.ts';
 import { type Finding, occurrences } from './finding.ts';
-import type { Change } from './fixes/change.ts';
-import { applyChanges } from './fixes/edit-file.ts';
-import { changeLines } from './fixes/yaml-fragment.ts';
 import { type Cell, missingCells, type StackResult } from './result.ts';
 
 /** The `findings` of the result have one entry for each service. */

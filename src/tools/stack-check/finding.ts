@@ -1,11 +1,11 @@
 // What the stack check finds. Field names are keys of the `--json` output, unless `report/json.ts` renames them.
 // Texts are English. Their messages are for `localize.ts`, and are left out of the JSON.
 
+import type { Change } from '../../lab/fixes/change.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import type { FindingName, Severity } from '../project/load/finding-records.ts';
 import type { Place } from '../project/load/locate.ts';
 import type { Message, Text } from './catalogue/message.ts';
-import type { Change } from './fixes/change.ts';
 import type { RequestStats, StackProperty } from './result.ts';
 
 /** Something that a finding rests on although no file says it. */

@@ -2,7 +2,7 @@
 
 import { render } from '../../lab/explain/catalogue/message.ts';
 import type { Catalogue } from './catalogue/english.ts';
-import type { FindingWithFix, Fix } from './fixes/fixed-result.ts';
+import type { FindingWithFix, Fix } from './remedies/fixed-result.ts';
 import type { Cell, StackCaveat, StackResult } from './result.ts';
 
 /** Translates a finding and its fix, if any. `try` identifies the trial, so it stays in English. */

@@ -24,7 +24,7 @@ test.each<[string, string, (lab: Lab) => void, string | undefined]>([
     'web.1',
     'a machine that is not there',
     create('web', '--constraint node.hostname==elsewhere'),
-    "Remove the constraint: docker service update --constraint-rm 'node.hostname==elsewhere' web.",
+    'Remove the constraint: docker service update --constraint-rm node.hostname==elsewhere web.',
   ],
   [
     'web.1',

@@ -97,9 +97,9 @@ test.each([
 const mounted = '--restart-max-attempts 3 --mount type=bind,src=/srv/d,dst=/d db:1; sleep 30';
 
 test.each([
-  [mounted, /create the directory.*docker service update --force db\.$/],
-  [`${mounted}; mkdir -p /srv/d`, /You can: Force an update: docker service update --force db\.$/],
-  ['--restart-condition none db:1; sleep 9; docker kill $(docker ps -q); sleep 9', /--force db\.$/],
+  [mounted, /create the directory.*docker service update --force db$/s],
+  [`${mounted}; mkdir -p /srv/d`, /You can: Force an update\.\n {2}docker service update --force db$/],
+  ['--restart-condition none db:1; sleep 9; docker kill $(docker ps -q); sleep 9', /--force db$/],
   ['--restart-max-attempts 1 bad; sleep 30', /Deploying the same definition again does not\.$/],
 ])('a slot that is not refilled gets --force, if its task then stays: %s', async (rest, end) => {
   const why = await after(`lab cluster --managers 1 --workers 0; lab image bad --exit 1 --after 2s

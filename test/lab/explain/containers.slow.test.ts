@@ -29,7 +29,7 @@ test('a container that exits while its node is cut off is not attached again', a
     ssh worker1 "docker run -qd --name poller --network link --restart unless-stopped alpine sh -c 'sleep 10; exit 1'"
     lab isolate worker1; sleep 40; lab heal; sleep 20`);
   expect(explain('poller')).toMatch(
-    /^poller does not run: the managers did not attach.*types "docker run.*cuts off worker1.*\[fault\].*attaching to network failed.*does not repeat a start.*docker start poller on worker1/s,
+    /^poller does not run: the managers did not attach.*types "docker run.*cuts off worker1.*\[fault\].*attaching to network failed.*does not repeat a start.*ssh worker1 docker start poller/s,
   );
 });
 

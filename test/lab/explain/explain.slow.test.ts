@@ -482,7 +482,7 @@ test('a failed bind mount suggests the command that creates its directory', () =
   });
   const { youCan } = explain(swarm.world, 'p.1');
   expect(youCan).toBe(
-    'If the service may start without data, create the directory: mkdir -p /srv/p on worker1.',
+    'If the service may start without data, create the directory: ssh worker1 mkdir -p /srv/p.',
   );
 });
 

@@ -38,7 +38,8 @@ test('slow disks that prevent every election are named, and no election is promi
     'leader',
   );
   expect(line).toMatch(/no election succeeds/);
-  expect(text.match(/The disk of manager\d takes 40s/g)).toHaveLength(3);
+  expect(text).toContain('Undo this fault: The disk of manager1');
+  expect(text.match(/ {2}The disk of manager\d takes 40s/g)).toHaveLength(3);
 });
 
 test('a fault is not named once it is repaired, or if it is on another machine', async () => {

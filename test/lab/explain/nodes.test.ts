@@ -32,7 +32,10 @@ test('a locked manager is explained by its restart (R-R153)', () => {
     rule: { reference: 'R-R153' },
     youCan: 'Enter the unlock key on manager2, with docker swarm unlock.',
   });
-  expect(explanation.chain[0]?.root).toBe('fault');
+  expect(explanation.chain.slice(0, 2)).toMatchObject([
+    { sentence: expect.stringContaining('--autolock') },
+    { root: 'fault' },
+  ]);
 });
 
 test('a lost quorum names the locked managers, and advises unlocking them', () => {

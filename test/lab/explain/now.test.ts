@@ -43,7 +43,7 @@ test('without a majority, the advice for restoring a leader is verified', () => 
     lab.wait('30s');
   });
   expect(explain(world, 'leader').youCan).toBe(
-    'Restart manager2 and manager3. If the other managers are lost permanently, recover the swarm: docker swarm init --force-new-cluster on manager1.',
+    'Restart manager2 and manager3. If the other managers are lost permanently, recover the swarm: ssh manager1 docker swarm init --force-new-cluster. That ejects manager2 and manager3 from Raft, and loses any change that manager1 has not received.',
   );
 });
 

@@ -120,7 +120,7 @@ test('a drained node does not count as an empty slot', () => {
     lab.node.update('worker2', { availability: 'drain' });
     lab.wait('30s');
   });
-  expect(explain(swarm.world, 'g').line).toBe('g runs 1 of 1 tasks: it has converged.');
+  expect(explain(swarm.world, 'g').line).toBe('g: it has no task on worker2.');
 });
 
 /**

@@ -1,25 +1,10 @@
 // The first subject that a user asks about names the cause, and the first remedy undoes it without doing harm.
 
 import { describe, expect, test } from 'vitest';
-import { RunRecord } from '../../../src/lab/explain/record.ts';
-import { explanationText } from '../../../src/lab/explain/text.ts';
 import { openSession } from '../../../src/lab/session/saved-session.ts';
 import { releasedSession } from '../../released/sessions.ts';
 import { sessionAfter } from '../shell/run.ts';
-import { explainIn } from './harness.ts';
-import { styleViolations } from './style-rules.ts';
-
-async function explainerAfter(script: string, managers = 1, workers = 2) {
-  const { session } = await sessionAfter(
-    `lab cluster --managers ${managers} --workers ${workers}\n${script}`,
-  );
-  const record = RunRecord.of(session.swarm.world);
-  return (subject: string): string => {
-    const explanation = explainIn(record, subject);
-    expect(styleViolations(record, explanation)).toEqual([]);
-    return explanationText(explanation);
-  };
-}
+import { explainerAfter } from './explainer.ts';
 
 const create = 'docker service create -d --name db';
 
@@ -36,7 +21,7 @@ describe('a missing bind source', () => {
 
   test.each([
     ['lab crash worker1', /You can: Restart worker1\.$/],
-    ['docker node update --availability drain worker1', /You can: Activate the node: .* worker1\.$/],
+    ['docker node update --availability drain worker1', /You can: Activate the node\.\n.* worker1$/],
     [
       'docker service update -d --constraint-add node.hostname==worker2 db',
       /Copy \/srv\/db from worker1 to worker2/,
@@ -50,8 +35,8 @@ describe('a missing bind source', () => {
 
 describe('a pending task', () => {
   test.each([
-    ['docker node update --availability drain worker1', 'is drained', /active worker1\.$/],
-    ['docker node update --label-rm db worker1', 'no longer matches', /--label-add db=1 worker1\.$/],
+    ['docker node update --availability drain worker1', 'is drained', /active worker1$/],
+    ['docker node update --label-rm db worker1', 'no longer matches', /--label-add db=1 worker1$/],
     ['lab crash worker1', 'is off', /You can: Restart worker1\.$/],
   ])('is traced to the node that is still lost: %s', async (loss, reason, advice) => {
     const why = await explainerAfter(`for n in 1 2; do docker node update --label-add db=1 worker$n; done

@@ -3,7 +3,7 @@
 import type { StackFile } from '../../../src/tools/project/load/stack-file.ts';
 import { type CheckSettings, checkStack } from '../../../src/tools/stack-check/check.ts';
 import { occurrences } from '../../../src/tools/stack-check/finding.ts';
-import { fixStack } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
+import { fixStack } from '../../../src/tools/stack-check/remedies/check-with-fixes.ts';
 import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
 
 /** The keys of a database that starts. */

@@ -3,8 +3,8 @@
 import type { Row } from '../../../src/tools/report/report.ts';
 import { reportText } from '../../../src/tools/report/text.ts';
 import { chinese } from '../../../src/tools/stack-check/catalogue/chinese.ts';
-import type { ResultWithFixes } from '../../../src/tools/stack-check/fixes/fixed-result.ts';
 import { localizeResult } from '../../../src/tools/stack-check/localize.ts';
+import type { ResultWithFixes } from '../../../src/tools/stack-check/remedies/fixed-result.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
 import { englishWords } from '../../lab/explain/chinese.ts';
 

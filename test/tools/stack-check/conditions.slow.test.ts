@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { reportBody, reportHead, reportText } from '../../../src/tools/report/text.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { fixStack } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
+import { fixStack } from '../../../src/tools/stack-check/remedies/check-with-fixes.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
 import { check, load, onManagers, socket } from '../project/sites.ts';
 

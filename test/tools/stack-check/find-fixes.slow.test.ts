@@ -1,12 +1,12 @@
 // The search for fixes, with scripted candidates and real checks.
 
 import { expect, test } from 'vitest';
+import { applyChanges } from '../../../src/lab/fixes/edit-file.ts';
+import type { Content } from '../../../src/lab/observe/service-settings.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import type { Content } from '../../../src/tools/stack-check/fixes/change.ts';
-import { worseCells } from '../../../src/tools/stack-check/fixes/compare.ts';
-import { applyChanges } from '../../../src/tools/stack-check/fixes/edit-file.ts';
-import { withFixes } from '../../../src/tools/stack-check/fixes/find-fixes.ts';
-import { brokenRule } from '../../../src/tools/stack-check/fixes/rules.ts';
+import { worseCells } from '../../../src/tools/stack-check/remedies/compare.ts';
+import { withFixes } from '../../../src/tools/stack-check/remedies/find-fixes.ts';
+import { brokenRule } from '../../../src/tools/stack-check/remedies/rules.ts';
 import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
 import type { Verdict } from '../../../src/tools/sweep/evidence.ts';
 

@@ -8,7 +8,7 @@ import { addressesOf } from '../../../src/tools/project/routes/addresses.ts';
 import { exclusiveStorage } from '../../../src/tools/project/services/services.ts';
 import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { adviceFor } from '../../../src/tools/stack-check/fixes/remedies.ts';
+import { adviceFor } from '../../../src/tools/stack-check/remedies/remedies.ts';
 import { check, checkAndFix, fileOf, found, graded, postgres } from './checks.ts';
 
 const stack = (...services: readonly string[]) =>

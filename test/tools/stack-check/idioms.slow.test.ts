@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { openStack } from '../../../src/tools/project/load/stack-file.ts';
 import { type CheckSettings, checkStack } from '../../../src/tools/stack-check/check.ts';
-import { fixesFor } from '../../../src/tools/stack-check/fixes/remedies.ts';
+import { fixesFor } from '../../../src/tools/stack-check/remedies/remedies.ts';
 import { headline } from '../../../src/tools/stack-check/report/content.ts';
 import { type StackResult, type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
 import { found } from './checks.ts';

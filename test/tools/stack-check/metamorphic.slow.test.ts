@@ -5,11 +5,11 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
+import type { Change } from '../../../src/lab/fixes/change.ts';
+import { changeLines } from '../../../src/lab/fixes/yaml-fragment.ts';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { occurrences } from '../../../src/tools/stack-check/finding.ts';
-import type { Change } from '../../../src/tools/stack-check/fixes/change.ts';
-import { changeLines } from '../../../src/tools/stack-check/fixes/yaml-fragment.ts';
 import { type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
 import { caseCount, isFullRun } from '../../cases.ts';
 

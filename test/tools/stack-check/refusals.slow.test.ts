@@ -7,7 +7,7 @@ import { describeServices } from '../../../src/tools/project/deploy/deploy.ts';
 import { noSettings } from '../../../src/tools/project/load/settings.ts';
 import { openProject } from '../../../src/tools/project/project.ts';
 import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
-import { adviceFor } from '../../../src/tools/stack-check/fixes/remedies.ts';
+import { adviceFor } from '../../../src/tools/stack-check/remedies/remedies.ts';
 import { folderWith } from '../project/folders.ts';
 import { check, fileOf, graded } from './checks.ts';
 

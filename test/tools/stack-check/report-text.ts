@@ -2,8 +2,8 @@
 
 import { reportText as render } from '../../../src/tools/report/text.ts';
 import type { Catalogue } from '../../../src/tools/stack-check/catalogue/english.ts';
-import type { ResultWithFixes } from '../../../src/tools/stack-check/fixes/fixed-result.ts';
 import { localizeResult } from '../../../src/tools/stack-check/localize.ts';
+import type { ResultWithFixes } from '../../../src/tools/stack-check/remedies/fixed-result.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
 
 interface Options {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { openStack } from '../../../src/tools/project/load/stack-file.ts';
 import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { adviceFor, fixesFor } from '../../../src/tools/stack-check/fixes/remedies.ts';
+import { adviceFor, fixesFor } from '../../../src/tools/stack-check/remedies/remedies.ts';
 import type { StackResult, TrialGroup } from '../../../src/tools/stack-check/result.ts';
 import { checkAndFix, found } from './checks.ts';
 

@@ -1,13 +1,13 @@
 // Errors and warnings, the one standard for outages, and the general rules for servers with several replicas.
 
 import { describe, expect, test } from 'vitest';
+import { changeLines } from '../../../src/lab/fixes/yaml-fragment.ts';
 import { readDockerfile } from '../../../src/tools/project/load/dockerfile.ts';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { profileOf } from '../../../src/tools/project/services/images.ts';
 import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { adviceFor } from '../../../src/tools/stack-check/fixes/remedies.ts';
-import { changeLines } from '../../../src/tools/stack-check/fixes/yaml-fragment.ts';
+import { adviceFor } from '../../../src/tools/stack-check/remedies/remedies.ts';
 import { headline } from '../../../src/tools/stack-check/report/content.ts';
 import { type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
 import { check, checkAndFix, fileOf, found, graded, postgres } from './checks.ts';

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { chinese } from '../../../src/tools/stack-check/catalogue/chinese.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import type { FindingWithFix } from '../../../src/tools/stack-check/fixes/fixed-result.ts';
+import type { FindingWithFix } from '../../../src/tools/stack-check/remedies/fixed-result.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { check, postgres } from './checks.ts';
 import { englishLines } from './chinese.ts';

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { inSwarm } from '../../../src/tools/project/load/existing-swarm.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { fixStack } from '../../../src/tools/stack-check/fixes/check-with-fixes.ts';
+import { fixStack } from '../../../src/tools/stack-check/remedies/check-with-fixes.ts';
 
 const service = (Name: string, Image: string, more = {}) => ({
   Name,

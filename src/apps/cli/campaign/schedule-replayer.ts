@@ -7,7 +7,7 @@ import { namedFile } from '../../../tools/campaign/record.ts';
 import { mostReliable } from '../../../tools/campaign/reliability.ts';
 import { scheduleReport, unshrunkReport } from '../../../tools/campaign/report/counterexample-text.ts';
 import type { CampaignSummary } from '../../../tools/campaign/summary.ts';
-import { diagnose } from '../../../tools/fixes/diagnose.ts';
+import { diagnose } from '../../../tools/diagnosis/diagnose.ts';
 import { underSchedule } from '../../../tools/report/rerun.ts';
 import type { Subject } from '../../../tools/run/check-test.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';

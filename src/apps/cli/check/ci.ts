@@ -10,7 +10,7 @@ import { settingsBeside } from '../../../tools/project/load/files.ts';
 import { locator } from '../../../tools/project/load/locate.ts';
 import { StackRejection } from '../../../tools/project/load/rejection.ts';
 import type { Acceptance, Settings } from '../../../tools/project/load/settings.ts';
-import type { ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
+import type { ResultWithFixes } from '../../../tools/stack-check/remedies/fixed-result.ts';
 import { annotationsOf } from '../../../tools/stack-check/report/annotations.ts';
 import { errorJunit, reportJunit } from '../../../tools/stack-check/report/junit.ts';
 import { errorProblem, type Problem, problemsOf } from '../../../tools/stack-check/report/problems.ts';

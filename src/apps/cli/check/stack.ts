@@ -33,8 +33,8 @@ import { linkParagraphs, reportBody, reportHead, reportText } from '../../../too
 import { stepErrorText } from '../../../tools/run/optional-step.ts';
 import { type CheckSettings, checkStack } from '../../../tools/stack-check/check.ts';
 import { estimateOf } from '../../../tools/stack-check/estimate.ts';
-import { fixStack, withoutFixes } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
-import type { ResultWithFixes } from '../../../tools/stack-check/fixes/fixed-result.ts';
+import { fixStack, withoutFixes } from '../../../tools/stack-check/remedies/check-with-fixes.ts';
+import type { ResultWithFixes } from '../../../tools/stack-check/remedies/fixed-result.ts';
 import { unusedAcceptanceText } from '../../../tools/stack-check/report/content.ts';
 import { unifiedDiff } from '../../../tools/stack-check/report/diff.ts';
 import { stepsBesideEdits } from '../../../tools/stack-check/report/fix-steps.ts';

@@ -3,7 +3,7 @@
 import process from 'node:process';
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { count } from '../../../lab/base/wording.ts';
-import { causeOfFailure, diagnose } from '../../../tools/fixes/diagnose.ts';
+import { causeOfFailure, diagnose } from '../../../tools/diagnosis/diagnose.ts';
 import { causeKey, failureEntry } from '../../../tools/report/failure-entry.ts';
 import { heldRows, propertySection } from '../../../tools/report/properties.ts';
 import { namedTogether } from '../../../tools/report/property-names.ts';

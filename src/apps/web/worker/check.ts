@@ -12,9 +12,9 @@ import { isWholeProjectIn, settingsIn } from '../../../tools/project/load/settin
 import { stackFilesOf } from '../../../tools/project/project.ts';
 import { withEntries } from '../../../tools/stack-check/acceptance.ts';
 import { checkStack } from '../../../tools/stack-check/check.ts';
-import { fixStack } from '../../../tools/stack-check/fixes/check-with-fixes.ts';
 import { GridBuilder } from '../../../tools/stack-check/grid/grid.ts';
 import { localizeResult } from '../../../tools/stack-check/localize.ts';
+import { fixStack } from '../../../tools/stack-check/remedies/check-with-fixes.ts';
 import type { CheckOrder, CheckProgress, CheckRequest } from '../check-protocol.ts';
 import { reportOf, reportWithFixes } from './check-report.ts';
 import { catalogueOf } from './run.ts';

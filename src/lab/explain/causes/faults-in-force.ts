@@ -8,7 +8,7 @@ import type { Fault } from '../../../simulation/sim/fault.ts';
 import { argumentsOf } from '../catalogue/message.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import type { Focus } from '../focus.ts';
-import { hasQuorumLeader } from '../raft/election.ts';
+import { hasQuorumLeader } from '../raft/manager-reach.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { rootLink } from './links.ts';
 
@@ -63,7 +63,7 @@ function managersOf(record: RunRecord): readonly string[] {
 }
 
 /** Oldest first. If several faults set one `resource`, such as a clock, only the last fault counts. */
-function faultsInForce(record: RunRecord): readonly Event[] {
+export function faultsInForce(record: RunRecord): readonly Event[] {
   const latest = new Map<string, { readonly event: Event; readonly fault: Fault }>();
   let previous: Fault | undefined;
   for (const event of record.events) {

@@ -3,7 +3,6 @@
 // an image. For example, if the heartbeat timeout of worker1 expires, the chain starts at worker1's crash.
 
 import { second } from '../../../simulation/model/duration.ts';
-import { equalData } from '../../../simulation/model/equal.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { senderLine } from '../../observe/cause/sender.ts';
 import { msg } from '../catalogue/message.ts';
@@ -12,6 +11,7 @@ import { raftNotes, rootBefore } from '../raft/raft-facts.ts';
 import { type ChangeOrigin, type Event, isExternal, type RunRecord } from '../record.ts';
 import { type Disruption, disruptionSince, lastDisruption, managerBefore } from './disruptions.ts';
 import { changeLink, rootLink } from './links.ts';
+import { specChange } from './spec-origins.ts';
 
 /** How long before a timeout a fault that has since been repaired may still be its cause. */
 const faultWindow = 60 * second;
@@ -56,19 +56,14 @@ export function inputBefore(record: RunRecord, seq: number): Event {
 export function specLinks(record: RunRecord, task: Task): readonly ChainLink[] {
   const created = record.changesOf('task').find(({ event }) => event.id === task.id);
   if (created === undefined) return [];
-  const commands = record
-    .changesOf('service')
-    .filter(
-      ({ event, origin, index }) =>
-        event.id === task.serviceId && origin?.job.reactor === 'control' && index < created.index,
-    );
-  const command =
-    commands.findLast(
-      ({ event }) =>
-        event.action !== 'remove' &&
-        equalData(event.after.spec.task, task.spec) &&
-        (event.action === 'create' || !equalData(event.before.spec.task, task.spec)),
-    ) ?? commands.at(-1);
+  const last = record.changesOf('task').findLast(({ event }) => event.id === task.id)?.event;
+  const command = specChange(
+    record,
+    task.serviceId,
+    task.spec,
+    last?.action === 'remove' ? last.before.status : last?.after.status,
+    created.index,
+  );
   const creation = changeLink(record, created);
   if (command?.origin === undefined || creation === undefined) return [];
   return [rootLink(record, inputBefore(record, command.origin.requested)), creation];

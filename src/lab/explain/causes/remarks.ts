@@ -8,6 +8,7 @@ import { senderLine } from '../../observe/cause/sender.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { removalAdvice } from '../nodes/removal.ts';
 import { list, quote } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { causesOf } from './causes.ts';
@@ -49,8 +50,16 @@ export function explainRemark(record: RunRecord, subject: string, base?: Diagnos
     event: event.seq,
   };
   const links = [rootLink(record, event), link];
-  if (remark.kind === 'error' || base === undefined)
-    return { subject, line, chain: chainOf([...namedChanges(record, remark), ...links]) };
+  if (remark.kind === 'error' || base === undefined) {
+    const call = event.body.kind === 'node.call' ? event.body.call : undefined;
+    const youCan = call?.method === 'node.remove' ? removalAdvice(record, call.nodeId) : undefined;
+    return {
+      subject,
+      line,
+      chain: chainOf([...namedChanges(record, remark), ...links]),
+      ...(youCan && { youCan }),
+    };
+  }
   return base.isNoteworthy ? undefined : { ...base, line, chain: chainOf([...base.chain, ...links]) };
 }
 
@@ -83,7 +92,7 @@ function sentencesOf(sender: Sender, remark: Remark): readonly [line: Message, l
   const command = quote(senderLine(sender));
   return [
     msg(remark.kind === 'error' ? 'commandRefused' : 'commandWarned', command, text),
-    msg('clientPrints', text),
+    msg('clientReports', remark.kind === 'error'),
   ];
 }
 

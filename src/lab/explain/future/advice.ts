@@ -6,13 +6,16 @@ import { minute, second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
-import type { NodeSpec, ServiceSpec } from '../../../simulation/model/spec.ts';
+import type { NodeSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import type { Input } from '../../../simulation/sim/event.ts';
+import { edits, type SpecEdit } from '../../fixes/catalogue.ts';
+import { fileKeys, nodeCommand, updateCommand } from '../../fixes/forms.ts';
 import { causeOf } from '../../observe/cause/cause-of.ts';
-import { msg } from '../catalogue/message.ts';
+import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';
 import type { Fix } from '../diagnosis.ts';
+import { stackOf } from '../network/service-names.ts';
 import { list } from '../phrases.ts';
 import { leaderOf, type RunRecord, stateOf } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
@@ -134,10 +137,18 @@ function unlock({ world }: RunRecord, host: string): Input<SwarmTypes> {
 }
 
 /** The recovery from a permanent loss of quorum. */
-export function forceNewCluster(host: string): Advice {
+export function forceNewCluster(host: string, members: readonly string[]): Advice {
+  const note = msg('newClusterLoses', list([...new Set(members)].filter((each) => each !== host)), host);
   return {
-    fix: { text: msg('forceNewCluster'), command: 'docker swarm init --force-new-cluster', host },
+    fix: { text: msg('forceNewCluster'), command: 'docker swarm init --force-new-cluster', host, note },
     inputs: [commandInput(host, { kind: 'node.init', command: commandId, forceNewCluster: true })],
+  };
+}
+
+export function leave(host: string): Advice {
+  return {
+    fix: { text: msg('leaveSwarm'), command: 'docker swarm leave', host },
+    inputs: [commandInput(host, { kind: 'node.leave', command: commandId, force: false })],
   };
 }
 
@@ -153,7 +164,7 @@ export function rejoin(record: RunRecord, host: string): Advice | undefined {
       command: `docker swarm leave && docker swarm join --token ${token} ${manager}:2377`,
       host,
     },
-    inputs: [commandInput(host, { kind: 'node.leave', command: commandId, force: false })],
+    inputs: leave(host).inputs,
     later: [commandInput(host, { kind: 'node.join', command, manager, token, availability: 'active' })],
   };
 }
@@ -166,43 +177,56 @@ export function providePath(fix: Fix, host: string, path: string): Advice {
   };
 }
 
-/** Updates a service through the leader. */
+/**
+ * A fix from the catalogue. For a service of a stack, it also says what to change in the stack file.
+ * @param typed the edit as the user gives it, if the client resolves a name in it to an ID or a digest
+ */
 export function changeService(
   record: RunRecord,
+  text: Message,
+  service: Service,
+  edit: SpecEdit,
+  typed = edit,
+): Advice | undefined {
+  const {
+    id: serviceId,
+    meta: { version },
+    spec,
+  } = service;
+  const keys = stackOf(service) === undefined ? '' : fileKeys(spec, typed);
+  const fix = {
+    text,
+    command: updateCommand(spec, typed),
+    ...(keys !== '' && { note: msg('changeStackFile', stackFileOf(record, service), keys) }),
+  };
+  return callLeader(record, fix, { method: 'service.update', serviceId, version, spec: edit(spec) });
+}
+
+/** The last file in the last deploy of the service's stack. Empty if it is not known. */
+function stackFileOf({ world }: RunRecord, service: Service): string {
+  const words = world.journal
+    .map(({ sender }) => sender?.words ?? [])
+    .findLast((each) => ['stack', 'deploy', stackOf(service) ?? ''].every((word) => each.includes(word)));
+  return words?.findLast((word) => /\.ya?ml$/.test(word))?.replace(/^-[^=]*=/, '') ?? '';
+}
+
+export function callLeader(
+  record: RunRecord,
   fix: Fix,
-  { id, meta: { version }, spec }: Service,
-  change: (spec: ServiceSpec) => ServiceSpec,
-  rollback = false,
+  call: Extract<NodeCommand, { readonly kind: 'node.call' }>['call'],
 ): Advice | undefined {
   const [leader] = record.leader() ?? [];
   if (leader === undefined) return undefined;
-  const call = {
-    method: 'service.update',
-    serviceId: id,
-    version,
-    spec: change(spec),
-    ...(rollback && { rollback: 'previous' as const }),
-  } as const;
   return { fix, inputs: [commandInput(leader, { kind: 'node.call', command: commandId, call })] };
 }
 
 /** Replaces all tasks of a service without changing anything else. */
-export function forceUpdate(record: RunRecord, fix: Fix, service: Service): Advice | undefined {
-  return changeService(record, fix, service, forced);
-}
-
-/** Changes a spec as `docker service update --force` does. */
-export function forced(spec: ServiceSpec): ServiceSpec {
-  return { ...spec, task: { ...spec.task, forceUpdate: spec.task.forceUpdate + 1 } };
-}
-
-/** `forceUpdate` with the default description, for a service that is stuck. */
-export function forceUpdateAdvice(record: RunRecord, service: Service): Advice | undefined {
-  return forceUpdate(
-    record,
-    { text: msg('forceUpdate'), command: `docker service update --force ${service.spec.name}` },
-    service,
-  );
+export function forceUpdateAdvice(
+  record: RunRecord,
+  service: Service,
+  text = msg('forceUpdate'),
+): Advice | undefined {
+  return changeService(record, text, service, edits.force());
 }
 
 /**
@@ -232,14 +256,13 @@ function staysInSlot(task: Task): (world: SwarmWorld) => boolean {
 
 export function changeNode(
   record: RunRecord,
-  fix: Fix,
-  { id, meta: { version }, spec }: Node,
-  change: Partial<NodeSpec>,
+  text: Message,
+  { id, meta: { version }, spec: old }: Node,
+  change: Partial<Pick<NodeSpec, 'labels' | 'availability'>>,
 ): Advice | undefined {
-  const [leader] = record.leader() ?? [];
-  if (leader === undefined) return undefined;
-  const call = { method: 'node.update', nodeId: id, version, spec: { ...spec, ...change } } as const;
-  return { fix, inputs: [commandInput(leader, { kind: 'node.call', command: commandId, call })] };
+  const spec = { ...old, ...change };
+  const fix = { text, command: nodeCommand(record.nodeName(id), old, spec) };
+  return callLeader(record, fix, { method: 'node.update', nodeId: id, version, spec });
 }
 
 export function isReady(world: SwarmWorld, nodeId: string): boolean {
@@ -307,8 +330,18 @@ export function rollbackAdvice(record: RunRecord, service: Service): readonly Fi
   const loss = cause?.kind === 'update stopped' ? cause.loss : undefined;
   // A task that has done its work and ended, such as a migration, must not run again in its old version.
   if (previousSpec === undefined || (loss?.kind === 'exit' && loss.code === 0)) return undefined;
-  const fix = { text: msg('rollBack'), command: `docker service rollback ${spec.name}` };
-  const rollback = changeService(record, fix, service, (unchanged) => unchanged, true);
+  const fix = {
+    text: msg('rollBack'),
+    command: `docker service rollback ${spec.name}`,
+    ...(stackOf(service) !== undefined && { note: msg('revertStackFile', stackFileOf(record, service)) }),
+  };
+  const rollback = callLeader(record, fix, {
+    method: 'service.update',
+    serviceId: id,
+    version: service.meta.version,
+    spec,
+    rollback: 'previous',
+  });
   // A task in a crash loop also runs for a moment, so only new tasks of the previous spec count.
   const known = new Set(
     record

@@ -9,7 +9,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import type { Focus } from '../focus.ts';
 import { duration } from '../phrases.ts';
-import { hasQuorumLeader } from '../raft/election.ts';
+import { hasQuorumLeader } from '../raft/manager-reach.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { type Future, futureOf, horizon, type Milestone } from './look-ahead.ts';

@@ -3,6 +3,8 @@
 
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
+import { edits } from '../../fixes/catalogue.ts';
+import { serviceAnswering } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { specLinks } from '../causes/origins.ts';
 import type { ChainLink, CitedRule, Diagnosis, Fix } from '../diagnosis.ts';
@@ -10,18 +12,6 @@ import { chainOf } from '../explanation.ts';
 import { type Advice, changeService, verifiedAdvice } from '../future/advice.ts';
 import { list } from '../phrases.ts';
 import { containerOf, type RunRecord, stateOf } from '../record.ts';
-
-/** The service that a DNS name such as `db` or `tasks.db` refers to, by its name or an alias. */
-export function serviceNamed(record: RunRecord, dnsName: string): Service | undefined {
-  const name = dnsName.replace(/^tasks\./, '');
-  const state = record.state();
-  return (
-    state?.findByName('service', name) ??
-    state
-      ?.list('service')
-      .find(({ spec }) => spec.task.networks.some(({ aliases }) => aliases.includes(name)))
-  );
-}
 
 /** A client task and a service that have no network in common. */
 export interface NetworkGap {
@@ -61,14 +51,13 @@ export function networkGap(record: RunRecord, client: Task, target: Service): Ne
 
 function attachNetwork(record: RunRecord, service: Service, networkId: string): Advice | undefined {
   const network = record.nameOf('network', networkId);
-  const fix = {
-    text: msg('attachNetwork'),
-    command: `docker service update --network-add ${network} ${service.spec.name}`,
-  };
-  return changeService(record, fix, service, (spec) => ({
-    ...spec,
-    task: { ...spec.task, networks: [...spec.task.networks, { target: networkId, aliases: [] }] },
-  }));
+  return changeService(
+    record,
+    msg('attachNetwork'),
+    service,
+    edits.network(networkId),
+    edits.network(network),
+  );
 }
 
 /** Explains a task whose program is still waiting for a dependency; undefined if it is not. */
@@ -78,7 +67,7 @@ export function explainDependency(record: RunRecord, task: Task): Diagnosis | un
   if (address === undefined || container?.behaviour.needs?.without !== 'waits') return undefined;
   const name = record.taskName(task);
   const [dnsName = address] = address.split(':');
-  const target = serviceNamed(record, dnsName);
+  const target = serviceAnswering(record.state(), dnsName);
   const gap = target && networkGap(record, task, target);
   const link = (sentence: Message): ChainLink => ({
     at: record.world.now,

@@ -8,7 +8,7 @@ import { msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import type { CitedRule, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { forceUpdate, verifiedAdvice } from '../future/advice.ts';
+import { forceUpdateAdvice, verifiedAdvice } from '../future/advice.ts';
 import { list } from '../phrases.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 
@@ -25,11 +25,7 @@ export function explainEngineBug(record: RunRecord, service: Service): Diagnosis
         event.id === service.id && event.action === 'update' && event.before.spec !== event.after.spec,
     );
   const { at, seq } = record.last;
-  const force = forceUpdate(
-    record,
-    { text: msg('workAroundBug'), command: `docker service update --force ${name}` },
-    service,
-  );
+  const force = forceUpdateAdvice(record, service, msg('workAroundBug'));
   const advice =
     force &&
     verifiedAdvice(record, [force], (world) => findBug(world, stateOf(world), service)?.what !== what);

@@ -9,6 +9,7 @@ import { minute, second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../../simulation/model/spec.ts';
+import { serviceAnswering } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
@@ -21,7 +22,7 @@ import { containerOf, type RunRecord } from '../record.ts';
 import { explainStandalone, findStandalone } from '../tasks/container.ts';
 import { explainAborted } from './aborted.ts';
 import { type BrokenHop, brokenHopOf } from './broken-hop.ts';
-import { nameRule, networkGap, serviceNamed } from './dependencies.ts';
+import { nameRule, networkGap } from './dependencies.ts';
 import { explainErrorResponse } from './error-response.ts';
 import { explainForeignAddress } from './foreign-address.ts';
 import { explainHostsEntry } from './hosts-entry.ts';
@@ -249,7 +250,7 @@ function explainHop(
   outcome: Message,
 ): Diagnosis {
   const { past, request } = incident;
-  const service = serviceNamed(past, hop.service);
+  const service = serviceAnswering(past.state(), hop.service);
   const trouble = service && incident.troubleOf(service);
   const lasting = service && trouble && incident.lasting(service, trouble);
   // Prefer lasting trouble, then a firewall or MTU that lost the request. If there is neither, replay.
@@ -343,6 +344,6 @@ function changesBefore(record: RunRecord, { id }: Service, { ended }: Request): 
 }
 
 function serviceOf(record: RunRecord, target: Target): Service | undefined {
-  if (target.kind === 'container') return serviceNamed(record, target.to);
+  if (target.kind === 'container') return serviceAnswering(record.state(), target.to);
   return publisherOf(record, target.port, 'tcp');
 }

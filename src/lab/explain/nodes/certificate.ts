@@ -2,6 +2,7 @@
 
 import { msg } from '../catalogue/message.ts';
 import { disruptionSince } from '../causes/disruptions.ts';
+import { originsOf } from '../causes/fact-origins.ts';
 import { rootLink } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
@@ -19,7 +20,10 @@ export function explainExpiredCertificate(record: RunRecord, host: string): Diag
   return {
     subject: host,
     line: msg(isEarly ? 'certificateNotYetValid' : 'certificateExpired', host),
-    chain: chainOf([...(jump ? [rootLink(record, jump)] : []), ...(cause ? [cause.link] : [])]),
+    chain: chainOf(
+      [...(jump ? [rootLink(record, jump)] : []), ...(cause ? [cause.link] : [])],
+      originsOf(record, [{ kind: 'cluster setting', key: 'certificateExpiry' }]),
+    ),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: { text: msg('ruleCertificateExpiry'), tag: 'src', reference: 'R-R237' },
     ifQuiet: isEarly ? msg('setClockAndRestart') : msg('mustJoinAgain', host),

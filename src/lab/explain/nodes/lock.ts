@@ -2,6 +2,7 @@
 
 import { msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';
+import { originsOf } from '../causes/fact-origins.ts';
 import { linkAt } from '../causes/links.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
@@ -18,7 +19,10 @@ export function explainLocked(record: RunRecord, host: string): Diagnosis | unde
   return {
     subject: host,
     line: msg('managerLocked', host),
-    chain: chainOf([...(cause ? [cause.link] : []), ...lockLinks(record, [host])]),
+    chain: chainOf(
+      [...(cause ? [cause.link] : []), ...lockLinks(record, [host])],
+      originsOf(record, [{ kind: 'cluster setting', key: 'autoLock' }]),
+    ),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: { text: msg('ruleAutolock'), tag: 'src', reference: 'R-R153' },
     ifQuiet: msg('untilUnlocked'),

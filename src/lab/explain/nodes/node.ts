@@ -1,5 +1,6 @@
 // Explains a node's status: down (missed heartbeats), ready but empty (tasks are not rebalanced), or ready.
 
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { graceNormal, graceUnknown, periodJitter } from '../../../simulation/manager/dispatcher/nodes.ts';
 import { demandOf, rejections } from '../../../simulation/manager/scheduler/filter.ts';
 import { defaultClusterSpec } from '../../../simulation/model/defaults.ts';
@@ -11,18 +12,22 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage, type Unavailability } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
 import { lastDisruption, lastRecovery } from '../causes/disruptions.ts';
+import { originsOf } from '../causes/fact-origins.ts';
 import { linkAt } from '../causes/links.ts';
 import { heartbeatSilence, timerOrigin } from '../causes/origins.ts';
+import { changeThatMade } from '../causes/spec-origins.ts';
 import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
 import {
-  forceUpdate,
+  forceUpdateAdvice,
   isReady,
   isUsable,
   restoreAdvice,
   restoreHosts,
   verifiedAdvice,
+  verifiedSteps,
 } from '../future/advice.ts';
+import { repairAdvice } from '../future/repairs.ts';
 import { duration, list, quantity } from '../phrases.ts';
 import { activate } from '../placement/remedies.ts';
 import { schedulerViewOf } from '../placement/scheduler-view.ts';
@@ -32,6 +37,7 @@ import { explainExpiredCertificate } from './certificate.ts';
 import { explainLocked } from './lock.ts';
 import { explainLostManagers } from './lost-managers.ts';
 import { explainOutsider } from './outsider.ts';
+import { explainLeft } from './removal.ts';
 
 /** Returns undefined if the machine has no engine. */
 export function explainNode(record: RunRecord, host: string): Diagnosis | undefined {
@@ -47,7 +53,8 @@ export function explainNode(record: RunRecord, host: string): Diagnosis | undefi
       chain: chainOf(causesOf(record, last)),
     };
   }
-  const blocked = explainLocked(record, host) ?? explainExpiredCertificate(record, host);
+  const blocked =
+    explainLeft(record, host, id) ?? explainLocked(record, host) ?? explainExpiredCertificate(record, host);
   if (blocked !== undefined) return blocked;
   // Prefer the store: a change that a leader proposed but never applied is missing from the record.
   const node = record.state()?.get('node', id) ?? last.event.after;
@@ -104,10 +111,13 @@ function explainUnnoticed(
   return {
     subject: host,
     line: msg('outageUnnoticed', host, textWithDuration, msg('state', node.status.state)),
-    chain: chainOf([
-      ...(cause ? [cause.link] : causesOf(record, stateChange)),
-      ...(grace ? graceLinks(grace, record.world.now) : []),
-    ]),
+    chain: chainOf(
+      [
+        ...(cause ? [cause.link] : causesOf(record, stateChange)),
+        ...(grace ? graceLinks(grace, record.world.now) : []),
+      ],
+      originsOf(record, [{ kind: 'cluster setting', key: 'dispatcherHeartbeat' }]),
+    ),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: ruleOf(grace?.periods ?? graceNormal),
     ...(advice !== undefined && { youCan: advice }),
@@ -204,7 +214,8 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
   const { isHealthy } = heartbeatSilence(record, host, expired);
   const disruption = lastDisruption(record, host, expired.seq);
   const recovery = restoreHosts(record, [host]);
-  const advice = recovery && verifiedAdvice(record, [recovery], (world) => isReady(world, node.id));
+  const helps = (world: SwarmWorld) => isReady(world, node.id);
+  const advice = verifiedSteps(record, [recovery], helps) ?? repairAdvice(record, helps);
   const limit = periods * grace.period;
   const silent = expired.at - grace.begun.at;
   const chain: ChainLink[] = [
@@ -338,15 +349,8 @@ function explainInactive(
 ): Diagnosis {
   const { availability } = node.spec;
   const drained = availability === 'drain';
-  const change =
-    record
-      .changesOf('node')
-      .findLast(
-        ({ event }) =>
-          event.id === node.id &&
-          event.action === 'update' &&
-          event.before.spec.availability !== event.after.spec.availability,
-      ) ?? stateChange;
+  const changes = record.changesOf('node').filter(({ event }) => event.id === node.id);
+  const change = changeThatMade(changes, ({ spec }) => spec.availability === availability) ?? stateChange;
   const active = activate(record, node);
   const advice = active && verifiedAdvice(record, [active], (world) => isUsable(world, node.id));
   const standalone = record.standalone.all
@@ -404,13 +408,7 @@ function explainEmpty(
   const [name = ''] = names;
   const [service] = services;
   const id = change.event.id;
-  const force =
-    service &&
-    forceUpdate(
-      record,
-      { text: msg('rebalance'), command: `docker service update --force ${name}` },
-      service,
-    );
+  const force = service && forceUpdateAdvice(record, service, msg('rebalance'));
   const advice =
     force &&
     verifiedAdvice(record, [force], (world) => (stateOf(world)?.tasksOfNode(id) ?? []).some(isMeantToRun));

@@ -6,9 +6,12 @@ import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts'
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
+import { eligibilityFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
+import { originsOf } from '../causes/fact-origins.ts';
 import { linkAt } from '../causes/links.ts';
+import { commandedChanges } from '../causes/spec-origins.ts';
 import type { ChainLink, CitedRule, Diagnosis, NodeFindings } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import {
@@ -19,7 +22,8 @@ import {
   verifiedSteps,
 } from '../future/advice.ts';
 import { fitLine, list } from '../phrases.ts';
-import type { Change, RunRecord } from '../record.ts';
+import type { RunRecord } from '../record.ts';
+import type { Surprise } from '../services/surprises.ts';
 import { missedConstraint } from './near-misses.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
 import { activate, dropConstraints, labelNode } from './remedies.ts';
@@ -240,44 +244,65 @@ function nodeStatusOf(service: Service, node: Node, tasks: readonly Task[], cons
     : { reason: msg('notReconciledYet') };
 }
 
-/** The causes of the latest relevant change to the node or service, then the orchestrator's decision. */
+/** The origins of what keeps the service off a node, and then the orchestrator's decision. */
 function absenceLinks(
   record: RunRecord,
   service: Service,
   node: Node,
   { reason }: NodeStatus,
 ): readonly ChainLink[] {
-  const cause: Change | undefined = record.changes.findLast(
-    ({ event }) =>
-      (event.kind === 'node' && event.id === node.id && affectsPlacement(event)) ||
-      (event.kind === 'service' &&
-        event.id === service.id &&
-        (event.action === 'create' || affectsPlacement(event))),
-  );
-  if (cause === undefined) return [];
+  const state = record.state();
+  const origins = state
+    ? originsOf(record, eligibilityFacts({ swarm: record.swarm, state, service }, [node]))
+    : [];
+  const [created] = commandedChanges(record, service.id);
+  const links = origins.length > 0 || created === undefined ? origins : causesOf(record, created);
   return [
-    ...causesOf(record, cause),
-    {
-      at: cause.at,
-      actor: 'orchestrator',
-      sentence: msg('nodeSkipped', record.nodeName(node.id), reason),
-      facts: {},
-      event: cause.seq,
-    },
+    ...links,
+    linkAt(record.last, 'orchestrator', msg('nodeSkipped', record.nodeName(node.id), reason)),
   ];
 }
 
-/** Whether a change to a node or service can affect which nodes get a task. */
-function affectsPlacement(event: Change<'node' | 'service'>['event']): boolean {
-  if (event.action !== 'update') return event.action === 'create';
-  if (event.kind === 'service') return event.before.specVersion !== event.after.specVersion;
-  const { before, after } = event;
-  return (
-    before.status.state !== after.status.state ||
-    before.role !== after.role ||
-    before.spec.availability !== after.spec.availability ||
-    before.spec.labels !== after.spec.labels
+/** The nodes that a global service has lost or would use, with the reason for each. Undefined if there are none. */
+export function skippedNodes(record: RunRecord, service: Service): Surprise | undefined {
+  const state = record.state();
+  if (state === undefined || service.spec.mode.kind !== 'global') return undefined;
+  const without = nodeStatuses(record, service).filter(({ nodeStatus }) => nodeStatus.task === undefined);
+  const origins = originsOf(
+    record,
+    eligibilityFacts(
+      { swarm: record.swarm, state, service },
+      without.map(({ node }) => node),
+    ),
   );
+  if (origins.length === 0) return undefined;
+  const used = new Set(
+    record
+      .changesOf('task')
+      .flatMap(({ event }) =>
+        event.action === 'create' && event.after.serviceId === service.id ? event.after.nodeId : [],
+      ),
+  );
+  const lost = without.filter(
+    ({ node, nodeStatus }) => used.has(node.id) || nodeStatus.fixable !== 'constraints',
+  );
+  const [first] = lost;
+  const links = lost
+    .slice(0, 3)
+    .map(({ node, nodeStatus }) =>
+      linkAt(record.last, 'orchestrator', msg('nodeSkipped', record.nodeName(node.id), nodeStatus.reason)),
+    );
+  const clause =
+    first === undefined
+      ? msg('nodeWasTaken')
+      : msg(
+          'hasNoTaskOn',
+          list(
+            lost.map(({ node }) => record.nodeName(node.id)),
+            2,
+          ),
+        );
+  return { clause, links, origins, youCan: first && explainAbsent(record, service, first.node.id)?.youCan };
 }
 
 function ruleOf({ spec }: Service): CitedRule {

@@ -4,13 +4,11 @@ import { meetsConstraints } from '../../../simulation/manager/orchestrator/place
 import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts';
 import type { Node, Task } from '../../../simulation/model/objects.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Change, RunRecord } from '../record.ts';
+import type { RunRecord } from '../record.ts';
 import { schedulerViewOf } from './scheduler-view.ts';
 
 export interface LostNode {
   readonly node: Node;
-  /** The change that took it from the service. */
-  readonly change: Change<'node'>;
   /** A clause, such as `worker1 is drained`. */
   readonly reason: Message;
 }
@@ -38,7 +36,7 @@ export function lostNodeOf(record: RunRecord, task: Task): LostNode | undefined 
   if (change === undefined) return undefined;
   const node = view.store.get('node', change.event.id);
   const reason = node && exclusionOf(record, node, task);
-  return node && reason && { node, change, reason };
+  return node && reason && { node, reason };
 }
 
 function exclusionOf(record: RunRecord, node: Node, task: Task): Message | undefined {

@@ -2,13 +2,12 @@
 
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
-import { quoted } from '../../base/shell-words.ts';
+import { allEdits, edits } from '../../fixes/catalogue.ts';
 import { constraintSlips, intendedLabel } from '../../observe/cause/slips.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { type Advice, changeService, forced } from '../future/advice.ts';
+import { type Advice, changeService } from '../future/advice.ts';
 import type { RunRecord } from '../record.ts';
 import { branchOf } from './decision.ts';
-import { changeTask } from './remedies.ts';
 
 /** A constraint or preference that matches no node, probably because of a typo. */
 export interface NearMiss {
@@ -35,20 +34,11 @@ export function missedConstraint(record: RunRecord, service: Service): NearMiss 
     );
     return unknown && { written: unknown.written, sentence: msg('unknownConstraintKey', unknown.key) };
   }
-  const flags = typos.map(
-    ({ written, meant }) => `--constraint-rm ${quoted(written)} --constraint-add ${quoted(meant)}`,
-  );
-  const fix = {
-    text: msg('correctConstraint'),
-    command: `docker service update ${flags.join(' ')} ${service.spec.name}`,
-  };
-  const corrected = constraints.map((each) => typos.find(({ written }) => written === each)?.meant ?? each);
+  const edit = allEdits(...typos.map(({ written, meant }) => edits.correctConstraint(written, meant)));
   return {
     written: first.written,
     sentence: msg('constraintNearlyMet', first.written, first.host, first.meant),
-    correction: changeTask(record, fix, service, ({ placement }) => ({
-      placement: { ...placement, constraints: corrected },
-    })),
+    correction: changeService(record, msg('correctConstraint'), service, edit),
   };
 }
 
@@ -60,17 +50,10 @@ export function missedPreference(record: RunRecord, service: Service): NearMiss 
   if (written === undefined) return undefined;
   const meant = intendedLabel(written, nodes);
   if (meant === undefined) return { written, sentence: msg('preferenceWithoutLabel', written) };
-  const flags = `--placement-pref-rm ${quoted(`spread=${written}`)} --placement-pref-add ${quoted(`spread=${meant}`)}`;
-  const fix = {
-    text: msg('correctPreference'),
-    command: `docker service update --force ${flags} ${service.spec.name}`,
-  };
-  const spread = [...placement.spread.filter((each) => each !== written), meant];
+  const edit = allEdits(edits.correctPreference(written, meant), edits.force());
   return {
     written,
     sentence: msg('preferenceNearlyMet', written, meant),
-    correction: changeService(record, fix, service, (spec) =>
-      forced({ ...spec, task: { ...spec.task, placement: { ...placement, spread } } }),
-    ),
+    correction: changeService(record, msg('correctPreference'), service, edit),
   };
 }

@@ -7,8 +7,10 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import { compareStrings } from '../../base/wording.ts';
+import { placementFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
+import { withOrigins } from '../causes/fact-origins.ts';
 import { linkAt } from '../causes/links.ts';
 import type { ChainLink, Diagnosis, Fix, NodeFindings } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
@@ -22,9 +24,8 @@ import {
 } from '../future/advice.ts';
 import { fitLine, list, quantity, quote } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
-import { isSameSlot } from '../tasks/slot.ts';
 import { findingsOf } from './filter-findings.ts';
-import { type LostNode, lostNodeOf } from './lost-node.ts';
+import { lostNodeOf } from './lost-node.ts';
 import { missedConstraint } from './near-misses.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
 import { bringBack, dropConstraints, labelNode, remediesFor } from './remedies.ts';
@@ -68,11 +69,11 @@ export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
   const ifOnly = slip === undefined ? smallestChange(record, task, candidates) : undefined;
   const moment = last ?? { at: record.world.now, seq: record.last.seq };
   const line = msg('pending', name, task.status.err || msg('notScheduledYet'));
-  return {
+  const diagnosis: Diagnosis = {
     subject: name,
     line: fitLine(line, msg('pendingOnAllNodes', name, quantity(verdicts.length, 'node'))),
     chain: chainOf([
-      ...(lost ? startAtLoss(record, task, lost, links) : links),
+      ...links,
       ...blockers.slice(0, 3).flatMap((blocker) => blockerLinks(moment, blocker)),
       ...(slip ? [linkAt(moment, 'scheduler', slip.sentence)] : []),
     ]),
@@ -82,6 +83,12 @@ export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
     ...(ifOnly && { ifOnly }),
     ...(advice !== undefined && { youCan: advice }),
   };
+  if (service === undefined || task.status.err === '') return diagnosis;
+  return withOrigins(
+    record,
+    diagnosis,
+    placementFacts({ swarm: record.swarm, state: view.store, service }, task, false),
+  );
 }
 
 function explainUnqueued(record: RunRecord, task: Task): Omit<Diagnosis, 'subject' | 'chain'> {
@@ -99,26 +106,6 @@ function explainUnqueued(record: RunRecord, task: Task): Omit<Diagnosis, 'subjec
     ifQuiet: msg('untilReplaced'),
     ...forceAdvice(record, task.serviceId),
   };
-}
-
-/**
- * Starts a task's links at the loss of the node that it lacks. What made it replace an earlier task is left out:
- * that only decided which slot is pending.
- */
-function startAtLoss(
-  record: RunRecord,
-  task: Task,
-  { change }: LostNode,
-  links: readonly ChainLink[],
-): readonly ChainLink[] {
-  if (links.some(({ event }) => event === change.seq)) return links;
-  const isReplacement = record
-    .changesOf('task')
-    .some(({ event }) => event.action === 'create' && event.id !== task.id && isSameSlot(event.after, task));
-  return [
-    ...causesOf(record, change),
-    ...(isReplacement ? links.filter(({ actor }) => actor === 'scheduler').slice(-1) : links),
-  ];
 }
 
 function blockerLinks(

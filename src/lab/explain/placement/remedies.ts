@@ -4,12 +4,12 @@ import { isUnusable, meetsConstraints } from '../../../simulation/manager/orches
 import type { FilterName } from '../../../simulation/manager/scheduler/filter.ts';
 import type { NodeVerdict } from '../../../simulation/manager/scheduler/verdict.ts';
 import { type Constraint, ConstraintError, parseConstraints } from '../../../simulation/model/constraint.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
 import { removeLabel, setLabel } from '../../../simulation/model/labels.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
-import type { PortConfig, Resources, TaskSpec } from '../../../simulation/model/spec.ts';
-import { quoted } from '../../base/shell-words.ts';
+import type { Resources } from '../../../simulation/model/spec.ts';
+import { edits } from '../../fixes/catalogue.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Fix } from '../diagnosis.ts';
 import { type Advice, changeNode, changeService, restoreHosts } from '../future/advice.ts';
 import type { RunRecord } from '../record.ts';
 import type { SchedulerView } from './scheduler-view.ts';
@@ -51,9 +51,7 @@ export function bringBack(record: RunRecord, node: Node): readonly (Advice | und
 
 export function activate(record: RunRecord, node: Node): Advice | undefined {
   if (node.spec.availability === 'active') return undefined;
-  const host = record.nodeName(node.id);
-  const fix = { text: msg('activateNode'), command: `docker node update --availability active ${host}` };
-  return changeNode(record, fix, node, { availability: 'active' });
+  return changeNode(record, msg('activateNode'), node, { availability: 'active' });
 }
 
 /** The usable node that meets the most constraints of a service, and the constraints that it fails. */
@@ -82,14 +80,7 @@ export function labelNode(record: RunRecord, service: Service, nodes: readonly N
   const { node, lacking } = closestNode(service, withData(record, service, nodes)) ?? {};
   const labels = lacking && labelConstraints(lacking);
   if (node === undefined || labels === undefined || labels.length === 0) return undefined;
-  const words = labels.map(({ label, operator, value }) =>
-    operator === '==' ? `--label-add ${quoted(`${label}=${value}`)}` : `--label-rm ${label}`,
-  );
-  const fix = {
-    text: msg('labelNode'),
-    command: `docker node update ${words.join(' ')} ${record.nodeName(node.id)}`,
-  };
-  return changeNode(record, fix, node, {
+  return changeNode(record, msg('labelNode'), node, {
     labels: labels.reduce(
       (has, { label, operator, value }) =>
         operator === '==' ? setLabel(has, label, value) : removeLabel(has, label),
@@ -108,17 +99,7 @@ export function dropConstraints(
 ): Advice | undefined {
   const { lacking = [] } = closestNode(service, nodes) ?? {};
   if (lacking.length === 0) return undefined;
-  const words = lacking.map((constraint) => `--constraint-rm '${constraint}'`).join(' ');
-  const fix = {
-    text: msg('removeConstraint'),
-    command: `docker service update ${words} ${service.spec.name}`,
-  };
-  return changeTask(record, fix, service, ({ placement }) => ({
-    placement: {
-      ...placement,
-      constraints: placement.constraints.filter((constraint) => !lacking.includes(constraint)),
-    },
-  }));
+  return changeService(record, msg('removeConstraint'), service, edits.removeConstraints(...lacking));
 }
 
 /** Parses node label constraints. Returns undefined if any is invalid or is about something else. */
@@ -144,7 +125,7 @@ function lowerReservation(
   const { reservations } = service.spec.task;
   const fitting = nodes
     .flatMap(({ id }) => scheduler.nodes.get(id) ?? [])
-    .map((info): Resources & { readonly words: readonly string[] } => {
+    .map((info): Resources => {
       const nanoCpus = Math.min(reservations.nanoCpus, Math.max(0, info.nanoCpus));
       const free = Math.floor(Math.max(0, info.memoryBytes) / mebibyte) * mebibyte;
       const memoryBytes = Math.min(reservations.memoryBytes, free);
@@ -154,29 +135,12 @@ function lowerReservation(
             has.kind === wanted.kind && (!('value' in has && 'value' in wanted) || has.value >= wanted.value),
         ),
       );
-      const dropped = reservations.generic.filter((wanted) => !generic.includes(wanted));
-      return {
-        nanoCpus,
-        memoryBytes,
-        generic,
-        words: [
-          ...(nanoCpus < reservations.nanoCpus ? [`--reserve-cpu ${nanoCpus / 1e9}`] : []),
-          ...(memoryBytes < reservations.memoryBytes
-            ? [`--reserve-memory ${Math.floor(memoryBytes / mebibyte)}m`]
-            : []),
-          ...dropped.map(({ kind }) => `--generic-resource-rm ${kind}`),
-        ],
-      };
+      return { nanoCpus, memoryBytes, generic };
     })
     .sort((a, b) => b.nanoCpus - a.nanoCpus || b.memoryBytes - a.memoryBytes);
   const [best] = fitting;
-  if (best === undefined || best.words.length === 0) return undefined;
-  const { words, ...lower } = best;
-  const fix = {
-    text: msg('lowerReservation'),
-    command: `docker service update ${words.join(' ')} ${service.spec.name}`,
-  };
-  return changeTask(record, fix, service, () => ({ reservations: lower }));
+  if (best === undefined || equalData(best, reservations)) return undefined;
+  return changeService(record, msg('lowerReservation'), service, edits.reservations(best));
 }
 
 /** Publishes the next host port that is free on every node. */
@@ -185,7 +149,7 @@ function publishFreePort(
   { scheduler }: SchedulerView,
   service: Service,
 ): Advice | undefined {
-  const { endpoint, name } = service.spec;
+  const { endpoint } = service.spec;
   const port = endpoint?.ports.find(
     ({ publishMode, publishedPort }) => publishMode === 'host' && publishedPort > 0,
   );
@@ -195,49 +159,11 @@ function publishFreePort(
     [...scheduler.nodes.values()].some(({ hostPorts }) => hostPorts.has(`${protocol}/${number}`));
   let free = busy + 1;
   while (isHeld(free)) free += 1;
-  const fix = {
-    text: msg('publishOtherPort'),
-    command: `docker service update ${republishFlags(port, free)} ${name}`,
-  };
-  return changeService(record, fix, service, (spec) => ({
-    ...spec,
-    endpoint: {
-      ...endpoint,
-      ports: endpoint.ports.map((each) => (each === port ? { ...port, publishedPort: free } : each)),
-    },
-  }));
-}
-
-/** The flags that publish a port under another number. `--publish-rm` needs its mode and protocol (D-E36). */
-export function republishFlags(port: PortConfig, free: number): string {
-  const { publishMode, protocol, publishedPort, targetPort } = port;
-  const isTcp = protocol === 'tcp';
-  const publishedAs = (number: number): string =>
-    publishMode === 'host'
-      ? `mode=host,published=${number},target=${targetPort}${isTcp ? '' : `,protocol=${protocol}`}`
-      : `${number}:${targetPort}${isTcp ? '' : `/${protocol}`}`;
-  return `--publish-rm ${publishedAs(publishedPort)} --publish-add ${publishedAs(free)}`;
+  const edit = edits.ports((each) => (each === port ? { ...port, publishedPort: free } : each));
+  return changeService(record, msg('publishOtherPort'), service, edit);
 }
 
 function raiseMaxReplicas(record: RunRecord, service: Service): Advice | undefined {
   const limit = service.spec.task.placement.maxReplicas + 1;
-  const fix = {
-    text: msg('raiseMaxReplicas'),
-    command: `docker service update --replicas-max-per-node ${limit} ${service.spec.name}`,
-  };
-  return changeTask(record, fix, service, ({ placement }) => ({
-    placement: { ...placement, maxReplicas: limit },
-  }));
-}
-
-export function changeTask(
-  record: RunRecord,
-  fix: Fix,
-  service: Service,
-  change: (task: TaskSpec) => Partial<TaskSpec>,
-): Advice | undefined {
-  return changeService(record, fix, service, (spec) => ({
-    ...spec,
-    task: { ...spec.task, ...change(spec.task) },
-  }));
+  return changeService(record, msg('raiseMaxReplicas'), service, edits.replicasPerNode(limit));
 }

@@ -1,27 +1,26 @@
 // Explains why a manager is the leader: which manager went silent or returned with a higher term, whose
 // election timer expired first, and who voted.
 
-import type { ManagerState } from '../../../simulation/manager/state.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { SWARM_CONFIG } from '../../../simulation/raft/index.ts';
-import { areLinked } from '../../observe/cause/outages.ts';
+import { quorumFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';
-import { lastDisruption, lastRecovery } from '../causes/disruptions.ts';
+import { lastDisruption } from '../causes/disruptions.ts';
+import { originsOf, withOrigins } from '../causes/fact-origins.ts';
 import { rootLink } from '../causes/links.ts';
-import { faultAround, originLinks, timerOrigin } from '../causes/origins.ts';
-import { isTrigger } from '../causes/root.ts';
+import { originLinks, timerOrigin } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { duration, list, repeats } from '../phrases.ts';
+import { duration, list } from '../phrases.ts';
 import { type Event, managerOn, type RunRecord } from '../record.ts';
+import { deposal, type StepDown, stepDownOf } from './deposal.ts';
+import { followersOf, managerReach } from './manager-reach.ts';
 import { explainNoLeader } from './quorum.ts';
 import { quorumGapBefore } from './quorum-gap.ts';
 import {
-  campaignsOf,
   drawBefore,
   electionTimeoutsOfOthers,
-  firstOfTerm,
   lastHeard,
   type RaftNote,
   raftNotes,
@@ -53,7 +52,7 @@ export function explainLeader(record: RunRecord): Diagnosis {
   if (outage !== undefined || 2 * followers <= members) {
     const disruption = outage?.cause ?? lastDisruption(record, host, record.last.seq);
     const lacksMajority = msg('reachesFewManagers', followers, members);
-    return {
+    const diagnosis: Diagnosis = {
       subject: 'leader',
       line: msg('staleLeader', host, outage?.text ?? lacksMajority),
       chain: chainOf([
@@ -66,9 +65,11 @@ export function explainLeader(record: RunRecord): Diagnosis {
         reference: 'R-R4',
       },
     };
+    return withOrigins(record, diagnosis, quorumFacts(managerReach(record)));
   }
   return {
     ...elected,
+    chain: chainOf(elected.chain, originsOf(record, quorumFacts(managerReach(record)))),
     subject: 'leader',
     line:
       members === 1 ? msg('onlyManager', host) : msg('leaderWithQuorum', host, followers, members, because),
@@ -85,25 +86,6 @@ function explainVacancy(record: RunRecord): Diagnosis {
 
 function firstRootLink({ chain }: Diagnosis): readonly ChainLink[] {
   return chain.filter(({ root }) => root !== undefined).slice(0, 1);
-}
-
-/** Whether there is a leader that a majority follows. Nothing is written otherwise. */
-export function hasQuorumLeader(record: RunRecord): boolean {
-  const [host, manager] = record.leader() ?? [];
-  if (host === undefined || manager === undefined || currentOutage(record, host) !== undefined) return false;
-  return 2 * followersOf(record, host, manager) > manager.members.size;
-}
-
-/** How many managers follow the leader and have a working link to it in both directions, itself included. */
-function followersOf(record: RunRecord, leader: string, { members, raft }: ManagerState): number {
-  return [...members.values()].filter(
-    ({ host }) =>
-      host === leader ||
-      (managerOn(record.world, host)?.raft.leader === raft.id &&
-        !record.world.isPaused(host) &&
-        areLinked(record.world, host, leader) &&
-        areLinked(record.world, leader, host)),
-  ).length;
 }
 
 /** The recorded facts of an election that was won. */
@@ -147,7 +129,7 @@ function describeElection(
   if (transfer !== undefined) {
     return [explainTransfer(record, election, transfer), msg('electedByTransfer', transfer.from)];
   }
-  const deposed = previous && stepDownOf(record, previous, won);
+  const deposed = previous && stepDownOf(record, previous, won.seq);
   const [explanation, because] =
     previous !== undefined && deposed !== undefined && deposed.term > previous.term
       ? [explainHigherTerm(record, election, previous, deposed), msg('electedInTerm', won.term)]
@@ -279,39 +261,7 @@ function explainHigherTerm(
   deposed: StepDown,
 ): Diagnosis {
   const { subject, won, voters, members } = election;
-  const { by } = deposed;
-  // The manager that raised the term need not be the one whose message carried it.
-  const disruptor = firstOfTerm(record, deposed.term);
-  const healed = disruptor === undefined ? undefined : lastRecovery(record, disruptor, deposed.seq);
-  const cut =
-    disruptor === undefined || healed === undefined
-      ? undefined
-      : lastDisruption(record, disruptor, record.previous(healed.event.seq));
-  const hosts = [disruptor ?? won.host, previous.host];
-  const fault = cut ?? faultAround(record, hosts, record.eventOf(deposed.seq));
-  const from = cut?.event.seq ?? previous.seq;
-  // The disruptor keeps campaigning after the repair, until the connections have recovered (R-R232).
-  const failedCampaigns = disruptor === undefined ? [] : campaignsOf(record, disruptor, from, deposed.seq);
-  const [first] = failedCampaigns;
-  const timers = failedCampaigns.slice(-5).map(({ timeout }) => timeout);
-  const campaignLinks: ChainLink[] =
-    disruptor === undefined || first === undefined
-      ? []
-      : [
-          {
-            at: first.at,
-            actor: disruptor,
-            sentence: msg(
-              'failedElections',
-              disruptor,
-              repeats(failedCampaigns.length),
-              timers.join(', '),
-              deposed.term,
-            ),
-            facts: { campaigns: failedCampaigns.length, term: deposed.term },
-            event: first.seq,
-          },
-        ];
+  const { links, healed } = deposal(record, previous, deposed);
   return {
     subject,
     line: msg(
@@ -324,20 +274,7 @@ function explainHigherTerm(
       voters.length,
       members,
     ),
-    chain: chainOf([
-      ...(fault ? [fault.link] : timerOrigin(record, election.start)),
-      ...campaignLinks,
-      ...(healed ? [healed.link] : []),
-      {
-        at: deposed.at,
-        actor: previous.host,
-        sentence: msg('steppedDownForTerm', previous.host, previous.term, by ?? '', deposed.term),
-        facts: { had: previous.term, term: deposed.term },
-        event: deposed.seq,
-      },
-      ...timeoutLinks(record, election),
-      victoryLink(election),
-    ]),
+    chain: chainOf([...links, ...timeoutLinks(record, election), victoryLink(election)]),
     ...(healed && { since: { at: healed.event.at, what: healed.what } }),
     rule: {
       text: msg('ruleHigherTerm'),
@@ -400,23 +337,4 @@ function explainSilence(record: RunRecord, election: Election): Diagnosis {
     },
     ...(record.leader()?.[0] === host && { ifQuiet: msg('leadsUntil', host) }),
   };
-}
-
-interface StepDown extends RaftNote {
-  /** The sender of the higher term, if it came in a message. */
-  readonly by: string | undefined;
-}
-
-/** How `previous` lost its leadership before `won`, if it noticed. */
-function stepDownOf(record: RunRecord, previous: RaftNote, won: RaftNote): StepDown | undefined {
-  const note = raftNotes(record, 'raft.deposed').findLast(
-    ({ host, seq }) =>
-      host === previous.host && record.isBefore(previous.seq, seq) && record.isBefore(seq, won.seq),
-  );
-  if (note === undefined) return undefined;
-  let event = record.eventOf(note.seq);
-  while (event.kind !== 'message' && !isTrigger(event) && event.cause > 0) {
-    event = record.eventOf(event.cause);
-  }
-  return { ...note, by: event.kind === 'message' && event.from !== note.host ? event.from : undefined };
 }

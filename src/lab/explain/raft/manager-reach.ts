@@ -1,20 +1,21 @@
 // Which managers can reach each other at the end of a run, and what has silenced the others.
 
-import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import { isConnected } from '../../../simulation/manager/peers.ts';
+import type { ManagerState } from '../../../simulation/manager/state.ts';
+import type { Member } from '../../../simulation/model/calls.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
+import { areLinked } from '../../observe/cause/outages.ts';
+import { knownMembers, type Votes, votesOf } from '../../observe/cause/votes.ts';
 import { currentOutage } from '../causes/availability.ts';
 import { type Disruption, lastDisruption } from '../causes/disruptions.ts';
 import { managerOn, type RunRecord } from '../record.ts';
-import { raftNotes } from './raft-facts.ts';
 
-export interface ManagerReach {
+export interface ManagerReach extends Votes {
   /** The hosts of all Raft members. */
   readonly members: readonly string[];
   /** The votes that a leader needs. */
   readonly needed: number;
-  /** The most running managers that one of them can talk to, itself included. */
-  readonly group: readonly string[];
   readonly hasQuorum: boolean;
   /** The members outside the group whose silence has a known cause, in the order in which they fell silent. */
   readonly silent: readonly SilentManager[];
@@ -26,42 +27,24 @@ export interface SilentManager {
 }
 
 export function managerReach(record: RunRecord): ManagerReach {
-  const running = record.world.hostNames().filter((host) => managerOn(record.world, host) !== undefined);
-  const members = memberHosts(record, running[0]);
+  const all = membersOf(record);
+  const members = all.map(({ host }) => host);
   const needed = majority(members.length);
-  const group = largestGroup(record, running);
-  const silent = members
-    .filter((host) => !group.includes(host))
-    .flatMap((host) => {
+  const { group, absent } = votesOf(record.swarm, all);
+  const silent = absent
+    .flatMap(({ host }) => {
       const disruption = lastDisruption(record, host, record.last.seq) ?? currentOutage(record, host)?.cause;
       return disruption === undefined ? [] : [{ host, disruption }];
     })
     .sort((a, b) => a.disruption.event.at - b.disruption.event.at);
-  return { members, needed, group, hasQuorum: group.length >= needed, silent };
+  return { members, needed, group, absent, hasQuorum: group.length >= needed, silent };
 }
 
-/** The members as a running manager knows them. If none runs, as the last leader did when it was elected. */
-function memberHosts(record: RunRecord, running: string | undefined): readonly string[] {
-  const hostsKnownTo = (world: RunRecord['world'], manager: string): readonly string[] =>
-    Array.from(managerOn(world, manager)?.members.values() ?? [], ({ host }) => host);
-  if (running !== undefined) return hostsKnownTo(record.world, running);
-  const election = raftNotes(record, 'raft.elected').at(-1);
-  if (election === undefined) return [];
-  return hostsKnownTo(record.worldAfter(election.seq), election.host);
-}
-
-function largestGroup({ world }: RunRecord, running: readonly string[]): readonly string[] {
-  const hears = (host: string, other: string): boolean =>
-    !world.isCut(other, host) && !world.isClosed(host, managersPort, other);
-  const reachableFrom = (host: string): readonly string[] =>
-    running.filter(
-      (other) => other === host || (hears(host, other) && hears(other, host) && !world.isPaused(other)),
-    );
-  // Among groups of equal size, prefer one that could elect a leader: a manager whose port is closed counts
-  // as silent.
-  const isFirewalled = (host: string): number => Number(world.isClosed(host, managersPort));
-  const groups = running.toSorted((a, b) => isFirewalled(a) - isFirewalled(b)).map(reachableFrom);
-  return groups.sort((a, b) => b.length - a.length)[0] ?? [];
+/** The members as a running manager knows them. If none runs, as they were at the last committed change. */
+function membersOf(record: RunRecord): readonly Member[] {
+  const known = knownMembers(record.swarm);
+  const last = known.length > 0 ? undefined : record.changes.at(-1);
+  return last === undefined ? known : knownMembers(SwarmView.of(record.worldAfter(last.seq)));
 }
 
 /**
@@ -81,4 +64,23 @@ export function stalledConnection(
   return group.flatMap((host) =>
     group.filter((peer) => isStalled(host, peer)).map((peer) => ({ host, peer })),
   )[0];
+}
+
+/** Whether there is a leader that a majority follows. Nothing is written otherwise. */
+export function hasQuorumLeader(record: RunRecord): boolean {
+  const [host, manager] = record.leader() ?? [];
+  if (host === undefined || manager === undefined || currentOutage(record, host) !== undefined) return false;
+  return 2 * followersOf(record, host, manager) > manager.members.size;
+}
+
+/** How many managers follow the leader and have a working link to it in both directions, itself included. */
+export function followersOf(record: RunRecord, leader: string, { members, raft }: ManagerState): number {
+  return [...members.values()].filter(
+    ({ host }) =>
+      host === leader ||
+      (managerOn(record.world, host)?.raft.leader === raft.id &&
+        !record.world.isPaused(host) &&
+        areLinked(record.world, host, leader) &&
+        areLinked(record.world, leader, host)),
+  ).length;
 }

@@ -2,29 +2,42 @@
 // the meantime. `group` is the largest set of managers that one manager can talk to, itself included. The
 // `silent` managers are outside that group because of a "disruption": a fault or a command.
 
+import { quorumFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
+import { absenceTexts } from '../cause-text.ts';
 import { currentOutage } from '../causes/availability.ts';
 import type { Disruption } from '../causes/disruptions.ts';
+import { withOrigins } from '../causes/fact-origins.ts';
 import { linkAt } from '../causes/links.ts';
-import { originLinks } from '../causes/origins.ts';
+import { faultAround, originLinks } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { comesTrue, forceNewCluster, restoreHosts, verifiedAdvice } from '../future/advice.ts';
+import { comesTrue, forceNewCluster, restoreHosts, verifiedAdvice, verifiedSteps } from '../future/advice.ts';
+import { repairAdvice } from '../future/repairs.ts';
 import { lockLinks } from '../nodes/lock.ts';
 import { list, quantity, quote, repeats } from '../phrases.ts';
 import { leaderOf, managerOn, type RunRecord } from '../record.ts';
+import { deposal, stepDownOf } from './deposal.ts';
 import { type ManagerReach, managerReach, type SilentManager, stalledConnection } from './manager-reach.ts';
 import { campaignsOf, type RaftNote, raftNotes, rootBefore } from './raft-facts.ts';
 
 export function explainNoLeader(record: RunRecord): Diagnosis {
   const reach = managerReach(record);
   const newest = reach.silent.at(-1)?.disruption;
-  return {
+  const diagnosis: Diagnosis = {
     subject: 'leader',
     chain: chainOf(linksSince(newest, record, reach)),
     ...(newest && { since: { at: newest.event.at, what: newest.what } }),
     ...(reach.hasQuorum ? withQuorum(record, reach) : withoutQuorum(record, reach)),
   };
+  if (reach.hasQuorum) return diagnosis;
+  // The link of the last manager stands for all that were lost with it.
+  const merged = areLostAtOnce(reach.silent) ? reach.silent.slice(0, -1).map(({ host }) => host) : [];
+  return withOrigins(
+    record,
+    diagnosis,
+    quorumFacts(reach).filter((fact) => !('host' in fact && merged.includes(fact.host))),
+  );
 }
 
 type Conclusion = Pick<Diagnosis, 'line' | 'rule' | 'next' | 'youCan'>;
@@ -33,16 +46,26 @@ function hasLeader(world: RunRecord['world']): boolean {
   return leaderOf(world) !== undefined;
 }
 
-function withoutQuorum(record: RunRecord, { members, needed, group, silent }: ManagerReach): Conclusion {
+function withoutQuorum(record: RunRecord, { members, needed, group, absent }: ManagerReach): Conclusion {
   const [survivor] = group;
-  const remedies = [
-    restoreHosts(
+  const repair =
+    verifiedSteps(
       record,
-      silent.map(({ host }) => host),
-    ),
-    survivor === undefined ? undefined : forceNewCluster(survivor),
-  ].filter((remedy) => remedy !== undefined);
-  const advice = verifiedAdvice(record, remedies, hasLeader);
+      [
+        restoreHosts(
+          record,
+          absent.map(({ host }) => host),
+        ),
+      ],
+      hasLeader,
+    ) ?? repairAdvice(record, hasLeader);
+  // A machine that is off may never return. Otherwise a repair that works is all that is needed.
+  const needsRecovery =
+    survivor !== undefined && (repair === undefined || absent.some(({ why }) => why === 'off'));
+  const recovery = needsRecovery
+    ? verifiedAdvice(record, [forceNewCluster(survivor, members)], hasLeader)
+    : undefined;
+  const advice = repair && recovery ? [...repair, ...recovery] : (repair ?? recovery);
   return {
     line: msg('quorumLost', group.length, members.length, needed),
     rule: { text: msg('ruleQuorum'), tag: 'docs', reference: 'R-R29' },
@@ -58,7 +81,9 @@ function withQuorum(record: RunRecord, reach: ManagerReach): Conclusion {
       line: msg('notReconnected', stalled.host, stalled.peer),
       rule: { text: msg('ruleReconnect'), tag: 'src', reference: 'R-R232' },
     };
+  const youCan = repairAdvice(record, hasLeader);
   return {
+    ...(youCan && { youCan }),
     line: electionLine(record, reach),
     rule: { text: msg('ruleElectionTimeout'), tag: 'src', reference: 'R-R3' },
   };
@@ -85,10 +110,27 @@ function linksSince(disruption: Disruption | undefined, record: RunRecord, reach
     ...campaignLinks(record, reach, stepDown?.seq ?? disruption?.event.seq),
     ...commandErrors(record, disruption),
     ...lockLinks(record, reach.members),
+    // The fault itself says that a machine is off, frozen or cut off.
+    ...absenceTexts(
+      reach.absent.filter(({ why }) => !['off', 'frozen', 'cut off', 'locked'].includes(why)),
+    ).map(([host, text]) => linkAt(record.last, host, text)),
   ];
   if (disruption !== undefined) return outageLinks;
-  const lastChange = stepDown ?? raftNotes(record, 'raft.elected').at(-1) ?? record.last;
-  return [...outageLinks, ...originLinks(record, rootBefore(record, lastChange.seq))];
+  const previous = raftNotes(record, 'raft.elected').at(-1);
+  const deposed = previous && stepDownOf(record, previous, record.last.seq);
+  if (previous && deposed && deposed.term > previous.term)
+    return [...outageLinks, ...deposal(record, previous, deposed).links];
+  const fault = faultAround(
+    record,
+    [...(previous ? [previous.host] : []), ...reach.members],
+    record.eventOf((deposed ?? record.last).seq),
+  );
+  return [
+    ...outageLinks,
+    ...(fault
+      ? [fault.link]
+      : originLinks(record, rootBefore(record, (deposed ?? previous ?? record.last).seq))),
+  ];
 }
 
 /** A step-down within the leader's own term, so caused by check-quorum and not by a higher term. */
@@ -140,30 +182,27 @@ function campaignLinks(record: RunRecord, { group }: ManagerReach, from: number 
   ];
 }
 
-/** One link for all silent managers, or one link each for one manager or two lost at different times. */
+function areLostAtOnce(silent: readonly SilentManager[]): boolean {
+  const [first, second] = silent;
+  return (
+    second !== undefined &&
+    silent.every(({ disruption: { link } }) => link.root === 'fault' && link.at === first?.disruption.link.at)
+  );
+}
+
+/** One link for each silent manager, or one for all if faults have hit them at once. */
 function silenceLinks(silent: readonly SilentManager[]): ChainLink[] {
   const last = silent.at(-1);
-  if (last === undefined) return [];
-  const roots = new Map(silent.map(({ disruption }) => [disruption.event.seq, disruption.event.kind]));
-  const faults = [...roots.values()].filter((kind) => kind === 'fault').length;
-  const commands = roots.size - faults;
-  const isAtOnce = silent.every(({ disruption }) => disruption.event.at === last.disruption.event.at);
-  if (silent.length === 1 || (silent.length === 2 && !isAtOnce))
-    return silent.map(({ disruption }) => disruption.link);
-  const names = list(silent.map(({ host }) => host));
+  if (last === undefined || !areLostAtOnce(silent)) return silent.map(({ disruption }) => disruption.link);
+  const hosts = silent.map(({ host }) => host);
+  const faults = new Set(silent.map(({ disruption }) => disruption.event)).size;
+  const sentence = msg('managersUnreachable', list(hosts), quantity(faults, 'injected fault'));
   return [
     {
       ...last.disruption.link,
-      actor: silent[0]?.host ?? last.host,
-      sentence: msg(
-        'managersUnreachable',
-        names,
-        list([
-          ...(faults > 0 ? [quantity(faults, 'injected fault')] : []),
-          ...(commands > 0 ? [quantity(commands, 'command')] : []),
-        ]),
-      ),
-      facts: { managers: silent.length, faults, commands },
+      actor: hosts[0] ?? last.host,
+      sentence,
+      facts: { managers: hosts.length, faults, commands: 0 },
     },
   ];
 }

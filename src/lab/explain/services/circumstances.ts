@@ -8,6 +8,7 @@ import { compareStrings } from '../../base/wording.ts';
 import { msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import { linkAt } from '../causes/links.ts';
+import { changeThatMade } from '../causes/spec-origins.ts';
 import type { ChainLink } from '../diagnosis.ts';
 import { list } from '../phrases.ts';
 import { branchOf, valueText } from '../placement/decision.ts';
@@ -47,17 +48,12 @@ export function lastReaching(
     );
 }
 
-/** The command that last changed the availability of a node, up to event `seq`. */
+/** The command that paused a node, up to event `seq`. */
 function availabilityCommand(record: RunRecord, nodeId: string, seq: number): readonly ChainLink[] {
-  const change = record
+  const changes = record
     .changesOf('node')
-    .findLast(
-      (each) =>
-        each.event.id === nodeId &&
-        each.event.action === 'update' &&
-        each.event.before.spec.availability !== each.event.after.spec.availability &&
-        !record.isBefore(seq, each.seq),
-    );
+    .filter((each) => each.event.id === nodeId && !record.isBefore(seq, each.seq));
+  const change = changeThatMade(changes, ({ spec }) => spec.availability === 'pause');
   return change === undefined ? [] : causesOf(record, change).slice(0, 1);
 }
 

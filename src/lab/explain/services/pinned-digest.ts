@@ -5,6 +5,7 @@ import { registryHost } from '../../../simulation/cluster/shape.ts';
 import { tryParseImage } from '../../../simulation/model/images/image.ts';
 import { behaviourOf, imageName } from '../../../simulation/model/images/image-behaviour.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
+import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import { linkAt, rootLink } from '../causes/links.ts';
@@ -51,12 +52,10 @@ export function explainPinnedDigest(
   const isReplaced = record.isBefore(moved.seq, created.seq);
   const update = changeService(
     record,
-    { text: msg('resolveTagAgain'), command: `docker service update --image ${tagged} ${name}` },
+    msg('resolveTagAgain'),
     service,
-    (spec) => ({
-      ...spec,
-      task: { ...task, container: { ...task.container, image: `${tagged}@${current}` } },
-    }),
+    edits.image(`${tagged}@${current}`),
+    edits.image(tagged),
   );
   const youCan = update && verifiedAdvice(record, [update], runsNewTask(record, service.id));
   return {

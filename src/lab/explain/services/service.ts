@@ -3,18 +3,22 @@
 // run's record, as a chain of events that led to the cause, and suggests fixes.
 
 import { isJob } from '../../../simulation/model/job.ts';
-import { setLabel } from '../../../simulation/model/labels.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
+import { edits } from '../../fixes/catalogue.ts';
 import type { ServiceCause, Shortfall, Surplus } from '../../observe/cause/cause.ts';
-import { causeOf, serviceCause } from '../../observe/cause/cause-of.ts';
-import { hasEndedByItself } from '../../observe/cause/slots.ts';
+import { causeOf, isBlocked, serviceCause } from '../../observe/cause/cause-of.ts';
+import { lossFacts, noRollbackFact, serviceFacts, settingFact } from '../../observe/cause/facts.ts';
+import { releaseFailure } from '../../observe/cause/no-rollback.ts';
+import { hasEndedByItself, type ServiceScope, slotsOf } from '../../observe/cause/slots.ts';
 import { desiredTaskCount, shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { causeText } from '../cause-text.ts';
+import { causeText, noRollbackText } from '../cause-text.ts';
 import { currentOutage, isContainerRunning } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
+import { withOrigins } from '../causes/fact-origins.ts';
+import { linkAt } from '../causes/links.ts';
 import { specLinks } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
@@ -34,18 +38,25 @@ import { circumstancesOf, volumeLinks } from './circumstances.ts';
 import { withHindsight } from './hindsight.ts';
 import { explainJob } from './job.ts';
 import { explainPinnedDigest } from './pinned-digest.ts';
-import { sharedMount, surpriseOf } from './surprises.ts';
+import { lastSettingLinks, sharedMount, surpriseOf } from './surprises.ts';
 import { explainUpdate, isCausedByUpdate, isUpdating } from './update.ts';
 
 /** Adds any surprise (surprises.ts) to the chain. It becomes the summary only if nothing else stands out. */
 export function explainService(record: RunRecord, service: Service): Diagnosis {
   const diagnosis = explainTasks(record, service);
-  const surprise = diagnosis.isWell ? surpriseOf(record, service) : sharedMount(record, service);
-  if (surprise === undefined) return diagnosis;
-  const chain = chainOf([...diagnosis.chain, ...surprise.links]);
-  if (!diagnosis.isWell || diagnosis.isNoteworthy) return { ...diagnosis, chain };
+  const { isWell, isNoteworthy } = diagnosis;
+  const surprise = isWell ? surpriseOf(record, service) : sharedMount(record, service);
+  const origins = surprise?.origins ?? (isWell ? lastSettingLinks(record, service) : []);
+  const chain = chainOf([...diagnosis.chain, ...(surprise?.links ?? [])], origins);
+  if (!isWell || isNoteworthy || surprise === undefined) return { ...diagnosis, chain };
   const line = msg('because', service.spec.name, surprise.clause);
-  return { ...diagnosis, chain, line, isNoteworthy: true };
+  return {
+    ...diagnosis,
+    chain,
+    line,
+    isNoteworthy: true,
+    ...(surprise.youCan && { youCan: surprise.youCan }),
+  };
 }
 
 function explainTasks(record: RunRecord, service: Service): Diagnosis {
@@ -53,7 +64,11 @@ function explainTasks(record: RunRecord, service: Service): Diagnosis {
   const state = record.state();
   const tasks = (state?.tasksOfService(service.id) ?? []).filter(shouldRun);
   const reported = tasks.filter(({ status }) => status.state === TaskState.Running);
-  if (state === undefined || record.leader() === undefined) {
+  const scope = state && { swarm: record.swarm, state, service };
+  const cause = scope && serviceCause(scope);
+  // A new leader will not end a problem that the service has by itself.
+  const isOwnProblem = cause?.kind === 'shortfall' && isBlocked(cause);
+  if (scope === undefined || cause === undefined || (record.leader() === undefined && !isOwnProblem)) {
     const wanted = state === undefined || isJob(mode) ? tasks.length : desiredTaskCount(state, service);
     return {
       ...explainLeader(record),
@@ -61,15 +76,14 @@ function explainTasks(record: RunRecord, service: Service): Diagnosis {
       line: msg('serviceWithoutLeader', name, reported.length, wanted),
     };
   }
-  if (isJob(mode)) return explainJob(record, service);
-  const cause = serviceCause({ swarm: record.swarm, state, service });
+  if (isJob(mode)) return withOrigins(record, explainJob(record, service), serviceFacts(scope, cause));
   const summary = msg('serviceSummary', name, cause.running, cause.wanted);
   const running = reported.filter((task) => isContainerRunning(record, task));
   const isLossUnnoticed = cause.kind === 'shortfall' && cause.obstacle.kind === 'not noticed';
-  const problem =
-    (isLossUnnoticed ? undefined : explainEngineBug(record, service)) ??
-    explainCause(record, cause, summary, running);
-  if (problem !== undefined) return problem;
+  const bug = isLossUnnoticed ? undefined : explainEngineBug(record, service);
+  if (bug !== undefined) return bug;
+  const problem = explainCause(record, cause, summary, running);
+  if (problem !== undefined) return withFacts(record, scope, cause, problem);
   if (tasks.length !== cause.wanted && cause.kind !== 'surplus')
     return explainNotReconciled(record, service, summary, cause.wanted - tasks.length);
   const present =
@@ -83,7 +97,29 @@ function explainTasks(record: RunRecord, service: Service): Diagnosis {
     explainConverged(record, service, summary, running);
   return present.isWell
     ? withHindsight(record, cause, summary, present, volumeLinks(record, running))
-    : present;
+    : withFacts(record, scope, cause, present);
+}
+
+/** Starts the chain at the origins of the cause's facts, and says why a failing update is not rolled back. */
+function withFacts(
+  record: RunRecord,
+  scope: ServiceScope,
+  cause: ServiceCause,
+  diagnosis: Diagnosis,
+): Diagnosis {
+  const { service, noRollback } = cause;
+  // A task in a crash loop runs for a moment, and the cause is then no shortfall.
+  const isLooping = cause.kind === 'replaced' && cause.loss.times > 1;
+  const facts = isLooping ? lossFacts(scope, cause.loss) : serviceFacts(scope, cause);
+  const failed = noRollback && releaseFailure(scope, slotsOf(scope));
+  if (!failed) return withOrigins(record, diagnosis, facts);
+  const link = linkAt(record.last, 'updater', noRollbackText(service, noRollback));
+  return withOrigins(record, { ...diagnosis, chain: chainOf([...diagnosis.chain, link]) }, [
+    { kind: 'task ended', task: failed },
+    noRollbackFact(service, noRollback),
+    ...(cause.wanted - cause.running > 1 ? [settingFact(service, 'deploy.update_config.parallelism')] : []),
+    ...facts,
+  ]);
 }
 
 /** Explains a cause with the history that led to it. Undefined if the cause may be harmless. */
@@ -189,23 +225,12 @@ function isUpdateComplete({ updateStatus }: Service): boolean {
 function explainNoTasks(record: RunRecord, service: Service): Omit<Diagnosis, 'line'> {
   const { name, mode } = service.spec;
   if (mode.kind === 'global') return explainGlobalService(record, service);
-  const scaled = record
-    .changesOf('service')
-    .findLast(({ event }) => event.id === service.id && event.action !== 'remove');
-  const up = changeService(
-    record,
-    { text: msg('scaleUp'), command: `docker service scale ${name}=1` },
-    service,
-    (spec) => ({
-      ...spec,
-      mode: { kind: 'replicated', replicas: 1 },
-    }),
-  );
+  const up = changeService(record, msg('scaleUp'), service, edits.replicas(1));
   const advice = up && verifiedAdvice(record, [up], runsMoreSlots(record, service.id));
   return {
     subject: name,
     isNoteworthy: true,
-    chain: chainOf(scaled === undefined ? [] : causesOf(record, scaled)),
+    chain: [],
     ifQuiet: msg('untilScaledUp'),
     ...(advice !== undefined && { youCan: advice }),
   };
@@ -328,12 +353,7 @@ function explainDuplicateSlot(
         !isPaused(event.before),
     );
   const cause = pause ?? creations.at(-1);
-  const label = changeService(
-    record,
-    { text: msg('updateService'), command: `docker service update --label-add trim=1 ${name}` },
-    service,
-    (spec) => ({ ...spec, labels: setLabel(spec.labels, 'trim', '1') }),
-  );
+  const label = changeService(record, msg('updateService'), service, edits.label('trim', '1'));
   const advice =
     label &&
     verifiedAdvice(record, [label], (world) => {

@@ -2,11 +2,12 @@
 
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
+import { allEdits, edits } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService, forced, runsNewTask, verifiedAdvice } from '../future/advice.ts';
+import { changeService, runsNewTask, verifiedAdvice } from '../future/advice.ts';
 import { fitLine, list } from '../phrases.ts';
 import { explainPendingTask } from '../placement/pending.ts';
 import { portHolders, schedulerViewOf } from '../placement/scheduler-view.ts';
@@ -99,13 +100,10 @@ function explainDeadlock(
   const event = pending?.seq ?? record.last.seq;
   const order = changeService(
     record,
-    {
-      text: msg('setUpdateOrder'),
-      command: `docker service update --force --update-order stop-first ${service.spec.name}`,
-    },
+    msg('setUpdateOrder'),
     service,
     // Without --force, the updater would keep the pending task, which the scheduler then drops (R-S38).
-    (spec) => ({ ...forced(spec), update: { ...update.config, order: 'stop-first' } }),
+    allEdits(edits.force(), edits.stopFirst()),
   );
   const advice = order && verifiedAdvice(record, [order], runsNewTask(record, service.id));
   return {

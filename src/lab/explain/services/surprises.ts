@@ -1,6 +1,7 @@
 // Finds "surprises" for the explanation of a service: things that Swarm did by design, but that the user
 // probably did not expect, such as leaving a new node empty or ignoring changed volume options.
 
+import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
@@ -9,17 +10,25 @@ import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import { linkAt } from '../causes/links.ts';
-import type { ChainLink } from '../diagnosis.ts';
+import { changeThatMade, commandedChanges } from '../causes/spec-origins.ts';
+import type { ChainLink, Fix } from '../diagnosis.ts';
+import { isUserCause, maxRoots } from '../explanation.ts';
+import { forceUpdateAdvice, verifiedSteps } from '../future/advice.ts';
 import { couldRun, returnLinks } from '../nodes/node.ts';
 import { list } from '../phrases.ts';
 import { branchOf } from '../placement/decision.ts';
+import { skippedNodes } from '../placement/global-service.ts';
 import type { RunRecord } from '../record.ts';
+import { stateOf } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { lastReaching } from './circumstances.ts';
 
 export interface Surprise {
   readonly clause: Message;
   readonly links: readonly ChainLink[];
+  /** The commands and faults behind it. */
+  readonly origins?: readonly ChainLink[];
+  readonly youCan?: readonly Fix[] | undefined;
 }
 
 /** Returns the most serious surprise, if there is any. */
@@ -28,6 +37,8 @@ export function surpriseOf(record: RunRecord, service: Service): Surprise | unde
   return (
     sharedMount(record, service) ??
     oldVolume(record, running) ??
+    skippedNodes(record, service) ??
+    lastRollback(record, service) ??
     changeInPlace(record, service) ??
     emptyNode(record, running, service) ??
     unlabelledGroup(record, running, service)
@@ -76,6 +87,39 @@ export function oldVolume(record: RunRecord, running: readonly Task[]): Surprise
   return undefined;
 }
 
+/** Detects that a rollback has decided the service's image or its last change, and says what it undid. */
+function lastRollback(record: RunRecord, { id, spec }: Service): Surprise | undefined {
+  const changes = record.changesOf('service').filter(({ event }) => event.id === id);
+  const rollback = changeThatMade(changes, ({ updateStatus }) => updateStatus?.state === 'rollback_started');
+  if (rollback?.event.action !== 'update') return undefined;
+  const [undone, restored] = [rollback.event.before.spec, rollback.event.after.spec];
+  const { image } = restored.task.container;
+  if (image !== spec.task.container.image) return undefined;
+  const settings = changedSettings(undone, restored);
+  const made = commandedChanges(record, id).findLast(({ index }) => index < rollback.index);
+  const origins = [made, rollback].flatMap((change) =>
+    change ? causesOf(record, change).filter(isUserCause) : [],
+  );
+  const clause = msg(
+    'rollbackUndid',
+    settings.length > 0 ? list(settings, 2) : '',
+    settings.includes('image') ? '' : shortImage(image),
+  );
+  return { clause, links: [], origins: origins.slice(0, maxRoots) };
+}
+
+/** The command behind the last change of the service, other than `--force` and its own labels. */
+export function lastSettingLinks(record: RunRecord, { id }: Service): readonly ChainLink[] {
+  const change = commandedChanges(record, id).findLast(
+    ({ event }) =>
+      event.action === 'update' &&
+      changedSettings(event.before.spec, event.after.spec).some(
+        (name) => name !== 'force' && name !== 'labels',
+      ),
+  );
+  return change === undefined ? [] : causesOf(record, change).slice(0, 1);
+}
+
 /** Detects that the last change of the service's spec replaced no task. */
 function changeInPlace(record: RunRecord, { id, spec, previousSpec }: Service): Surprise | undefined {
   const change = record.changes.findLast(({ event }) =>
@@ -112,7 +156,18 @@ function emptyNode(record: RunRecord, running: readonly Task[], service: Service
   if (change === undefined) return undefined;
   const host = record.nodeName(change.event.id);
   const link = linkAt(change, 'scheduler', msg('leavesEmpty', host, service.spec.name));
-  return { clause: msg('staysEmpty', host), links: [...returnLinks(record, change), link] };
+  const isOnNode = ({ nodeId, serviceId }: Task) => nodeId === change.event.id && serviceId === service.id;
+  const hadTask = record
+    .changesOf('task')
+    .some(({ event }) => event.action === 'update' && isOnNode(event.after));
+  const youCan = verifiedSteps(record, [forceUpdateAdvice(record, service, msg('rebalance'))], (world) =>
+    (stateOf(world)?.tasksOfService(service.id) ?? []).some((task) => isOnNode(task) && shouldRun(task)),
+  );
+  return {
+    clause: msg(hadTask ? 'staysEmptyAfterReturn' : 'staysEmpty', host),
+    links: [...returnLinks(record, change), link],
+    youCan,
+  };
 }
 
 /** Detects tasks on nodes without the spread label. Such nodes are not excluded, but form one more group. */

@@ -3,10 +3,11 @@
 // `next` the number of slots that it has begun, and `window` the monitor period.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
-import { second } from '../../../simulation/model/duration.ts';
+import { formatDuration, second } from '../../../simulation/model/duration.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
+import { causeOf } from '../../observe/cause/cause-of.ts';
 import { changedSettings } from '../../observe/cause/settings.ts';
 import { hasEndedByItself } from '../../observe/cause/slots.ts';
 import { type Message, msg } from '../catalogue/message.ts';
@@ -230,14 +231,19 @@ function explainCompleted(
     previousSpec === undefined
       ? []
       : changedSettings(previousSpec, spec).filter((each) => !/^(?:update|rollback|replicas$)/.test(each));
-  const counterfactual = uncountedCrashes > 0 ? withLongerMonitor(record, service, progress) : undefined;
+  const cause = causeOf(record.swarm, { service: name });
+  const isUnwatched = cause?.kind !== 'no quorum' && cause?.noRollback === 'unwatched';
+  const counterfactual =
+    uncountedCrashes > 0 && !isUnwatched ? withLongerMonitor(record, service, progress) : undefined;
   const outcome =
     config.failureAction === 'continue' && crashes.length > 0
       ? msg('failuresIgnored', crashes.length)
       : counted > 0
         ? msg('completedWithinRatio', progress.ratio.toFixed(2), progress.limit.toFixed(2))
         : uncountedCrashes > 0
-          ? msg('crashesAfterMonitor', uncountedCrashes)
+          ? isUnwatched
+            ? msg('crashUnwatched')
+            : msg('crashesAfterMonitor', uncountedCrashes)
           : msg('lastUpdateCompleted', quantity(slots, 'task'), settings.length > 0 ? list(settings, 3) : '');
   return {
     subject: name,
@@ -249,11 +255,13 @@ function explainCompleted(
       updaterLink(at, event, msg('failuresInMonitor', monitor, counted, slots), facts),
       updaterLink(at, event, msg('updaterCompletes', comparison(progress)), facts),
     ]),
-    rule: {
-      text: msg('ruleMonitor'),
-      tag: 'src',
-      reference: 'R-O85',
-    },
+    rule: isUnwatched
+      ? { text: msg('ruleResumedUpdate'), tag: 'src', reference: 'R-O121' }
+      : {
+          text: msg('ruleMonitor'),
+          tag: 'src',
+          reference: 'R-O85',
+        },
     ...(crashes.length === 0 && { isWell: true }),
     ...(uncountedCrashes > 0 ? { next: msg('restartsAfterUpdate') } : { ifQuiet: msg('updateOver') }),
     ...(counterfactual !== undefined && {
@@ -314,6 +322,10 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
   const { counted, slots, updater, ratio, limit, crashes } = progress;
   const { update } = updater;
   const finishedSlots = update.next - update.lanes.size;
+  const isDelayed =
+    update.config.delay > 0 &&
+    update.lanes.size > 0 &&
+    [...update.lanes.values()].every(({ taskId }) => update.made.get(taskId)?.upAt !== undefined);
   const facts = { ...factsOf(progress), dealt: finishedSlots };
   if (counted > 0) {
     const { at, event } = lastCountedFailure(record, progress);
@@ -344,7 +356,9 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
   }
   return {
     subject: name,
-    line: msg('updateProgress', name, finishedSlots, slots, update.lanes.size),
+    line: isDelayed
+      ? msg('updateAwaitsDelay', name, update.next, slots, formatDuration(update.config.delay))
+      : msg('updateProgress', name, finishedSlots, slots, update.lanes.size),
     chain: chainOf([
       ...startLinks(record, progress),
       updaterLink(

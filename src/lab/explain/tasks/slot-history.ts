@@ -52,6 +52,13 @@ export function explainCrashLoop(record: RunRecord, task: Task): Diagnosis | und
   const previousRunTime = last && before ? last.at - before.at : 0;
   if (last === undefined || ends.length < 2 || record.world.now - since > 2 * previousRunTime)
     return undefined;
+  // Restarts of its engine or machine are no crash loop.
+  if (
+    causesOf(record, last).some(
+      ({ root, event }) => root && ['stop', 'crash'].includes(record.eventOf(event).body.kind),
+    )
+  )
+    return undefined;
   const name = record.taskName(task);
   const advice = failedUpdateAdvice(record, task);
   const uptime = duration(record.world.now - since);

@@ -3,10 +3,13 @@
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
+import { gapFacts } from '../../observe/cause/facts.ts';
+import { gapOf, slotsOf } from '../../observe/cause/slots.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage, runningContainers } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
 import { lastDisruption } from '../causes/disruptions.ts';
+import { withOrigins } from '../causes/fact-origins.ts';
 import type { ChainLink, Diagnosis, Fix } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { failedUpdateAdvice, refillAdvice, restoreAdvice } from '../future/advice.ts';
@@ -65,6 +68,18 @@ export function findTask(record: RunRecord, subject: string): readonly Change<'t
 
 export function isWantedTask(task: Task | undefined): boolean {
   return task !== undefined && task.desiredState <= TaskState.Complete;
+}
+
+/** Like `explainTask`. If no task of the slot serves, the chain starts at the origins of the facts behind that. */
+export function explainSlot(record: RunRecord, changes: readonly Change<'task'>[]): Diagnosis | undefined {
+  const [diagnosis, state] = [explainTask(record, changes), record.state()];
+  const task = state?.get('task', changes[0]?.event.id ?? '');
+  const service = task && state?.get('service', task.serviceId);
+  if (!diagnosis || !state || !service || task.desiredState === TaskState.Remove) return diagnosis;
+  const scope = { swarm: record.swarm, state, service };
+  const slot = slotsOf(scope).find(([newest]) => newest.id === task.id);
+  const gap = slot && gapOf(scope, slot);
+  return gap ? withOrigins(record, diagnosis, gapFacts(scope, gap)) : diagnosis;
 }
 
 export function explainTask(record: RunRecord, changes: readonly Change<'task'>[]): Diagnosis | undefined {

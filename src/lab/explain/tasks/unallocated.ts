@@ -10,13 +10,13 @@ import { parseSubnet } from '../../../simulation/model/networking/ip.ts';
 import { overlap } from '../../../simulation/model/networking/subnets.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { NetworkSpec } from '../../../simulation/model/spec.ts';
+import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { type Advice, changeService, runsInSlot, verifiedAdvice } from '../future/advice.ts';
 import { list, quantity } from '../phrases.ts';
-import { republishFlags } from '../placement/remedies.ts';
 import { type Change, managerOn, type RunRecord } from '../record.ts';
 
 export function explainNew(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis {
@@ -153,23 +153,21 @@ function publishFreePorts(
   service: Service,
   taken: readonly { readonly port: string }[],
 ): Advice | undefined {
-  const { endpoint, name } = service.spec;
+  const { endpoint } = service.spec;
   if (endpoint === undefined) return undefined;
   const held = new Set(
     [...services.values()].flatMap(({ ports }) => ports.map((each) => `${each.protocol}/${each.port}`)),
   );
-  const flags: string[] = [];
   const ports = endpoint.ports.map((port) => {
     const { protocol, publishedPort } = port;
     if (!taken.some((each) => each.port === `${protocol}/${publishedPort}`)) return port;
     let free = publishedPort + 1;
     while (held.has(`${protocol}/${free}`)) free += 1;
     held.add(`${protocol}/${free}`);
-    flags.push(republishFlags(port, free));
     return { ...port, publishedPort: free };
   });
-  const fix = { text: msg('publishOtherPort'), command: `docker service update ${flags.join(' ')} ${name}` };
-  return changeService(record, fix, service, (spec) => ({ ...spec, endpoint: { ...endpoint, ports } }));
+  const edit = edits.ports((port) => ports[endpoint.ports.indexOf(port)] ?? port);
+  return changeService(record, msg('publishOtherPort'), service, edit);
 }
 
 /** The fixed ports of a service that other services hold. */

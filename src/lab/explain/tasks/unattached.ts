@@ -6,6 +6,7 @@ import { exhaustedSubnets } from '../../../simulation/manager/allocator/networks
 import type { AllocatorState } from '../../../simulation/manager/allocator/state.ts';
 import type { Network, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
+import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import type { ChainLink, Diagnosis, Fix } from '../diagnosis.ts';
@@ -93,15 +94,6 @@ function scaleDown(
   );
   const replicas = Math.floor(holders.length / 2);
   if (replicas === 0) return undefined;
-  const { name } = service.spec;
-  const down = changeService(
-    record,
-    { text: msg('scaleDown'), command: `docker service scale ${name}=${replicas}` },
-    service,
-    (spec) => ({
-      ...spec,
-      mode: { kind: 'replicated', replicas },
-    }),
-  );
+  const down = changeService(record, msg('scaleDown'), service, edits.replicas(replicas));
   return down && verifiedAdvice(record, [down], runsMoreSlots(record, service.id));
 }

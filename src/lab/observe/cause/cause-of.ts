@@ -20,7 +20,8 @@ import { desiredTaskCount, eligibleNodesOf, shouldRun } from '../converged.ts';
 import { isUpdating } from '../quiescence.ts';
 import { runningContainersOn } from '../running.ts';
 import type { Cause, Loss, Obstacle, ServiceCause, ServiceCount, Shortfall, Surplus } from './cause.ts';
-import { machineOutage, outagesOf, quorumCause } from './outages.ts';
+import { whyNoRollback } from './no-rollback.ts';
+import { machineOutage, outagesOf } from './outages.ts';
 import { constraintSlips } from './slips.ts';
 import {
   containerOf,
@@ -35,6 +36,7 @@ import {
   type Slot,
   slotsOf,
 } from './slots.ts';
+import { quorumCause } from './votes.ts';
 
 export interface Question {
   /** Absent for a question about the managers. */
@@ -96,6 +98,7 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1 }: Questi
     service,
     running: containers.filter(isHealthy).length + countStrays(scope),
     wanted,
+    noRollback: whyNoRollback(scope, slots),
     hasHealthCheck:
       service.spec.task.container.healthCheck !== undefined ||
       containers.some(({ health }) => health.status !== 'none'),
@@ -124,7 +127,12 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1 }: Questi
 }
 
 /** The obstacles that do not go away by waiting. */
-const permanentObstacles: readonly Obstacle['kind'][] = ['no node', 'no address', 'not restarted'];
+const permanentObstacles: readonly Obstacle['kind'][] = [
+  'no node',
+  'no address',
+  'not restarted',
+  'not retried',
+];
 
 /** Most serious first. */
 const obstacles: readonly Obstacle['kind'][] = [

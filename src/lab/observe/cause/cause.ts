@@ -5,6 +5,8 @@
 import type { AwaitedService } from '../../../simulation/docker/process.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { Sender } from '../../../simulation/sim/event.ts';
+import type { NoRollback } from './no-rollback.ts';
+import type { AbsentMember } from './votes.ts';
 
 export type Cause = QuorumCause | ServiceCause;
 
@@ -17,6 +19,7 @@ export interface QuorumCause {
   readonly votes?: { readonly has: number; readonly of: number; readonly leader?: string };
   /** The managers that autolock keeps locked. */
   readonly locked: readonly string[];
+  readonly absent: readonly AbsentMember[];
 }
 
 export type ServiceCause = ServiceCount &
@@ -57,6 +60,8 @@ export interface ServiceCount {
   readonly wanted: number;
   /** Whether the service or its image defines a health check. */
   readonly hasHealthCheck: boolean;
+  /** Set if tasks of the last update fail, and Swarm does not roll it back. */
+  readonly noRollback?: NoRollback | undefined;
 }
 
 /** Slots in which no task serves. `loss` is why the last task ended, `obstacle` what holds up the next. */
@@ -101,6 +106,8 @@ export type Obstacle =
   | NoAddress
   /** `not noticed`: the managers do not know that the task is lost. `undecided`: its replacement is due. */
   | { readonly kind: 'not noticed' | 'undecided' | 'not restarted' | 'paused' | 'starting' }
+  /** The scheduler has dropped the pending task (R-S38). */
+  | { readonly kind: 'not retried' }
   /** `time` is in microseconds. */
   | { readonly kind: 'restart delay' | 'program starts'; readonly time: number }
   | { readonly kind: 'dependency'; readonly address: string }

@@ -1,4 +1,4 @@
-// Determines which machines are unavailable to the swarm right now, and whether the managers have a quorum.
+// Determines which machines are unavailable to the swarm right now.
 // It reads the state of the simulated machines and links, because the managers notice an outage only later.
 
 import { isKilled } from '../../../simulation/cluster/daemon/shutdown.ts';
@@ -6,11 +6,9 @@ import { managersPort } from '../../../simulation/cluster/ports.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { Node } from '../../../simulation/model/objects.ts';
-import { majority } from '../../../simulation/raft/quorum.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
-import { countReachedMembers, isAbleToVote } from '../blockers.ts';
-import type { Outage, QuorumCause } from './cause.ts';
+import type { Outage } from './cause.ts';
 
 /** Why a machine is unavailable. Undefined if it runs and can reach the leader. */
 export function machineOutage(
@@ -76,26 +74,8 @@ function reachesLeader(swarm: SwarmState, host: string): boolean {
     );
 }
 
-/**
- * Why nothing can be committed. Undefined if a leader reaches a majority, or if there is no swarm yet. A
- * leader that is cut off or frozen loses the ability to commit long before it steps down.
- */
-export function quorumCause(swarm: SwarmState): QuorumCause | undefined {
-  const leader = swarm.leader();
-  const isUpWithoutSwarm = (host: string): boolean =>
-    swarm.world.isUp(host) && (swarm.memoryOf(host)?.identity ?? swarm.memoryOf(host)?.locked) === undefined;
-  if (swarm.world.hostNames().every(isUpWithoutSwarm)) return undefined;
-  // Take the member list from the leader, or from any running manager if there is no leader.
-  const [[, manager] = []] = swarm.managers().filter(([host]) => host === (leader ?? host));
-  const members = [...(manager?.members.values() ?? [])];
-  const running = members.filter(({ host }) => isAbleToVote(swarm, host)).length;
-  const needed = majority(members.length);
-  const reached =
-    leader === undefined || swarm.world.isPaused(leader) ? 0 : countReachedMembers(swarm, leader);
-  if (reached >= needed) return undefined;
-  const locked = swarm.world.hostNames().filter((host) => swarm.memoryOf(host)?.locked !== undefined);
-  const of = members.length;
-  const votes =
-    running < needed ? { has: running, of } : leader === undefined ? undefined : { has: reached, of, leader };
-  return { kind: 'no quorum', locked, ...(votes && of > 0 && { votes }) };
+/** Whether a running machine no longer has this node ID. A locked machine cannot show its ID. */
+export function hasLeft(swarm: SwarmState, host: string, nodeId: string): boolean {
+  const memory = swarm.world.hasHost(host) ? swarm.memoryOf(host) : undefined;
+  return memory !== undefined && memory.locked === undefined && memory.identity?.nodeId !== nodeId;
 }

@@ -22,7 +22,7 @@ import { compareStrings } from '../../base/wording.ts';
 import { shouldRun } from '../converged.ts';
 import { hasStarted } from '../programs.ts';
 import type { Loss, NoAddress, NoNode, Obstacle } from './cause.ts';
-import { hostOf, outagesOf } from './outages.ts';
+import { hasLeft, hostOf, outagesOf } from './outages.ts';
 import { constraintSlips } from './slips.ts';
 
 /** The tasks of one slot, or of one node of a global service, newest first. */
@@ -75,6 +75,12 @@ function checkCommand({ spec }: Task): string {
   return spec.container.healthCheck?.test.slice(1).join(' ') ?? '';
 }
 
+export interface Gap {
+  readonly task: Task;
+  readonly loss?: Loss;
+  readonly obstacle: Obstacle;
+}
+
 /**
  * Returns the gap of a slot, or undefined if one of the candidates serves.
  * @param candidates default: the tasks of the slot that should run
@@ -83,7 +89,7 @@ export function gapOf(
   scope: ServiceScope,
   slot: Slot,
   candidates: readonly Task[] = slot.filter(shouldRun),
-): { readonly task: Task; readonly loss?: Loss; readonly obstacle: Obstacle } | undefined {
+): Gap | undefined {
   const obstacles = candidates.map((task) => ({ task, obstacle: obstacleOf(scope, task, slot) }));
   if (obstacles.some(({ obstacle }) => obstacle === undefined)) return undefined;
   const { task = slot[0], obstacle = restartObstacle(task) } = obstacles[0] ?? {};
@@ -100,6 +106,7 @@ function obstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obstacle | und
   if (isStoppedWithEngine(scope, task)) return { kind: 'not noticed' };
   if (container !== undefined && runs(scope, task)) return containerObstacle(scope, task, container);
   if (state === TaskState.Pending && err !== '') return noNode(scope, task, slot);
+  if (state === TaskState.Pending && isUnqueued(scope, task)) return { kind: 'not retried' };
   const noAddress = addressObstacle(scope, task);
   if (noAddress !== undefined) return noAddress;
   if (isTerminal(state) || container?.phase === 'exited') return restartObstacle(task);
@@ -107,10 +114,16 @@ function obstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obstacle | und
   // The task is listed as running on an available machine, but its container does not run.
   if (state === TaskState.Running) return restartObstacle(task);
   // A task that is held at `ready` waits for its restart delay, unless it replaces another spec (an update).
-  const isDelayed = task.desiredState === TaskState.Ready && slot[1]?.specVersion === task.specVersion;
+  const isDelayed = task.desiredState === TaskState.Ready && equalData(slot[1]?.spec, task.spec);
   return isDelayed
     ? { kind: 'restart delay', time: task.spec.restart?.delay ?? defaultRestartDelay }
     : { kind: 'starting' };
+}
+
+/** Whether the scheduler has dropped a pending task, because its spec was outdated (R-S38). */
+function isUnqueued({ swarm }: ServiceScope, { id, nodeId }: Task): boolean {
+  const scheduler = swarm.leadership()?.reactors?.scheduler;
+  return nodeId === '' && scheduler !== undefined && scheduler.pass === undefined && !scheduler.queue.has(id);
 }
 
 function containerObstacle(scope: ServiceScope, task: Task, container: Container): Obstacle | undefined {
@@ -247,12 +260,8 @@ function machineLoss(scope: ServiceScope, task: Task): Loss | undefined {
       outages: [{ state: 'stopped', machines: [machineOf(scope, task)] }],
     };
   const node = state.get('node', task.nodeId);
-  const memory = hostOf(swarm, node) === '' ? undefined : swarm.memoryOf(hostOf(swarm, node));
-  // The node was removed, or its machine no longer has that node ID. A locked machine cannot show its ID.
-  const hasLeft =
-    node === undefined ||
-    (memory !== undefined && memory.locked === undefined && memory.identity?.nodeId !== node.id);
-  if (hasLeft) return { kind: 'node left', task, times: 1 };
+  if (node === undefined || hasLeft(swarm, hostOf(swarm, node), node.id))
+    return { kind: 'node left', task, times: 1 };
   const outages = outagesOf(swarm, [node]).filter((outage) => outage.state !== 'paused');
   return outages.length === 0 ? undefined : { kind: 'machine', task, times: 1, outages };
 }

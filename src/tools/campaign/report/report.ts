@@ -5,7 +5,7 @@ import { formatTime } from '../../../lab/base/time.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
 import { isSameFailure } from '../../../lab/properties/failure.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
-import type { RunFailure } from '../../fixes/diagnose.ts';
+import type { RunFailure } from '../../diagnosis/diagnose.ts';
 import { caveatRows, footerOf } from '../../report/caveats.ts';
 import { causeKey, failureEntry, faultRows, propertyRows } from '../../report/failure-entry.ts';
 import type { PlaygroundLink } from '../../report/playground-link.ts';

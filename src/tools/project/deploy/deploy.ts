@@ -4,7 +4,7 @@ import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import type { CommandFailure } from '../../../lab/bash/shell.ts';
 import { defineProgram } from '../../../lab/operations/setup.ts';
 import type { PlanLine } from '../../../lab/session/plan/plan.ts';
-import { Session } from '../../../lab/session/session.ts';
+import { type ServiceAmendment, Session } from '../../../lab/session/session.ts';
 import { type ClusterRequest, namesOf } from '../../../lab/setup/cluster.ts';
 import { programLine } from '../../../lab/setup/program.ts';
 import { Terminals } from '../../../lab/shell/terminals.ts';
@@ -116,9 +116,16 @@ export async function deploy(
   project: OpenProject,
   described: readonly StackService[],
   seed: string,
+  amendService?: ServiceAmendment,
 ): Promise<SettledSwarm> {
   const deployWith = async (pathsOn: PathsOn): Promise<SettledSwarm> => {
-    const { session, terminals, rejected } = await typeDeployment(project, described, seed, pathsOn);
+    const { session, terminals, rejected } = await typeDeployment(
+      project,
+      described,
+      seed,
+      pathsOn,
+      amendService,
+    );
     if (rejected !== undefined) throw new ScenarioFailure(rejected.error);
     return await settle(session, terminals, () => routedServices(session.swarm, project));
   };
@@ -180,9 +187,13 @@ async function typeDeployment(
   services: readonly StackService[],
   seed: string,
   pathsOn: PathsOn,
+  amendService?: ServiceAmendment,
 ): Promise<Deployment> {
   const { stacks, settings, setup } = project;
-  const session = new Session({ seed, cluster: clusterFor(project, services, pathsOn), fresh: false });
+  const session = new Session(
+    { seed, cluster: clusterFor(project, services, pathsOn), fresh: false },
+    { amendService },
+  );
   const { world, machines } = session.swarm;
   const failures: CommandFailure[] = [];
   const terminals = new Terminals({

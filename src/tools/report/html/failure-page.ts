@@ -1,7 +1,7 @@
 // The page that shows one failed run of a test: its cause, its timeline and its last events.
 
 import { isSameFailure } from '../../../lab/properties/failure.ts';
-import type { RunFailure } from '../../fixes/diagnose.ts';
+import type { RunFailure } from '../../diagnosis/diagnose.ts';
 import { messageOf } from '../../io/session-file.ts';
 import { savePage } from '../../io/temporary-file.ts';
 import { eventLog } from '../event-log.ts';

@@ -5,6 +5,7 @@
 // user's swarm, whose machines need no guesses.
 
 import type { NoNode } from '../../../lab/observe/cause/cause.ts';
+import type { Content } from '../../../lab/observe/service-settings.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { isOneMachine, smallestSwarm } from '../../project/cluster/size.ts';
@@ -22,7 +23,6 @@ import {
 import type { Storage } from '../../project/services/storage.ts';
 import { inEnglish, list, type Message, msg } from '../catalogue/message.ts';
 import type { Guess } from '../finding.ts';
-import type { Content } from '../fixes/change.ts';
 import type { Deployed, Subject } from './violation.ts';
 
 type Placed = Pick<Subject, 'service' | 'swarm'>;

@@ -3,10 +3,10 @@
 // it unedited hides no finding. The alternatives are YAML comments.
 
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
+import type { Change } from '../../../lab/fixes/change.ts';
+import { compactLines, fragmentOf, pairText } from '../../../lab/fixes/yaml-fragment.ts';
 import type { Entry } from '../../report/report.ts';
 import type { Catalogue } from '../catalogue/english.ts';
-import type { Change } from '../fixes/change.ts';
-import { compactLines, fragmentOf, pairText } from '../fixes/yaml-fragment.ts';
 import type { Question } from './questions.ts';
 
 interface Offer {

@@ -3,14 +3,14 @@
 
 import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { render } from '../../../lab/explain/catalogue/message.ts';
+import { compactLines } from '../../../lab/fixes/yaml-fragment.ts';
 import { findingRecords } from '../../project/load/finding-records.ts';
 import { placeText } from '../../project/load/locate.ts';
 import type { PlaygroundLink } from '../../report/playground-link.ts';
 import { atMost, codeRow, type Entry, onlyAt, type Row, row } from '../../report/report.ts';
 import type { Catalogue } from '../catalogue/english.ts';
 import { occurrences, servicesIn } from '../finding.ts';
-import { combined, type FindingWithFix, type Fix } from '../fixes/fixed-result.ts';
-import { compactLines } from '../fixes/yaml-fragment.ts';
+import { combined, type FindingWithFix, type Fix } from '../remedies/fixed-result.ts';
 import * as full from './finding-rows.ts';
 import type { Question } from './questions.ts';
 

@@ -1,14 +1,14 @@
 // Describes one finding and its fix in full, as labelled rows. The full report, SARIF and the playground share them.
 // For a language other than English, pass its catalogue and a result from `localizeResult`.
 
+import type { Change } from '../../../lab/fixes/change.ts';
+import { changeLines } from '../../../lab/fixes/yaml-fragment.ts';
 import { placeText } from '../../project/load/locate.ts';
 import { type Row, row } from '../../report/report.ts';
 import { acceptChanges } from '../acceptance.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { type Finding, occurrences } from '../finding.ts';
-import type { Change } from '../fixes/change.ts';
-import type { FindingWithFix, Fix } from '../fixes/fixed-result.ts';
-import { changeLines } from '../fixes/yaml-fragment.ts';
+import type { FindingWithFix, Fix } from '../remedies/fixed-result.ts';
 import type { StackResult } from '../result.ts';
 
 /** The result of a check, before or after the search for fixes. */

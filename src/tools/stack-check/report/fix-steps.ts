@@ -1,7 +1,7 @@
 // What an edited stack file does not say: the commands and conditions that belong to its fixes.
 
 import { inEnglish } from '../catalogue/message.ts';
-import type { ResultWithFixes } from '../fixes/fixed-result.ts';
+import type { ResultWithFixes } from '../remedies/fixed-result.ts';
 
 /** Lines of bash, to be printed with `--diff` and `--fixed`. Empty if the edits are all that there is to do. */
 export function stepsBesideEdits({ findings, stack, isNameGuessed }: ResultWithFixes): readonly string[] {

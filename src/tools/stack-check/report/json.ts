@@ -3,7 +3,7 @@
 import { withKeysRenamed } from '../../io/json-keys.ts';
 import type { Place } from '../../project/load/locate.ts';
 import { servicesIn } from '../finding.ts';
-import type { FindingWithFix, ResultWithFixes } from '../fixes/fixed-result.ts';
+import type { FindingWithFix, ResultWithFixes } from '../remedies/fixed-result.ts';
 import { verdictOf } from '../result.ts';
 import { unjudged } from './content.ts';
 

@@ -3,7 +3,7 @@
 import { type FindingRecord, findingRecords, type Severity } from '../../project/load/finding-records.ts';
 import type { Place } from '../../project/load/locate.ts';
 import type { Acceptance } from '../../project/load/settings.ts';
-import type { ResultWithFixes } from '../fixes/fixed-result.ts';
+import type { ResultWithFixes } from '../remedies/fixed-result.ts';
 import { verdictOf } from '../result.ts';
 import { headline, unusedAcceptanceText } from './content.ts';
 import { causeRows, fixRows, plainLines } from './finding-rows.ts';

@@ -5,6 +5,7 @@
 // `correction`, the setting that contradicts it. A caveat has an `answer`, the likeliest settings.
 
 import type { Group } from '../../../lab/base/groups.ts';
+import type { Change } from '../../../lab/fixes/change.ts';
 import type { Size } from '../../project/cluster/machines.ts';
 import { isOneMachine } from '../../project/cluster/size.ts';
 import { findingRecords } from '../../project/load/finding-records.ts';
@@ -13,7 +14,6 @@ import { isIn } from '../../project/services/storage.ts';
 import { atMost } from '../../report/report.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { type Finding, type Guess, occurrences, servicesIn } from '../finding.ts';
-import type { Change } from '../fixes/change.ts';
 import { isOnManagers, labelsOf, stackCount } from '../judge/guesses.ts';
 import type { StackCaveat, StackResult } from '../result.ts';
 import { stackSetting } from '../skipped.ts';

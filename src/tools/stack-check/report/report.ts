@@ -15,7 +15,7 @@ import {
 import { caveatTexts } from '../../sweep/caveat-text.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
 import { servicesIn } from '../finding.ts';
-import type { FindingWithFix } from '../fixes/fixed-result.ts';
+import type { FindingWithFix } from '../remedies/fixed-result.ts';
 import { type Fact, missingCells, verdictOf } from '../result.ts';
 import { answersEntry } from './answers.ts';
 import { headline, limitsOf, sections, unjudged, whyIncomplete } from './content.ts';

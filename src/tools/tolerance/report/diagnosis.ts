@@ -2,7 +2,7 @@
 // fixes.
 
 import { isSameFailure, type PropertyFailure } from '../../../lab/properties/failure.ts';
-import { diagnose, type RunFailure } from '../../fixes/diagnose.ts';
+import { diagnose, type RunFailure } from '../../diagnosis/diagnose.ts';
 import { printErrorOnce } from '../../io/output.ts';
 import { shortReplay } from '../../report/repeat.ts';
 import { stepErrorText } from '../../run/optional-step.ts';

@@ -7,10 +7,10 @@ import type { CheckOrder, CheckProgress, CheckReport } from '../../../../src/app
 import { check } from '../../../../src/apps/web/worker/check.ts';
 import { checkSubject } from '../../../../src/tools/run/check-test.ts';
 import { planWorkload } from '../../../../src/tools/run/plan-workload.ts';
-import type { ResultWithFixes } from '../../../../src/tools/stack-check/fixes/fixed-result.ts';
 import type { GridTable } from '../../../../src/tools/stack-check/grid/grid.ts';
 import { type GridCell, gridCellOf } from '../../../../src/tools/stack-check/grid/grid-cell.ts';
 import { replayPlan } from '../../../../src/tools/stack-check/grid/replay.ts';
+import type { ResultWithFixes } from '../../../../src/tools/stack-check/remedies/fixed-result.ts';
 import { isFullRun } from '../../../cases.ts';
 import { folderWith } from '../../../tools/project/folders.ts';
 import { postgres } from '../../../tools/stack-check/checks.ts';

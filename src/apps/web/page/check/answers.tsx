@@ -2,8 +2,8 @@
 
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import type { Change } from '../../../../lab/fixes/change.ts';
 import type { UnsetVariable } from '../../../../tools/project/load/variables.ts';
-import type { Change } from '../../../../tools/stack-check/fixes/change.ts';
 import type { CheckForm } from '../../check-protocol.ts';
 import { texts } from '../texts/texts.ts';
 import { type Check, checkAgain } from './run.ts';

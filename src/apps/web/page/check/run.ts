@@ -2,8 +2,8 @@
 
 import { signal } from '@preact/signals';
 import type { Language } from '../../../../lab/base/language.ts';
+import type { Change } from '../../../../lab/fixes/change.ts';
 import type { UnsetVariable } from '../../../../tools/project/load/variables.ts';
-import type { Change } from '../../../../tools/stack-check/fixes/change.ts';
 import type { Grid } from '../../../../tools/stack-check/grid/grid.ts';
 import type { Replay } from '../../../../tools/stack-check/grid/replay.ts';
 import {

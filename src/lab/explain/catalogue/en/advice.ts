@@ -35,4 +35,14 @@ export const advice = {
     `Copy ${path} to ${host}. An empty directory cannot replace its content.`,
   correctConstraint: () => 'Correct the constraint',
   correctPreference: () => 'Correct the preference',
+  changeStackFile: (file: string, keys: string) =>
+    `The next deploy undoes that. In ${file || 'the stack file'}, set ${keys}.`,
+  newClusterLoses: (others: string, host: string) =>
+    `That ejects ${others || 'the other members'} from Raft, and loses any change that ${host} has not received.`,
+  undoFault: (fault: string) => `Undo this fault: ${fault}.`,
+  removeNode: () => 'Remove the node once it is down',
+  demoteNode: () => 'Demote the node',
+  leaveSwarm: () => 'Let the machine leave, which stops its tasks',
+  revertStackFile: (file: string) =>
+    `The next deploy of ${file || 'the stack file'} brings the failed version back, unless you correct it.`,
 };

@@ -107,4 +107,6 @@ export const causes = {
     `The client outside the swarm sends ${isSingle ? 'a request' : 'requests'} to ${target}.`,
   nodeAdmittedAgain: (manager: string, node: string) =>
     `The manager ${manager} admits ${node} as a new node, and keeps its old entry.`,
+  settingChanged: (flag: string, service: string, before: string, after: string) =>
+    `The control API changes ${flag} of ${service} from ${before} to ${after}.`,
 };

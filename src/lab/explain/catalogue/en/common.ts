@@ -35,7 +35,6 @@ export const common = {
   state: (name: string) => name,
   actor: (name: string) => name,
   suggestion: (action: string, command: string) => `${action}: ${command}.`,
-  suggestionOn: (action: string, command: string, host: string) => `${action}: ${command} on ${host}.`,
   root: (root: Root): string => root,
   relativeTime: (elapsed: string, event: string) => ` (${elapsed} after ${event})`,
   faultsLine: () => 'Also in force:',

@@ -86,4 +86,5 @@ export const nodes = {
     `${node} is drained since ${time}: it gets no new tasks, but still runs ${n} standalone ${n === 1 ? 'container' : 'containers'}.`,
   drainSparesContainers: (node: string, containers: string) =>
     `${node} still runs ${containers}: a drain stops only the tasks of services.`,
+  leftAndListed: (host: string) => `${host} has left the swarm, and stays listed until docker node rm.`,
 };

@@ -4,6 +4,7 @@ import type { UpdateState } from '../../../../simulation/model/state.ts';
 import { majority } from '../../../../simulation/raft/quorum.ts';
 import { count } from '../../../base/wording.ts';
 import type { Outage } from '../../../observe/cause/cause.ts';
+import type { AbsentMember } from '../../../observe/cause/votes.ts';
 
 const outageStates: Readonly<Record<Outage['state'], string>> = {
   off: 'off',
@@ -15,6 +16,12 @@ const outageStates: Readonly<Record<Outage['state'], string>> = {
   down: 'down',
   drained: 'drained',
   paused: 'paused',
+};
+
+const absences = {
+  ...outageStates,
+  left: 'no longer in the swarm, but still counted in Raft',
+  firewalled: 'behind a firewall that blocks port 2377',
 };
 
 const notServing = {
@@ -35,7 +42,6 @@ export const reasons = {
     `the client still counts the ${n === 1 ? 'task' : 'tasks'} on ${machines}, which ${n === 1 ? 'is' : 'are'} down`,
   commandRefused: (command: string, error: string) => `${command} has failed: ${error}.`,
   commandWarned: (command: string, warning: string) => `${command} has left something out: ${warning}.`,
-  clientPrints: (text: string) => `The client prints ${text}.`,
   keepsOldOptions: (host: string, volume: string) =>
     `${host} keeps ${volume} with the options of its creation`,
   reusesVolume: (host: string, volume: string) =>
@@ -137,4 +143,11 @@ export const reasons = {
     `Its image writes to ${path}, but it mounts only ${targets}.`,
   volumeIsLocal: (targets: string) =>
     `It mounts ${targets}. A local volume or folder stays on its machine, and other files end with the container.`,
+  clientReports: (isError: boolean) => `The client prints that ${isError ? 'error' : 'warning'}.`,
+  cannotVote: (hosts: string, n: number, why: AbsentMember['why']) =>
+    `${hosts} cannot vote: ${n === 1 ? 'it is' : 'they are'} ${absences[why]}.`,
+  schedulerDropped: (tasks: string) => `the scheduler no longer retries ${tasks}`,
+  staysEmptyAfterReturn: (host: string) => `${host} has lost its tasks, and running tasks never move back`,
+  hasNoTaskOn: (hosts: string) => `it has no task on ${hosts}`,
+  nodeWasTaken: () => 'a node that it could use is excluded or was removed',
 };

@@ -70,4 +70,21 @@ export const updates = {
   rollbackOver: () => 'Nothing: the rollback is over.',
   replacedBeforeFailure: (replaced: number, slots: number) =>
     `The updater has reached ${replaced} of ${slots} slots before the first failure.`,
+  stopsAtOnce: (parallelism: number, tasks: number) =>
+    `With parallelism ${parallelism}, it stops ${tasks} tasks at once.`,
+  noRollbackByAction: (action: string) =>
+    `The updater does not roll back, because the failure action is ${action}.`,
+  noRollbackByMonitor: (monitor: string) =>
+    `The updater does not roll back: it counts only failures within the monitor period of ${monitor}.`,
+  noRollbackByRatio: (ratio: string) =>
+    `The updater does not roll back until the failures exceed the maximum ratio of ${ratio}.`,
+  noRollbackUnwatched: () =>
+    'The updater does not roll back: after a change of leader or spec, nothing watches the replaced tasks.',
+  crashUnwatched: () => 'no updater was watching when its new task crashed',
+  ruleResumedUpdate: () =>
+    'A new leader resumes an update, and completes it at once if no slot is left to replace.',
+  updateAwaitsDelay: (service: string, done: number, slots: number, delay: string) =>
+    `The updater of ${service} has replaced ${done} of ${slots} tasks, and waits for its delay of ${delay}.`,
+  rollbackUndid: (settings: string, image: string) =>
+    `its rollback undid ${settings ? `the change of ${settings}` : 'nothing'}${image && `, and kept the image ${image}`}`,
 };

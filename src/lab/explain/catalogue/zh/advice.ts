@@ -35,4 +35,12 @@ export const advice: typeof english = {
   provideSource: (path, host) => zh`把 ${path} 复制到 ${host}。空目录不能代替它的内容。`,
   correctConstraint: () => '更正约束',
   correctPreference: () => '更正放置偏好',
+  changeStackFile: (file, keys) => zh`下次部署会撤销这个更改。请在 ${file || 'stack 文件'} 中设置 ${keys}。`,
+  newClusterLoses: (others, host) =>
+    zh`这会把 ${others || '其他成员'} 逐出 Raft，并丢失 ${host} 尚未收到的更改。`,
+  undoFault: (fault) => zh`撤销这个故障：${fault}。`,
+  removeNode: () => '等节点被标记为 Down 后移除它',
+  demoteNode: () => '把节点降级',
+  leaveSwarm: () => '让机器离开集群，这会停止它的任务',
+  revertStackFile: (file) => zh`如果不修正 ${file || 'stack 文件'}，下次部署会再次发布失败的版本。`,
 };

@@ -103,4 +103,6 @@ export const causes: typeof english = {
   externalClientSends: (isSingle, target) =>
     zh`集群外的客户端向 ${target} 发送${isSingle ? '一个' : ''}请求。`,
   nodeAdmittedAgain: (manager, node) => zh`管理节点 ${manager} 把 ${node} 作为新节点接纳，旧的记录仍然保留。`,
+  settingChanged: (flag, service, before, after) =>
+    zh`控制 API 把 ${service} 的 ${flag} 从 ${before} 改为 ${after}。`,
 };

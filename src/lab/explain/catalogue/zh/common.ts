@@ -104,7 +104,6 @@ export const common: typeof english = {
   state: (name) => states.get(name) ?? name,
   actor: (name) => actors.get(name) ?? name,
   suggestion: (action, command) => zh`${action}：${command}。`,
-  suggestionOn: (action, command, host) => zh`${action}：在 ${host} 上运行 ${command}。`,
   root: (root) => roots[root],
   relativeTime: (elapsed, event) => zh`（${event}后 ${elapsed}）`,
   faultsLine: () => '仍在生效的故障：',

@@ -71,4 +71,5 @@ export const nodes: typeof english = {
   drainedWithContainers: (node, time, n) =>
     zh`${node} 从 ${time} 起被排空：它不再接受新任务，但仍运行着 ${n} 个独立容器。`,
   drainSparesContainers: (node, containers) => zh`${node} 仍在运行 ${containers}：排空只停止服务的任务。`,
+  leftAndListed: (host) => zh`${host} 已离开集群，在运行 docker node rm 之前仍会被列出。`,
 };

@@ -16,6 +16,12 @@ const outageStates = {
   paused: '已暂停调度',
 };
 
+const absences = {
+  ...outageStates,
+  left: '已离开集群，但仍被计为 Raft 成员',
+  firewalled: '防火墙挡住了 2377 端口',
+};
+
 const notServing = {
   loopback: '它的程序只监听 127.0.0.1',
   hangs: '它的程序接受连接，但不响应',
@@ -33,7 +39,6 @@ export const reasons: typeof english = {
   countsLostTasks: (machines) => zh`客户端仍把已经 Down 的 ${machines} 上的任务计算在内`,
   commandRefused: (command, error) => zh`${command} 失败了：${error}。`,
   commandWarned: (command, warning) => zh`${command} 忽略了部分内容：${warning}。`,
-  clientPrints: (text) => zh`客户端输出 ${text}。`,
   keepsOldOptions: (host, volume) => zh`${host} 上的 ${volume} 仍使用创建时的选项`,
   reusesVolume: (host, volume) => zh`${host} 的代理使用已有的 ${volume}，并忽略挂载中的新选项。`,
   staysEmpty: (host) => zh`${host} 来得太晚，而运行中的任务从不迁移`,
@@ -117,4 +122,10 @@ export const reasons: typeof english = {
   writesOutsideMounts: (path, targets) => zh`它的镜像写入 ${path}，但它只挂载了 ${targets}。`,
   volumeIsLocal: (targets) =>
     zh`它挂载了 ${targets}。本地卷或文件夹留在所在的机器上，其他文件随容器一起消失。`,
+  clientReports: (isError) => zh`客户端输出该${isError ? '错误' : '警告'}。`,
+  cannotVote: (hosts, _n, why) => zh`${hosts} 无法投票：${absences[why]}。`,
+  schedulerDropped: (tasks) => zh`调度器不再重试 ${tasks}`,
+  staysEmptyAfterReturn: (host) => zh`${host} 失去了任务，而运行中的任务不会迁回`,
+  hasNoTaskOn: (hosts) => zh`它在 ${hosts} 上没有任务`,
+  nodeWasTaken: () => '它原本可用的节点已被排除或移除',
 };

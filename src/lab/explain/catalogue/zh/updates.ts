@@ -54,4 +54,15 @@ export const updates: typeof english = {
   rollbackOver: () => '不会再有变化：回滚已经结束。',
   replacedBeforeFailure: (replaced, slots) =>
     zh`第一次失败之前，更新器已经更新了 ${slots} 个槽位中的 ${replaced} 个。`,
+  stopsAtOnce: (parallelism, tasks) => zh`并行度为 ${parallelism}，所以它同时停止 ${tasks} 个任务。`,
+  noRollbackByAction: (action) => zh`更新器不回滚，因为失败动作是 ${action}。`,
+  noRollbackByMonitor: (monitor) => zh`更新器不回滚：它只统计监控期 ${monitor} 之内的失败。`,
+  noRollbackByRatio: (ratio) => zh`失败比例超过上限 ${ratio} 之前，更新器不回滚。`,
+  noRollbackUnwatched: () => '更新器不回滚：领导者或服务定义变化后，已替换的任务不再受监控。',
+  crashUnwatched: () => '新任务崩溃时没有更新器在监控',
+  ruleResumedUpdate: () => '新的领导者会继续更新；如果没有需要替换的槽位，就立即完成更新。',
+  updateAwaitsDelay: (service, done, slots, delay) =>
+    zh`${service} 的更新器已替换 ${slots} 个任务中的 ${done} 个，正在等待 ${delay} 的更新间隔。`,
+  rollbackUndid: (settings, image) =>
+    zh`回滚${settings ? `撤销了对 ${settings} 的更改` : '没有撤销任何更改'}${image && `，镜像仍是 ${image}`}`,
 };

@@ -1,7 +1,7 @@
 // A fix is printed only if it works: each one here is applied to the script, as its author would, and run again.
 
 import { expect, test } from 'vitest';
-import { fixSearch } from '../../../src/tools/fixes/diagnose.ts';
+import { fixSearch } from '../../../src/tools/diagnosis/diagnose.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
@@ -65,7 +65,7 @@ test('a failed line is not blamed on a service that it does not name', async () 
 
 test.each([
   ['--exit 1 --after 30s', '', 'image web web:1', '--update-failure-action rollback'],
-  ['--memory 400m', '--limit-memory 256m', 'web.running >= 1', '--limit-memory 512M'],
+  ['--memory 400m', '--limit-memory 256m', 'web.running >= 1', '--limit-memory 512m'],
 ])('the fix for a release with "%s" makes the script pass', async (image, flags, condition, expected) => {
   const lines = (more: string) => [
     `lab cluster --managers 1 --workers 0; lab image web:2 ${image}`,

@@ -3,17 +3,18 @@
 
 import { count } from '../../lab/base/wording.ts';
 import type { Cause, NoNode, ServiceCause, Shortfall } from '../../lab/observe/cause/cause.ts';
+import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
 import { second } from '../../simulation/model/duration.ts';
-import { type Change, ServiceEdits } from './service-edits.ts';
+import { type Candidate, type ServiceCandidates, serviceCandidates } from './service-candidates.ts';
 
 const maxManagers = 5;
 
 /** The candidate changes for a cause, most promising first. */
-export function changesFor(cause: Cause, swarm: Swarm): readonly Change[] {
-  if (cause.kind !== 'no quorum') return serviceChanges(cause, swarm).filter((change) => change !== false);
-  const present = swarm.machines.filter(({ role }) => role === 'manager').length;
+export function changesFor(cause: Cause, session: Session): readonly Candidate[] {
+  if (cause.kind !== 'no quorum') return serviceChanges(cause, session).filter((change) => change !== false);
+  const present = session.swarm.machines.filter(({ role }) => role === 'manager').length;
   // The next odd number.
   const managers = present + 1 + (present % 2);
   if (managers > maxManagers || cause.locked.length > 0) return [];
@@ -27,42 +28,42 @@ export function changesFor(cause: Cause, swarm: Swarm): readonly Change[] {
 }
 
 /** `false` stands for an edit that does not apply. */
-type Candidates = readonly (Change | false)[];
+type Candidates = readonly (Candidate | false)[];
 
 /**
  * A `shortfall` is a lack of serving tasks. In a cause, `loss` says why the previous task ended, `obstacle`
  * says why the next task does not serve yet, and `slip` is a constraint that no node meets.
  */
-function serviceChanges(cause: ServiceCause, swarm: Swarm): Candidates {
-  const edit = new ServiceEdits(cause.service.spec);
+function serviceChanges(cause: ServiceCause, session: Session): Candidates {
+  const edit = serviceCandidates(cause.service.spec, session);
+  const { swarm } = session;
   const loss = 'loss' in cause ? cause.loss : undefined;
-  if (loss?.kind === 'out of memory') return [edit.moreMemory()];
+  if (loss?.kind === 'out of memory') return [edit.moreMemory];
   // `times` counts the consecutive tasks of a slot that ended in the same way, as in a crash loop.
-  if (loss !== undefined && loss.times > 1)
+  if (
+    loss !== undefined &&
+    (loss.times > 1 || (cause.noRollback !== undefined && cause.kind !== 'update stopped'))
+  )
     return [
-      loss.kind === 'unhealthy' && edit.longerStartPeriod(),
-      cause.kind === 'shortfall' && cause.obstacle.kind === 'not restarted' && edit.alwaysRestart(),
-      cause.service.previousSpec !== undefined && edit.rollBack(),
+      loss.kind === 'unhealthy' && edit.longerStartPeriod,
+      cause.kind === 'shortfall' && cause.obstacle.kind === 'not restarted' && edit.alwaysRestart,
+      cause.service.previousSpec !== undefined && edit.rollBack,
     ];
   switch (cause.kind) {
     case 'shortfall':
       return shortfallChanges(cause, edit, swarm);
     case 'replaced':
-      return [
-        edit.healthCheck(),
-        cause.loss.kind === 'update' && edit.order('start-first'),
-        edit.oneMoreReplica(),
-      ];
+      return [edit.healthCheck, cause.loss.kind === 'update' && edit.startFirst, edit.oneMoreReplica];
     case 'surplus':
-      return [cause.why === 'given up' ? edit.pin(cause.machine) : edit.order('stop-first')];
+      return [cause.why === 'given up' ? edit.pin(cause.machine) : edit.stopFirst];
     case 'too few wanted':
       return [edit.correction(cause.slip), cause.outages.length > 0 && oneMoreWorker(swarm)];
     case 'updating':
-      return [!cause.hasHealthCheck && edit.healthCheck(), edit.order('start-first'), edit.noUpdateDelay()];
+      return [!cause.hasHealthCheck && edit.healthCheck, edit.startFirst, edit.noUpdateDelay];
     case 'update stopped':
-      return [cause.loss?.kind === 'unhealthy' && edit.longerStartPeriod()];
+      return [cause.loss?.kind === 'unhealthy' && edit.longerStartPeriod];
     case 'not serving':
-      return [cause.how === 'hangs' && edit.healthCheck(), cause.how === 'host port' && edit.ingress()];
+      return [cause.how === 'hangs' && edit.healthCheck, cause.how === 'host port' && edit.ingress];
     case 'data lost':
       return [edit.volume(cause.unmounted), edit.pin(firstMachine(cause, swarm))];
     default:
@@ -70,39 +71,43 @@ function serviceChanges(cause: ServiceCause, swarm: Swarm): Candidates {
   }
 }
 
-function shortfallChanges({ obstacle, loss }: Shortfall, edit: ServiceEdits, swarm: Swarm): Candidates {
+function shortfallChanges({ obstacle, loss }: Shortfall, edit: ServiceCandidates, swarm: Swarm): Candidates {
   if (obstacle.kind === 'no node') return placementChanges(obstacle, edit, swarm);
-  if (obstacle.kind === 'not restarted') return [edit.alwaysRestart()];
-  if (loss?.kind === 'unhealthy') return [edit.longerStartPeriod()];
+  if (obstacle.kind === 'not restarted') return [edit.alwaysRestart];
+  if (loss?.kind === 'unhealthy') return [edit.longerStartPeriod];
   if (obstacle.kind === 'no address') return [];
   return [
     edit.restartDelay(defaultRestartDelay),
-    obstacle.kind === 'program starts' && edit.healthCheck(),
-    obstacle.kind === 'health check' && edit.shorterHealthInterval(),
-    loss?.kind === 'update' && edit.order('start-first'),
-    loss?.kind === 'update' && edit.oneAtATime(),
-    edit.oneMoreReplica(),
-    edit.onePerNode(),
+    obstacle.kind === 'program starts' && edit.healthCheck,
+    obstacle.kind === 'health check' && edit.shorterHealthInterval,
+    loss?.kind === 'update' && edit.oneAtATime,
+    loss?.kind === 'update' && edit.startFirst,
+    edit.oneMoreReplica,
+    edit.onePerNode,
     edit.restartDelay(second),
   ];
 }
 
-function placementChanges({ slip, isBesideOldTask }: NoNode, edit: ServiceEdits, swarm: Swarm): Candidates {
+function placementChanges(
+  { slip, isBesideOldTask }: NoNode,
+  edit: ServiceCandidates,
+  swarm: Swarm,
+): Candidates {
   const nodes = swarm.state()?.list('node') ?? [];
   return [
     edit.correction(slip),
-    isBesideOldTask && edit.order('stop-first'),
-    edit.anyPerNode(),
-    edit.ingress(),
+    isBesideOldTask && edit.stopFirst,
+    edit.morePerNode,
+    edit.ingress,
     edit.label(
       swarm.machines.flatMap(({ name }) => nodes.filter((node) => node.description?.hostname === name)),
     ),
-    slip === undefined && edit.unpin(),
+    slip === undefined && edit.unpin,
     oneMoreWorker(swarm),
   ];
 }
 
-function oneMoreWorker({ machines }: Swarm): Change {
+function oneMoreWorker({ machines }: Swarm): Candidate {
   const workers = machines.filter(({ role }) => role === 'worker').length + 1;
   return {
     setting: 'workers',

@@ -1,5 +1,5 @@
 // Looks for the fewest changes to services or to the cluster with which a failed test passes, for the report
-// of the failure. It applies candidate changes (changes.ts) and replays the counterexample: the seed and
+// of the failure. It applies candidate changes (candidates.ts) and replays the counterexample: the seed and
 // faults that failed. If a fault search found the counterexample, the changed test must also pass that
 // search's cases (search/case.ts) and first random seeds, limited to crashes and the counterexample's kinds
 // of fault.
@@ -7,14 +7,14 @@
 // If the changed test fails too, the cause of the new failure suggests the next change. For example, a second
 // replica survives the crash of one machine, but not of two, so a third replica is tried.
 
+import { listOf } from '../../lab/base/wording.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeOf } from '../../lab/observe/cause/cause-of.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { type FaultSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
-import type { Session } from '../../lab/session/session.ts';
+import type { ServiceAmendment } from '../../lab/session/session.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
-import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
 import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
 import { type Workload, withCluster } from '../run/workload.ts';
@@ -22,9 +22,9 @@ import { planCases } from '../search/plan.ts';
 import { kindsOf } from '../search/random/rounds.ts';
 import { runUnderFaults } from '../search/random/run.ts';
 import { CaseRunner } from '../search/runner.ts';
-import { changesFor } from './changes.ts';
+import { changesFor } from './candidates.ts';
 import { causeOfFailure, type Search } from './diagnose.ts';
-import { type Change, replicasSetting } from './service-edits.ts';
+import { type Candidate, replicasSetting } from './service-candidates.ts';
 
 /** The most simulated events that all runs may use together while looking for one fix. */
 const eventBudget = 1_000_000;
@@ -33,7 +33,7 @@ const maxAttempts = 12;
 const maxSeeds = 3;
 
 interface Attempt {
-  readonly changes: readonly Change[];
+  readonly changes: readonly Candidate[];
   /** The schedules to replay: the counterexample's, then those that failed the attempts leading here. */
   readonly schedules: readonly FaultSchedule[];
 }
@@ -53,8 +53,8 @@ export async function findFix(
     { run: { session } }: CheckedRun,
     cause: Cause | undefined,
   ): void => {
-    for (const change of cause === undefined ? [] : changesFor(cause, session.swarm)) {
-      const isKept = ({ setting, service }: Change) =>
+    for (const change of cause === undefined ? [] : changesFor(cause, session)) {
+      const isKept = ({ setting, service }: Candidate) =>
         setting !== change.setting || service?.name !== change.service?.name;
       const next = [...changes.filter(isKept), change];
       const key = JSON.stringify(next.map(({ text }) => text).sort((a, b) => (a < b ? -1 : 1)));
@@ -69,7 +69,8 @@ export async function findFix(
     const attempt = queue.shift();
     if (attempt === undefined) break;
     const failed = await runner.firstFailure(attempt);
-    if (failed === undefined) return runner.hasBudget ? sentenceOf(attempt.changes) : undefined;
+    if (failed === undefined)
+      return runner.hasBudget ? `${sentenceOf(attempt.changes)} ${runner.scope}` : undefined;
     queueFollowUps(attempt, failed.checked, failed.cause);
   }
   return undefined;
@@ -81,9 +82,9 @@ function withSchedule(schedules: readonly FaultSchedule[], added: FaultSchedule)
     : [...schedules, added];
 }
 
-function sentenceOf(changes: readonly Change[]): string {
+function sentenceOf(changes: readonly Candidate[]): string {
   const text = changes.map((change) => change.text).join(', and ');
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}. swarmlab has tested this.`;
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 }
 
 interface AttemptFailure {
@@ -115,6 +116,13 @@ class AttemptRunner {
     this.#seed = beginning.seed;
     this.#options = kinds && kinds.length > 0 ? { ...options, kinds } : options;
     this.#unrelated = properties.results.flatMap(({ text }) => (text === failure.property ? [] : text));
+  }
+
+  /** Says which runs a fix has passed. */
+  get scope(): string {
+    if (this.#options === undefined) return 'Tested in this run only.';
+    const kinds = listOf(kindsOf(this.#options));
+    return `Tested in the search of seed ${this.#seed}, with ${kinds} faults.`;
   }
 
   get hasBudget(): boolean {
@@ -191,35 +199,29 @@ class AttemptRunner {
  * Whether a start-first update of the changed service is stuck, because no node has room for a new task
  * beside the old one. Such an update causes no outage and so passes the test, but the change is no fix.
  */
-function blocksItsService({ run: { session } }: CheckedRun, { service }: Change): boolean {
+function blocksItsService({ run: { session } }: CheckedRun, { service }: Candidate): boolean {
   const cause = service && causeOf(session.swarm, { service: service.name });
   return cause?.kind === 'shortfall' && cause.obstacle.kind === 'no node' && cause.obstacle.isBesideOldTask;
 }
 
 /** The workload as if its author had made the changes. */
-function changed(workload: Workload, changes: readonly Change[]): Workload {
+function changed(workload: Workload, changes: readonly Candidate[]): Workload {
   const amendCluster = (cluster: ClusterRequest): ClusterRequest =>
     changes.reduce((all, change) => change.cluster?.(all) ?? all, cluster);
-  const amendService =
-    (session: Session) =>
-    (spec: ServiceSpec, isNew: boolean): ServiceSpec => {
-      // Change the replicas only at creation or `stack deploy`, because a script may scale on purpose.
-      const isDefinition = isNew || session.commands.current?.words.includes('stack') === true;
-      return changes
-        .filter(
-          ({ service, setting }) =>
-            service?.name === spec.name && (isDefinition || setting !== replicasSetting),
-        )
-        .reduce((all, { service }) => service?.change(all) ?? all, spec);
-    };
+  // Change the replicas only at creation or `stack deploy`, because a script may scale on purpose.
+  const amendService: ServiceAmendment = (spec, isDefinition) =>
+    changes
+      .filter(
+        ({ service, setting }) =>
+          service?.name === spec.name && (isDefinition || setting !== replicasSetting),
+      )
+      .reduce((all, { service }) => service?.change(all) ?? all, spec);
   const amended: Workload = {
     ...workload,
     start: (session, io) => {
-      const amend = (): void => {
-        session.swarm.amendService = amendService(session);
-      };
-      session.onWorldReplaced(amend);
-      amend();
+      session.amendService = amendService;
+      // The services of a saved swarm were created with the world.
+      if (session.beginning.cluster.content?.services !== undefined) session.reset(session.beginning);
       return workload.start(session, io);
     },
   };

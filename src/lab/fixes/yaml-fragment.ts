@@ -1,6 +1,7 @@
 // Writes pieces of YAML in block or flow style.
 
-import { type Change, type Content, type Patch, patchOf } from './change.ts';
+import type { Content } from '../observe/service-settings.ts';
+import { type Change, type Patch, patchOf } from './change.ts';
 
 /** A YAML value whose scalars are source text, so that `0440` stays `0440`. */
 export type Fragment = string | Fragment[] | Map<string, Fragment>;

@@ -3,9 +3,12 @@
 // The price of a fix is the drawback that the report shows with it.
 
 import { quoted } from '../../../lab/base/shell-words.ts';
+import { edits, type SpecEdit } from '../../../lab/fixes/catalogue.ts';
+import { fileChanges } from '../../../lab/fixes/forms.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingAt, mappingsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
+import type { UpdateConfig } from '../../../simulation/model/spec.ts';
 import type { OpenStack } from '../../project/load/stack-file.ts';
 import { replicasVariable } from '../../project/load/written.ts';
 import { settingsFileOf } from '../../project/services/data-directory.ts';
@@ -24,7 +27,6 @@ import { isIn, isSettingsFile } from '../../project/services/storage.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { unplacedSocket } from '../judge/proxy.ts';
-import type { Content } from './change.ts';
 import { combined, type Fix, priced } from './fixed-result.ts';
 import { healthTest } from './health-tests.ts';
 import { probeInterval } from './outages.ts';
@@ -40,17 +42,9 @@ export interface FixContext {
 /** A fix, or false if its preconditions are not met. */
 export type Option = Fix | false;
 
-/** @param values by their dotted path below the service */
-export function set(
-  { name }: StackService,
-  values: Readonly<Record<string, Content>>,
-  ...price: readonly Message[]
-): Fix {
-  const changes = Object.entries(values).map(([path, value]) => ({
-    at: ['services', name, ...path.split('.')],
-    value,
-  }));
-  return { changes, commands: [], ...priced(...price) };
+/** A fix from the catalogue, as changes to the stack file. */
+export function edited({ name, spec }: StackService, edit: SpecEdit, ...price: readonly Message[]): Fix {
+  return { changes: fileChanges(spec, edit, name), commands: [], ...priced(...price) };
 }
 
 /** Those of the parts whose preconditions are met. */
@@ -110,20 +104,21 @@ function updateSettings(
   const { service } = context;
   const { spec, replicas } = service;
   const { parallelism = 1, delay = 0, monitor = 0, failureAction, order } = spec.update ?? {};
-  const update = (key: string, value: Content, ...price: readonly Message[]): Fix =>
-    set(service, { [`deploy.update_config.${key}`]: value }, ...price);
+  const update = (change: Partial<UpdateConfig>, ...price: readonly Message[]): Fix =>
+    edited(service, edits.update(change), ...price);
   const delaySeconds = startupSeconds(service) + delayMargin;
   const mayStartFirst =
     supports(context, 4) && canOverlap(service) && (service.probe !== undefined || service.needsZeroDowntime);
   return {
-    oneByOne: replicas > 1 && parallelism !== 1 && update('parallelism', 1, msg('slowerUpdate')),
+    oneByOne: replicas > 1 && parallelism !== 1 && update({ parallelism: 1 }, msg('slowerUpdate')),
     wait:
       replicas > 1 &&
       delay < delaySeconds * second &&
-      update('delay', `${delaySeconds}s`, msg('slowerUpdate')),
-    rollBack: failureAction !== 'rollback' && update('failure_action', 'rollback'),
-    watch: monitor < monitorSeconds * second && update('monitor', `${monitorSeconds}s`),
-    startFirst: order !== 'start-first' && mayStartFirst && update('order', 'start-first', msg('sideBySide')),
+      update({ delay: delaySeconds * second }, msg('slowerUpdate')),
+    rollBack: failureAction !== 'rollback' && update({ failureAction: 'rollback' }),
+    watch: monitor < monitorSeconds * second && update({ monitor: monitorSeconds * second }),
+    startFirst:
+      order !== 'start-first' && mayStartFirst && update({ order: 'start-first' }, msg('sideBySide')),
   };
 }
 
@@ -132,19 +127,20 @@ export function restartPolicies(service: StackService): readonly Option[] {
   const { condition, maxAttempts = 0 } = service.spec.task.restart ?? {};
   const always =
     condition === 'on-failure' &&
-    set(service, { 'deploy.restart_policy.condition': 'any' }, msg('alwaysRestarted'));
+    edited(service, edits.restart({ condition: 'any' }), msg('alwaysRestarted'));
   const unlimited =
-    maxAttempts > 0 && set(service, { 'deploy.restart_policy.max_attempts': 0 }, msg('restartedForever'));
+    maxAttempts > 0 && edited(service, edits.restart({ maxAttempts: 0 }), msg('restartedForever'));
   return [always, unlimited, together(always, unlimited)];
 }
 
 export function stopFirst(service: StackService): Option {
-  const { update, rollback } = service.spec;
-  const values = {
-    ...(update?.order === 'start-first' && { 'deploy.update_config.order': 'stop-first' }),
-    ...(rollback?.order === 'start-first' && { 'deploy.rollback_config.order': 'stop-first' }),
-  };
-  return Object.keys(values).length > 0 && set(service, values, msg('stopsFirst'));
+  const fix = edited(service, edits.stopFirst(), msg('stopsFirst'));
+  return fix.changes.length > 0 && fix;
+}
+
+export function noHealthCheck({ name }: StackService): Fix {
+  const changes = [{ at: ['services', name, 'healthcheck', 'test'], value: ['NONE'] }];
+  return { changes, commands: [], ...priced(msg('hangsUnnoticed')) };
 }
 
 /** Cluster members get none: DNS hides them from each other until they are healthy. */
@@ -161,7 +157,11 @@ function healthCheck(context: FixContext): Option {
   if (isPortGuessed) return false;
   const price = msg('tryTheTest', `docker exec CONTAINER sh -c ${quoted(test)}`);
   return together(
-    set(service, { 'healthcheck.test': test, 'healthcheck.interval': `${probeInterval}s` }, price),
+    edited(
+      service,
+      edits.healthCheck({ test: ['CMD-SHELL', test], interval: probeInterval * second }),
+      price,
+    ),
     startPeriod(context),
   );
 }
@@ -171,10 +171,10 @@ export function startPeriod(context: FixContext): Fix {
   const { service } = context;
   // It is generous, because the first check that passes ends it.
   const seconds = Math.max(60, 3 * startupSeconds(service));
-  if (supports(context, 4)) return set(service, { 'healthcheck.start_period': `${seconds}s` });
+  if (supports(context, 4)) return edited(service, edits.healthCheck({ startPeriod: seconds * second }));
   const interval = (service.spec.task.container.healthCheck?.interval || 5 * second) / second;
   const retries = Math.ceil(seconds / interval);
-  return set(service, { 'healthcheck.retries': retries }, msg('replacedLater'));
+  return edited(service, edits.healthCheck({ retries }), msg('replacedLater'));
 }
 
 /** Keeps the members of a cluster off each other's local files. */
@@ -190,22 +190,22 @@ export function separateMembers(context: FixContext): Option {
     !startsFirst(service) &&
     storage.every(({ scope, holdsData }) => !holdsData || scope === 'local') &&
     supports(context, 8) &&
-    set(service, { 'deploy.placement.max_replicas_per_node': 1 }, msg('ownMachines'))
+    edited(service, edits.replicasPerNode(1), msg('ownMachines'))
   );
 }
 
 /** A service with files on its machine would lose them by moving. */
-export function onManagers({ name, spec, storage }: StackService): Option {
+export function onManagers(service: StackService): Option {
+  const { spec, storage } = service;
   return (
     spec.mode.kind === 'replicated' &&
     storage.every(({ scope }) => scope !== 'local') &&
-    managerConstraint(name)
+    managerConstraint(service)
   );
 }
 
-function managerConstraint(name: string): Fix {
-  const at = ['services', name, 'deploy', 'placement', 'constraints'];
-  return { changes: [{ at, value: 'node.role == manager', adds: true }], commands: [] };
+function managerConstraint(service: StackService): Fix {
+  return edited(service, edits.addConstraints('node.role == manager'));
 }
 
 /** False for `replicas: ${N}` without a value for N, where the number is a guess. */
@@ -224,9 +224,7 @@ export function pin(context: FixContext): Option {
   if (spec.task.placement.constraints.includes(constraint)) return false;
   if (storage.some((volume) => volumeSharers(service, volume, all).length > 0)) return false;
   const fix: Fix = {
-    changes: [
-      { at: ['services', name, 'deploy', 'placement', 'constraints'], value: constraint, adds: true },
-    ],
+    ...edited(service, edits.addConstraints(constraint)),
     commands: [
       `docker service ps ${fullName}   # NODE is the machine that has its data`,
       `docker node update --label-add ${fullName}=yes NODE`,
@@ -235,7 +233,7 @@ export function pin(context: FixContext): Option {
     ...priced(msg('downWithPin', name)),
   };
   const onManager = unplacedSocket(service) !== undefined && {
-    ...managerConstraint(name),
+    ...managerConstraint(service),
     ...priced(msg('filesToManager')),
   };
   return together(fix, onManager, exclusiveAccess(service));
@@ -253,7 +251,7 @@ export function persistence(context: FixContext): Option {
   const { name, fullName, spec, profile } = service;
   const price = msg('startsEmptyOnce', name);
   if (!hasOneReplica(context)) return false;
-  const hostname = lacksNodeName(service) && set(service, { hostname: name.replace(/[_.]/g, '-') });
+  const hostname = lacksNodeName(service) && edited(service, edits.hostname(name.replace(/[_.]/g, '-')));
   if (hostname && service.storage.some(({ holdsData }) => holdsData))
     return { ...hostname, ...priced(price) };
   const [path, ...others] = requiredPaths(profile) ?? [];
@@ -262,7 +260,7 @@ export function persistence(context: FixContext): Option {
   if (spec.task.container.mounts.some(({ target }) => isIn(target, path))) return false;
   const volume = unusedName(`${stack === undefined ? fullName : name}-data`, stack?.config.volumes);
   const changes = [
-    { at: ['services', name, 'volumes'], value: `${volume}:${path}`, adds: true } as const,
+    ...fileChanges(spec, edits.volume(volume, path), name),
     { at: ['volumes', volume], value: {} },
   ];
   const file = settingsFileOf(profile, spec.task.container);

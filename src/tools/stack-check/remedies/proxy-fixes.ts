@@ -1,5 +1,7 @@
 // Candidate fixes for the findings about a proxy. They change only the service behind it.
 
+import { edits } from '../../../lab/fixes/catalogue.ts';
+import type { Change } from '../../../lab/fixes/change.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { isMapping, isSequence, type Value } from '../../../simulation/docker/compose/value.ts';
@@ -9,7 +11,7 @@ import { definitionsOf } from '../../project/load/written.ts';
 import type { ProxyLink } from '../../project/routes/proxies.ts';
 import { msg } from '../catalogue/message.ts';
 import type { FixContext } from './candidates.ts';
-import type { Change } from './change.ts';
+import { edited } from './candidates.ts';
 import { type Fix, priced } from './fixed-result.ts';
 
 export function proxyFixes(
@@ -17,7 +19,10 @@ export function proxyFixes(
   context: FixContext,
 ): readonly Fix[] {
   const link = context.service.routing?.link;
-  if (link === undefined) return finding === 'stale-addresses' ? endpointWithVirtualIp(context) : [];
+  if (link === undefined)
+    return finding === 'stale-addresses'
+      ? [edited(context.service, edits.virtualIp(), msg('unevenLoad'))]
+      : [];
   if (finding === 'proxy-ignores-labels') return [{ changes: readableLabels(context, link), commands: [] }];
   if (finding === 'stale-addresses') return virtualIp(context, link);
   const isShared = link.sharedNetworks.length > 0;
@@ -44,12 +49,6 @@ function traefikPrefix({ service: { spec } }: FixContext, { labels }: ProxyLink)
     /^traefik\.docker\./i.test(key),
   );
   return labels?.product === 'traefik-3' && !hasOld ? 'traefik.swarm' : 'traefik.docker';
-}
-
-function endpointWithVirtualIp({ service: { key, spec } }: FixContext): readonly Fix[] {
-  if (spec.endpoint?.mode !== 'dnsrr') return [];
-  const changes = [{ at: ['services', key, 'deploy', 'endpoint_mode'], value: 'vip' }];
-  return [{ changes, commands: [], ...priced(msg('unevenLoad')) }];
 }
 
 function virtualIp(context: FixContext, link: ProxyLink): readonly Fix[] {
@@ -104,7 +103,7 @@ function readableLabels(context: FixContext, { labels, isSeenLocally }: ProxyLin
 
 /** Labels are written as a list or as a mapping. */
 function setLabel(context: FixContext, key: string, value: string): readonly Change[] {
-  const at = ['services', context.service.key, 'deploy', 'labels'];
+  const at = ['services', context.service.name, 'deploy', 'labels'];
   const labels = written(context, 'labels', 'deploy');
   if (isMapping(labels)) return [{ at: [...at, key], value }];
   const old = pairsIn(labels).filter(([each]) => each === key);
@@ -117,7 +116,7 @@ function setLabel(context: FixContext, key: string, value: string): readonly Cha
 /** @param network its name in the swarm */
 function attach(context: FixContext, network: string): readonly Change[] {
   const { service, stack } = context;
-  const at = ['services', service.key, 'networks'];
+  const at = ['services', service.name, 'networks'];
   if (stack === undefined) return [{ at, value: network, adds: true }];
   const key = keyOfNetwork(stack, network);
   const declared = key === undefined ? [{ at: ['networks', network, 'external'], value: true }] : [];

@@ -1,10 +1,10 @@
 // The final result of a stack check: findings with their verified fixes.
 // The field names are keys of the `--json` output, unless `report/json.ts` renames them.
 
+import type { Change } from '../../../lab/fixes/change.ts';
 import { inEnglish, type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
 import type { StackResult } from '../result.ts';
-import type { Change } from './change.ts';
 
 export interface Fix {
   readonly changes: readonly Change[];

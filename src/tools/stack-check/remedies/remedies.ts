@@ -11,6 +11,7 @@ import {
   configs,
   type FixContext,
   largerNetworks,
+  noHealthCheck,
   type Option,
   onManagers,
   persistence,
@@ -18,7 +19,6 @@ import {
   restartPolicies,
   saferUpdates,
   separateMembers,
-  set,
   startPeriod,
   stopFirst,
 } from './candidates.ts';
@@ -80,7 +80,7 @@ const remedies: Readonly<Record<FindingName, Remedy>> = {
   'out-of-memory': { advice: (_, cause) => msg(cause.includes('limits') ? 'raiseLimit' : 'reserveMemory') },
   'promise-broken': {},
   'members-apart': {
-    fixes: ({ service }) => [set(service, { 'healthcheck.test': ['NONE'] }, msg('hangsUnnoticed'))],
+    fixes: ({ service }) => [noHealthCheck(service)],
   },
   // Its fix changes the swarm and no service: see `apply.ts`.
   'no-majority': {},

@@ -4,9 +4,9 @@ import { inspect } from 'node:util';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { TrialProgress } from '../../../src/apps/cli/check/progress.ts';
 import { TestProgress } from '../../../src/apps/testing/progress.ts';
+import { edits } from '../../../src/lab/fixes/catalogue.ts';
 import { assertScenario, holds, plans } from '../../../src/testing.ts';
-import { fixSearch } from '../../../src/tools/fixes/diagnose.ts';
-import { ServiceEdits } from '../../../src/tools/fixes/service-edits.ts';
+import { fixSearch } from '../../../src/tools/diagnosis/diagnose.ts';
 import { Progress } from '../../../src/tools/io/output.ts';
 import { ViolationCauses } from '../../../src/tools/run/violation-causes.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
@@ -51,7 +51,7 @@ function expectReport(text: unknown, step: string) {
 
 describe.each(Object.entries(frontEnds))('%s reports the violation', (_, report) => {
   test('if a candidate fix throws', async () => {
-    vi.spyOn(ServiceEdits.prototype, 'unpin').mockImplementation(fail);
+    vi.spyOn(edits, 'removeConstraints').mockImplementation(fail);
     expectReport(await report(), 'look for a fix');
   });
 

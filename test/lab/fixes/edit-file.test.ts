@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { encodeLike, fileText } from '../../../src/lab/base/file-text.ts';
-import type { Change } from '../../../src/tools/stack-check/fixes/change.ts';
-import { applyChanges } from '../../../src/tools/stack-check/fixes/edit-file.ts';
+import type { Change } from '../../../src/lab/fixes/change.ts';
+import { applyChanges } from '../../../src/lab/fixes/edit-file.ts';
 
 const at = (path: string) => ['services', 'db', ...path.split('.')];
 const order: Change = { at: at('deploy.update_config.order'), value: 'stop-first' };

@@ -1,7 +1,6 @@
 // Changes to a stack file or to `swarmlab.yml`. The field names of `Change` are keys of the `--json` output.
 
-/** A YAML value that a fix writes. */
-export type Content = string | number | boolean | readonly Content[] | { readonly [key: string]: Content };
+import type { Content } from '../observe/service-settings.ts';
 
 export interface Change {
   /** The path of keys from the top of the file, such as `services`, `db`, `deploy`, `replicas`. */

@@ -1,6 +1,9 @@
 // Chooses the candidate fixes for a finding (a problem that the stack check reports), and applies them. The
 // check runs on a swarm generated for the stack files, or on a simulated copy of the user's real swarm.
 
+import type { Change } from '../../../lab/fixes/change.ts';
+import { applyChanges } from '../../../lab/fixes/edit-file.ts';
+import { updateLine } from '../../../lab/fixes/forms.ts';
 import { type ClusterRequest, namesOf } from '../../../lab/setup/cluster.ts';
 import type { Size } from '../../project/cluster/machines.ts';
 import { locator } from '../../project/load/locate.ts';
@@ -10,11 +13,8 @@ import type { CheckSettings } from '../check.ts';
 import type { Finding } from '../finding.ts';
 import type { StackResult } from '../result.ts';
 import { moreManagers } from './candidates.ts';
-import type { Change } from './change.ts';
-import { applyChanges } from './edit-file.ts';
 import type { Fix } from './fixed-result.ts';
 import { fixesFor } from './remedies.ts';
-import { updateLine } from './update-line.ts';
 
 type Deployed = Pick<StackResult, 'services'>;
 

@@ -14,7 +14,7 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml';
-import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import { ScenarioFailure } from '../base/failure.ts';
 import { type Change, type Patch, patchOf } from './change.ts';
 import { blockLines, type Fragment, flowText, fragmentOf } from './yaml-fragment.ts';
 

@@ -1,0 +1,46 @@
+// Suggests undoing the faults that are in force.
+
+import { managersPort } from '../../../simulation/cluster/ports.ts';
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { isFault, recordOf } from '../../../simulation/faults/records.ts';
+import type { Fault } from '../../../simulation/sim/fault.ts';
+import { groupsOf } from '../../base/groups.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { faultsInForce } from '../causes/faults-in-force.ts';
+import { faultSummary } from '../causes/links.ts';
+import type { Fix } from '../diagnosis.ts';
+import type { RunRecord } from '../record.ts';
+import { type Advice, comesTrue, restoreHosts, verifiedSteps } from './advice.ts';
+
+/** The repairs of one fault that helps by itself, or else of all faults. Undefined if that does not help either. */
+export function repairAdvice(
+  record: RunRecord,
+  helps: (world: SwarmWorld) => boolean,
+): readonly Fix[] | undefined {
+  const repairs = faultsInForce(record).flatMap(({ body }) =>
+    isFault(body) ? (repairOf(record, body) ?? []) : [],
+  );
+  const distinct = groupsOf(repairs, ({ fix }) => fix).map(([first]) => first);
+  const all = verifiedSteps(record, distinct, helps);
+  const single =
+    all && distinct.length > 1 ? distinct.find((each) => comesTrue(record, helps, each)) : undefined;
+  return single ? [single.fix] : all;
+}
+
+function repairOf(record: RunRecord, fault: Fault): Advice | undefined {
+  const advice = (text: Message, ...faults: readonly Fault[]): Advice => ({
+    fix: { text },
+    inputs: faults.map((each) => ({ kind: 'fault', fault: each })),
+  });
+  if (fault.kind === 'crash' || fault.kind === 'stop' || fault.kind === 'pause')
+    return restoreHosts(record, [fault.host]);
+  const [, repair] = recordOf(fault).repair?.(fault) ?? [];
+  const opening =
+    fault.kind === 'firewall' ? ({ kind: 'open', host: fault.host, port: managersPort } as const) : repair;
+  if (opening?.kind === 'open') return advice(msg('openPort', opening.port, opening.host), opening);
+  if (repair?.kind === 'heal') return advice(msg('repairNetwork'), repair);
+  const text = msg('undoFault', faultSummary(fault));
+  // A command changes a link in both directions, and only the first counts as a fault in force.
+  if (repair?.kind === 'link') return advice(text, repair, { ...repair, from: repair.to, to: repair.from });
+  return repair && advice(text, repair);
+}

@@ -1,0 +1,147 @@
+// Writes a change of a service in the form that the user works in: a command, flags, options of the lab object,
+// or keys of a stack file. Every form derives from the difference between the two specs.
+
+import { namespaceLabel } from '../../simulation/docker/compose/convert/namespace.ts';
+import { equalData } from '../../simulation/model/equal.ts';
+import { lookupLabel } from '../../simulation/model/labels.ts';
+import type { NodeSpec, ServiceSpec } from '../../simulation/model/spec.ts';
+import { groupsOf } from '../base/groups.ts';
+import { quoted } from '../base/shell-words.ts';
+import { type Content, type Setting, serviceSettings } from '../observe/service-settings.ts';
+import type { SpecEdit } from './catalogue.ts';
+import type { Change } from './change.ts';
+import { type Fragment, fragmentOf, pairText } from './yaml-fragment.ts';
+
+const settingsByKey = new Map(Object.entries(serviceSettings));
+
+interface Difference extends Setting {
+  readonly key: string;
+  readonly before: Content;
+  readonly after: Content;
+}
+
+function differences(spec: ServiceSpec, edit: SpecEdit): readonly Difference[] {
+  const changed = edit(spec);
+  return [...settingsByKey]
+    .map(([key, setting]) => ({ ...setting, key, before: setting.read(spec), after: setting.read(changed) }))
+    .filter(({ before, after }) => !equalData(before, after));
+}
+
+/** The items of a list that the other list lacks. */
+function itemsOnlyIn(list: Content, other: Content): readonly Content[] {
+  return [list].flat().filter((item) => ![other].flat().some((each) => equalData(each, item)));
+}
+
+/** An edit as changes to a stack file, in which the service is called `name`. */
+export function fileChanges(spec: ServiceSpec, edit: SpecEdit, name = spec.name): readonly Change[] {
+  return differences(spec, edit).flatMap(({ key, before, after }): readonly Change[] => {
+    const at = ['services', name, ...key.split('.')];
+    if (!Array.isArray(after)) return [{ at, value: after }];
+    return [
+      ...itemsOnlyIn(before, after).map((value): Change => ({ at, value, removes: true })),
+      ...itemsOnlyIn(after, before).map((value): Change => ({ at, value, adds: true })),
+    ];
+  });
+}
+
+/** The command that makes an edit in a running swarm. */
+export function updateCommand(spec: ServiceSpec, edit: SpecEdit): string {
+  const changes = fileChanges(spec, edit);
+  const [first, second] = changes;
+  const force = edit(spec).task.forceUpdate === spec.task.forceUpdate ? [] : ['--force'];
+  if (first?.at.at(-1) === 'replicas' && second === undefined && force.length === 0)
+    return `docker service scale ${spec.name}=${first.value}`;
+  return ['docker service update', ...force, ...changes.map(updateFlag), spec.name].join(' ');
+}
+
+/** The same for changes to a stack file. Undefined if a change has no flag. */
+export function updateLine(changes: readonly Change[], service: string): string | undefined {
+  // Docker creates a volume when it is first mounted.
+  const words = changes.filter(({ at }) => at[0] !== 'volumes').map(updateFlag);
+  if (words.includes(undefined)) return undefined;
+  return `docker service update --detach ${words.join(' ')} ${quoted(service)}`;
+}
+
+function updateFlag(change: Change): string | undefined {
+  return flagOf(change, change.adds ? '-add' : change.removes ? '-rm' : '');
+}
+
+/** The flags to change in `docker service create`. */
+export function createFlags(spec: ServiceSpec, edit: SpecEdit): string {
+  const flags = (isRemoved: boolean): string =>
+    fileChanges(spec, edit)
+      .filter(({ removes = false }) => removes === isRemoved)
+      .map((change) => flagOf(change, ''))
+      .join(' ');
+  const [added, removed] = [flags(false), flags(true)];
+  if (removed === '') return added;
+  return added === '' ? `remove ${removed}` : `${added} instead of ${removed}`;
+}
+
+function flagOf({ at, value }: Change, suffix: string): string | undefined {
+  const key = at.slice(2).join('.');
+  if (key === 'healthcheck.test' && String(value) === 'NONE') return '--no-healthcheck';
+  const flag = settingsByKey.get(key)?.flag;
+  const [source = '', target = source] = String(value).split(':');
+  const mount = suffix === '-rm' ? target : { type: 'volume', source, target };
+  return flag && `${flag}${suffix} ${quoted(argumentOf(key === 'volumes' ? mount : value))}`;
+}
+
+/** A mapping becomes `key=value,key=value`. */
+function argumentOf(value: Content): string {
+  if (typeof value !== 'object') return String(value);
+  return Object.entries(value)
+    .map((pair) => pair.join('='))
+    .join();
+}
+
+/** The keys to set in the service's stack file, as one line of YAML. Empty if the file needs no change. */
+export function fileKeys(spec: ServiceSpec, edit: SpecEdit): string {
+  const prefix = `${lookupLabel(spec.labels, namespaceLabel)}_`;
+  const asWritten = (value: Content): Fragment =>
+    fragmentOf(typeof value === 'string' && value.startsWith(prefix) ? value.slice(prefix.length) : value);
+  return nestedText(differences(spec, edit).map((each) => [each.key, newValue(each, asWritten)]));
+}
+
+/** The options to set in `lab.service.create`. */
+export function typedOptions(spec: ServiceSpec, edit: SpecEdit): string {
+  const literal = (value: Content): string =>
+    typeof value === 'number' ? `${value}` : `'${argumentOf(value).replace(/['\\]/g, '\\$&')}'`;
+  return nestedText(
+    differences(spec, edit).flatMap((each) => (each.option ? [[each.option, newValue(each, literal)]] : [])),
+  );
+}
+
+/** `...` stands for the items that a list keeps, which the user may have written with variables. */
+function newValue({ before, after }: Difference, write: (value: Content) => Fragment): Fragment {
+  if (!Array.isArray(after)) return write(after);
+  const added = itemsOnlyIn(after, before);
+  const isAppended = added.length < after.length && itemsOnlyIn(before, after).length === 0;
+  return isAppended ? ['...', ...added.map(write)] : after.map(write);
+}
+
+/** Writes values with dotted paths as `a: { b: 1, c: 2 }`. */
+function nestedText(values: readonly (readonly [path: string, value: Fragment])[]): string {
+  return groupsOf(values, ([path]) => path.split('.')[0])
+    .map((group) => {
+      const [[path, value]] = group;
+      const [key = '', below] = path.split('.');
+      if (below === undefined) return pairText(key, value);
+      return `${key}: { ${nestedText(group.map(([each, inner]) => [each.slice(key.length + 1), inner]))} }`;
+    })
+    .join(', ');
+}
+
+/** The command that changes the availability or the labels of a node. */
+export function nodeCommand(host: string, before: NodeSpec, after: NodeSpec): string {
+  const words = [
+    ...(before.availability === after.availability ? [] : ['--availability', after.availability]),
+    ...before.labels.flatMap(([key]) =>
+      lookupLabel(after.labels, key) === undefined ? ['--label-rm', key] : [],
+    ),
+    ...after.labels.flatMap(([key, value]) =>
+      lookupLabel(before.labels, key) === value ? [] : ['--label-add', `${key}=${value}`],
+    ),
+  ];
+  return `docker node update ${[...words, host].map(quoted).join(' ')}`;
+}

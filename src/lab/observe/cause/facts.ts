@@ -1,0 +1,321 @@
+// Lists the facts that a cause rests on, most important first. `lab explain` finds the command or fault that made
+// each of them true (explain/causes/fact-origins.ts).
+//
+// For example, db is pinned to worker1 by a label, and has no node. The facts are its constraint, and for every
+// node the reason why it does not qualify. Only worker1 has ever had the label, so only its removal is an origin.
+
+import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
+import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
+import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
+import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
+import type { TaskSpec } from '../../../simulation/model/spec.ts';
+import type { Reader } from '../../../simulation/store/reader.ts';
+import { shouldRun } from '../converged.ts';
+import type { SettingKey } from '../service-settings.ts';
+import type { Loss, ServiceCause } from './cause.ts';
+import { serviceCause } from './cause-of.ts';
+import type { NoRollback } from './no-rollback.ts';
+import { hasLeft, hostOf, machineOutage } from './outages.ts';
+import { containerOf, type Gap, gapOf, type ServiceScope, slotsOf } from './slots.ts';
+import type { Votes } from './votes.ts';
+
+export type Fact =
+  | SettingFact
+  /** The service's tasks have this spec. */
+  | {
+      readonly kind: 'task spec';
+      readonly serviceId: string;
+      readonly spec: TaskSpec;
+    }
+  | { readonly kind: 'task ended'; readonly task: Task }
+  /** `unavailable`: its machine cannot reach the managers. `inactive`: it is drained or paused. */
+  | { readonly kind: 'unavailable' | 'inactive' | 'left'; readonly nodeId: string; readonly host: string }
+  /** The nodes that have met these constraints do so no longer, or were removed. */
+  | {
+      readonly kind: 'nodes excluded';
+      readonly among: readonly string[];
+      readonly constraints: readonly string[];
+    }
+  /** The number of Raft members, of which `votes` can vote. */
+  | { readonly kind: 'members'; readonly members: number; readonly votes: number }
+  | {
+      readonly kind: 'cluster setting';
+      readonly key: 'autoLock' | 'dispatcherHeartbeat' | 'certificateExpiry';
+    }
+  /** A service, secret or config does not exist. */
+  | { readonly kind: 'removed'; readonly name: string }
+  | { readonly kind: 'container paused'; readonly task: Task }
+  /** The updater that watched the tasks of a service's last update has ended early. */
+  | { readonly kind: 'monitor ended'; readonly service: Service };
+
+export interface SettingFact {
+  readonly kind: 'setting';
+  readonly service: Service;
+  readonly key: SettingKey;
+  /** For a list: the item that matters. Default: all. */
+  readonly item?: string;
+  /** Whether the value is worth naming even if the service was created with it. */
+  readonly isDecisive: boolean;
+}
+
+export function settingFact(service: Service, key: SettingKey, isDecisive = false): SettingFact {
+  return { kind: 'setting', service, key, isDecisive };
+}
+
+export function quorumFacts({ group, absent }: Votes): readonly Fact[] {
+  return [
+    ...absent.map(({ why, ...node }): Fact => ({ kind: why === 'left' ? 'left' : 'unavailable', ...node })),
+    ...(absent.some(({ why }) => why === 'locked')
+      ? [{ kind: 'cluster setting', key: 'autoLock' } as const]
+      : []),
+    { kind: 'members', members: group.length + absent.length, votes: group.length },
+  ];
+}
+
+/** Empty if nothing is wrong, or if only the history can tell what is. */
+export function serviceFacts(scope: ServiceScope, cause: ServiceCause): readonly Fact[] {
+  const { service } = scope;
+  switch (cause.kind) {
+    case 'shortfall': {
+      const gaps = slotsOf(scope).flatMap((slot) => gapOf(scope, slot) ?? []);
+      const others = gaps.filter(({ obstacle }) => obstacle.kind !== 'no node');
+      return [{ ...cause, task: cause.tasks[0] }, ...others].flatMap((gap) => gapFacts(scope, gap));
+    }
+    case 'too few wanted':
+      return service.spec.mode.kind === 'global'
+        ? eligibilityFacts(scope)
+        : [settingFact(service, 'deploy.replicas')];
+    case 'updating':
+      return cause.lost === undefined ? updateFacts(service) : [];
+    case 'update stopped':
+      return cause.loss === undefined ? [] : lossFacts(scope, cause.loss);
+    default:
+      return [];
+  }
+}
+
+export function noRollbackFact(service: Service, why: NoRollback): Fact {
+  if (why === 'unwatched') return { kind: 'monitor ended', service };
+  const key = ({ action: 'failure_action', monitor: 'monitor', ratio: 'max_failure_ratio' } as const)[why];
+  return settingFact(service, `deploy.update_config.${key}`);
+}
+
+/** The spec that an update rolls out, and the settings that set its pace. */
+function updateFacts(service: Service): readonly Fact[] {
+  const { id, spec } = service;
+  return [
+    { kind: 'task spec', serviceId: id, spec: spec.task },
+    ...(spec.update?.delay ? [settingFact(service, 'deploy.update_config.delay', true)] : []),
+    ...(
+      [
+        'deploy.update_config.parallelism',
+        'deploy.update_config.order',
+        'stop_grace_period',
+        'deploy.update_config.monitor',
+      ] as const
+    ).map((key) => settingFact(service, key)),
+  ];
+}
+
+const healthKeys = [
+  'healthcheck.test',
+  'healthcheck.interval',
+  'healthcheck.start_period',
+  'healthcheck.timeout',
+  'healthcheck.retries',
+] as const;
+
+export function gapFacts(scope: ServiceScope, { task, loss, obstacle }: Gap): readonly Fact[] {
+  const { service } = scope;
+  const spec: Fact = { kind: 'task spec', serviceId: service.id, spec: task.spec };
+  const lost = loss === undefined ? [] : lossFacts(scope, loss);
+  const { condition = 'any', maxAttempts = 0 } = task.spec.restart ?? {};
+  switch (obstacle.kind) {
+    case 'no node':
+      return placementFacts(scope, task, obstacle.isBesideOldTask);
+    case 'not restarted':
+      return [
+        ...(condition === 'any' ? [] : [settingFact(service, 'deploy.restart_policy.condition', true)]),
+        ...(maxAttempts === 0 ? [] : [settingFact(service, 'deploy.restart_policy.max_attempts', true)]),
+        ...lost,
+      ];
+    case 'restart delay':
+      return obstacle.time > defaultRestartDelay
+        ? [settingFact(service, 'deploy.restart_policy.delay', true), ...lost]
+        : lost;
+    case 'not noticed':
+      return [...lost, { kind: 'cluster setting', key: 'dispatcherHeartbeat' }];
+    case 'paused':
+      return [{ kind: 'container paused', task }];
+    case 'dependency':
+      return dependencyFacts(scope, obstacle.address);
+    case 'health check':
+      return [...(loss === undefined ? [spec] : lost), ...healthKeys.map((key) => settingFact(service, key))];
+    case 'no address':
+      return [
+        settingFact(service, 'networks'),
+        settingFact(service, 'ports'),
+        settingFact(service, 'deploy.replicas'),
+      ];
+    case 'not retried':
+      return [];
+    default:
+      return lost;
+  }
+}
+
+export function lossFacts(scope: ServiceScope, loss: Loss): readonly Fact[] {
+  const { task } = loss;
+  // After a rollback, the task has settings that the service has no longer.
+  const service = { ...scope.service, spec: { ...scope.service.spec, task: task.spec } };
+  const ended: Fact = { kind: 'task ended', task };
+  const node = scope.state.get('node', task.nodeId);
+  const lacks = containerOf(scope, task)?.lacks;
+  if (lacks !== undefined) return [...dependencyFacts(scope, lacks), ended];
+  switch (loss.kind) {
+    case 'machine':
+    case 'node left':
+      return node === undefined ? [ended] : nodeFacts(scope.swarm, node);
+    case 'update':
+      return updateFacts(scope.service);
+    case 'out of memory':
+      return [ended, settingFact(service, 'deploy.resources.limits.memory')];
+    case 'unhealthy':
+      return [ended, ...healthKeys.map((key) => settingFact(service, key))];
+    case 'removed file':
+      return [{ kind: 'removed', name: loss.name }, ended];
+    default:
+      return [ended];
+  }
+}
+
+/** Why a program cannot reach `address`. It follows one hop, because services may need each other. */
+function dependencyFacts(scope: ServiceScope, address: string): readonly Fact[] {
+  const name = address.replace(/:\d+$/, '');
+  const service = serviceAnswering(scope.state, name);
+  if (service === undefined) return [{ kind: 'removed', name }];
+  const needed = { ...scope, service };
+  const cause = serviceCause(needed);
+  const waitsToo = slotsOf(needed)
+    .flat()
+    .some((task) => containerOf(needed, task)?.lacks !== undefined);
+  if (cause.running === 0) return waitsToo ? [] : serviceFacts(needed, cause);
+  return [settingFact(scope.service, 'networks'), settingFact(service, 'networks')];
+}
+
+/** The service that a DNS name such as `db` or `tasks.db` refers to, by its name or an alias. */
+export function serviceAnswering(state: Reader | undefined, dnsName: string): Service | undefined {
+  const name = dnsName.replace(/^tasks\./, '');
+  return (
+    state?.findByName('service', name) ??
+    state
+      ?.list('service')
+      .find(({ spec }) => spec.task.networks.some(({ aliases }) => aliases.includes(name)))
+  );
+}
+
+/** Why a node takes no task. Empty if it is available. */
+export function nodeFacts(swarm: SwarmState, node: Node): readonly Fact[] {
+  const place = { nodeId: node.id, host: hostOf(swarm, node) };
+  if (hasLeft(swarm, place.host, node.id)) return [{ kind: 'left', ...place }];
+  const outage = place.host === '' ? undefined : machineOutage(swarm, place.host);
+  return [
+    ...(outage !== undefined || node.status.state === 'down'
+      ? [{ kind: 'unavailable', ...place } as const]
+      : []),
+    ...(outage === 'locked' ? [{ kind: 'cluster setting', key: 'autoLock' } as const] : []),
+    ...(node.spec.availability === 'active' ? [] : [{ kind: 'inactive', ...place } as const]),
+  ];
+}
+
+/** Why each node is unavailable to the service, or fails its constraints. */
+export function eligibilityFacts(
+  { swarm, state, service }: ServiceScope,
+  nodes = state.list('node'),
+  { constraints } = service.spec.task.placement,
+): readonly Fact[] {
+  return [
+    ...nodes.filter((node) => meetsConstraints(constraints, node)).flatMap((node) => nodeFacts(swarm, node)),
+    { kind: 'nodes excluded', constraints, among: nodes.map(({ id }) => id) },
+    ...constraints
+      .filter((each) => nodes.some((node) => !meetsConstraints([each], node)))
+      .map((item) => ({ ...settingFact(service, 'deploy.placement.constraints'), item })),
+  ];
+}
+
+/** The conditions of the scheduler's filters that are false for a pending task. */
+export function placementFacts(scope: ServiceScope, task: Task, isBesideOldTask: boolean): readonly Fact[] {
+  const { state } = scope;
+  const { reservations, placement } = task.spec;
+  const service = { ...scope.service, spec: { ...scope.service.spec, task: task.spec } };
+  const isLargeEnough = ({ description }: Node): boolean =>
+    (description?.resources.memoryBytes ?? 0) >= reservations.memoryBytes &&
+    (description?.resources.nanoCpus ?? 0) >= reservations.nanoCpus;
+  const nodes = state
+    .list('node')
+    .filter((node) => [node.id, ''].includes(task.nodeId) && isLargeEnough(node));
+  const neighbours = nodes
+    .filter((node) => meetsConstraints(placement.constraints, node))
+    .flatMap(({ id }) => state.tasksOfNode(id).filter(shouldRun))
+    .flatMap(({ serviceId }) => state.get('service', serviceId) ?? []);
+  const demands = contestedSettings(task).flatMap(([key, isHeldBy]): readonly Fact[] => [
+    settingFact(service, key),
+    ...[...new Set(neighbours)]
+      .filter(isHeldBy)
+      .flatMap((holder) => [
+        settingFact(holder, key, holder.meta.createdAt > service.meta.createdAt),
+        settingFact(holder, 'deploy.replicas'),
+      ]),
+  ]);
+  return [
+    ...(isBesideOldTask
+      ? [
+          settingFact(service, 'deploy.update_config.order'),
+          { kind: 'task spec', serviceId: service.id, spec: task.spec } as const,
+        ]
+      : []),
+    ...demands,
+    ...(nodes.length > 0 ? eligibilityFacts(scope, nodes, placement) : []),
+  ];
+}
+
+/**
+ * The settings by which the scheduler has rejected a node, each with a test for the services that use up the
+ * same thing. The task's error is the only place where Swarm keeps the scheduler's reasons.
+ */
+function contestedSettings({
+  status: { err },
+  spec: { reservations },
+  endpoint,
+  serviceId,
+}: Task): readonly (readonly [SettingKey, (service: Service) => boolean])[] {
+  const contested: [SettingKey, (service: Service) => boolean][] = [];
+  if (err.includes('insufficient resources')) {
+    if (reservations.memoryBytes > 0)
+      contested.push([
+        'deploy.resources.reservations.memory',
+        ({ spec }) => spec.task.reservations.memoryBytes > 0,
+      ]);
+    if (reservations.nanoCpus > 0)
+      contested.push([
+        'deploy.resources.reservations.cpus',
+        ({ spec }) => spec.task.reservations.nanoCpus > 0,
+      ]);
+    if (reservations.generic.length > 0)
+      contested.push([
+        'deploy.resources.reservations.generic_resources',
+        ({ spec }) => spec.task.reservations.generic.length > 0,
+      ]);
+  }
+  const ports = endpoint?.ports.map(({ publishedPort }) => publishedPort) ?? [];
+  if (err.includes('host-mode port'))
+    contested.push([
+      'ports',
+      ({ spec }) => spec.endpoint?.ports.some(({ publishedPort }) => ports.includes(publishedPort)) === true,
+    ]);
+  if (err.includes('max replicas'))
+    contested.push(['deploy.placement.max_replicas_per_node', ({ id }) => id === serviceId]);
+  if (err.includes('unsupported platform')) contested.push(['image', () => false]);
+  if (/missing plugin|volume/.test(err)) contested.push(['volumes', () => false]);
+  return contested;
+}

@@ -1,0 +1,87 @@
+// Determines which Raft members can vote together, and why each of the others cannot.
+
+import { managersPort } from '../../../simulation/cluster/ports.ts';
+import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
+import type { Member } from '../../../simulation/model/calls.ts';
+import { majority } from '../../../simulation/raft/quorum.ts';
+import { byDescending } from '../../base/order.ts';
+import { countReachedMembers, isAbleToVote } from '../blockers.ts';
+import type { Outage, QuorumCause } from './cause.ts';
+import { areLinked, hasLeft, machineOutage } from './outages.ts';
+
+export interface AbsentMember {
+  readonly host: string;
+  readonly nodeId: string;
+  readonly why: Outage['state'] | 'left' | 'firewalled';
+}
+
+export interface Votes {
+  /** The most members that one of them can talk to, itself included. */
+  readonly group: readonly string[];
+  readonly absent: readonly AbsentMember[];
+}
+
+/** The members as the leader knows them, or else the running manager that has applied the most. */
+export function knownMembers(swarm: SwarmState): readonly Member[] {
+  const leader = swarm.leader();
+  const [[, manager] = []] = swarm.managers().toSorted(
+    byDescending(
+      ([host]) => host === leader,
+      ([, { store }]) => store.version,
+    ),
+  );
+  return [...(manager?.members.values() ?? [])];
+}
+
+export function votesOf(swarm: SwarmState, members: readonly Member[]): Votes {
+  const { world } = swarm;
+  const running = members.filter((member) => isAbleToVote(swarm, member));
+  const isFirewalled = ({ host }: Member): boolean =>
+    running.some((other) => other.host !== host && world.isClosed(host, managersPort, other.host));
+  // Among groups of equal size, prefer one whose port is open, so that the closed port gets the blame.
+  const [group = []] = running
+    .toSorted(byDescending((member) => !isFirewalled(member)))
+    .map(({ host }) =>
+      running.filter((other) => areLinked(world, host, other.host) && areLinked(world, other.host, host)),
+    )
+    .sort(byDescending(({ length }) => length));
+  const whyAbsent = (member: Member): AbsentMember['why'] => {
+    if (running.includes(member)) return isFirewalled(member) ? 'firewalled' : 'cut off';
+    return hasLeft(swarm, member.host, member.nodeId)
+      ? 'left'
+      : (machineOutage(swarm, member.host) ?? 'failing');
+  };
+  return {
+    group: group.map(({ host }) => host),
+    absent: members
+      .filter((member) => !group.includes(member))
+      .map((member) => ({ host: member.host, nodeId: member.nodeId, why: whyAbsent(member) })),
+  };
+}
+
+/**
+ * Why nothing can be committed. Undefined if a leader reaches a majority, or if there is no swarm yet. A
+ * leader that is cut off or frozen loses the ability to commit long before it steps down.
+ */
+export function quorumCause(swarm: SwarmState): QuorumCause | undefined {
+  const leader = swarm.leader();
+  const isUpWithoutSwarm = (host: string): boolean =>
+    swarm.world.isUp(host) && (swarm.memoryOf(host)?.identity ?? swarm.memoryOf(host)?.locked) === undefined;
+  if (swarm.world.hostNames().every(isUpWithoutSwarm)) return undefined;
+  const members = knownMembers(swarm);
+  const running = members.filter((member) => isAbleToVote(swarm, member)).length;
+  const needed = majority(members.length);
+  const reached =
+    leader === undefined || swarm.world.isPaused(leader) ? 0 : countReachedMembers(swarm, leader);
+  if (reached >= needed) return undefined;
+  const locked = swarm.world.hostNames().filter((host) => swarm.memoryOf(host)?.locked !== undefined);
+  const of = members.length;
+  const votes =
+    running < needed ? { has: running, of } : leader === undefined ? undefined : { has: reached, of, leader };
+  return {
+    kind: 'no quorum',
+    locked,
+    absent: votesOf(swarm, members).absent,
+    ...(votes && of > 0 && { votes }),
+  };
+}
