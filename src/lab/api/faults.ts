@@ -67,6 +67,11 @@ export class LabFaults extends Waiter {
     this.driver.call(network.heal, between, and);
   }
 
+  /** Gives a machine another IP address. Other nodes keep dialling a manager at the address that it joined with. */
+  changeAddress(host: string, address: string): void {
+    this.driver.call(machine.changeAddress, host, address);
+  }
+
   /** Sets how long each sync of a machine's disk takes: `lab.slowDisk('manager1', '500ms')`. Normal is `1ms`. */
   slowDisk<T extends string>(host: string, latency: Duration<T>): void {
     this.driver.call(machine.slowDisk, [host], latency);

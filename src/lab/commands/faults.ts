@@ -151,6 +151,15 @@ export const faults = [
       machine.clock(session, host, { percent: flags.number('percent'), offset: flags.text('offset') }),
   },
   {
+    name: 'change-address',
+    usage: 'MACHINE ADDRESS',
+    short: 'Give a machine another IP address',
+    long: 'Other nodes keep dialling a manager at the address that it joined with. `ssh` and contexts still reach the machine by its name. `lab repair` restores its first address.',
+    arity: exactly(2),
+    flags: [],
+    run: ({ args: [host = '', address = ''], session }) => machine.changeAddress(session, host, address),
+  },
+  {
     name: 'slow-disk',
     usage: 'NODE [NODE...]',
     short: 'Make the disks of machines slow',

@@ -22,10 +22,13 @@ export function cachedUntilChange<R>(swarm: Swarm, compute: () => R): () => R {
  * Whether a member is running or starting. A new member counts for the quorum just before its manager starts.
  * A machine that has left and joined again is another member.
  */
-export function isAbleToVote(swarm: SwarmState, { host, raftId }: Member): boolean {
+export function isAbleToVote(swarm: SwarmState, member: Member): boolean {
+  const host = machineOfMember(swarm, member);
   if (swarm.world.isPaused(host)) return false;
   const manager = swarm.managerOf(host);
-  return manager === undefined ? swarm.memoryOf(host)?.joining !== undefined : manager.raft.id === raftId;
+  return manager === undefined
+    ? swarm.memoryOf(host)?.joining !== undefined
+    : manager.raft.id === member.raftId;
 }
 
 /** Whether a machine can connect to the manager on another. */
@@ -39,12 +42,30 @@ export function countReachedMembers(swarm: SwarmState, host: string): number {
 }
 
 export function reachedMembers(swarm: SwarmState, host: string): readonly Member[] {
-  return [...(swarm.managerOf(host)?.members.values() ?? [])].filter(
-    (peer) =>
-      isAbleToVote(swarm, peer) &&
-      reachesManager(swarm, host, peer.host) &&
-      reachesManager(swarm, peer.host, host),
+  const manager = swarm.managerOf(host);
+  const self = manager?.members.get(manager.raft.id) ?? manager?.self;
+  return [...(manager?.members.values() ?? [])].filter(
+    (peer) => self && isAbleToVote(swarm, peer) && areInTouch(swarm, self, peer),
   );
+}
+
+/** The machine that runs a member. After a restore, it is not the one on which the member joined. */
+export function machineOfMember(swarm: SwarmState, { host, raftId }: Member): string {
+  if (swarm.managerOf(host)?.raft.id === raftId) return host;
+  return swarm.managers().find(([, { raft }]) => raft.id === raftId)?.[0] ?? host;
+}
+
+/** Whether the address that Raft has for a member leads to its machine. */
+export function isAtItsAddress(swarm: SwarmState, member: Member): boolean {
+  return swarm.world.addresses.reach(member) === machineOfMember(swarm, member);
+}
+
+/** Whether two members can connect to each other. */
+export function areInTouch(swarm: SwarmState, one: Member, other: Member): boolean {
+  const reaches = (from: Member, to: Member): boolean =>
+    isAtItsAddress(swarm, to) &&
+    reachesManager(swarm, machineOfMember(swarm, from), machineOfMember(swarm, to));
+  return one.raftId === other.raftId || (reaches(one, other) && reaches(other, one));
 }
 
 /**

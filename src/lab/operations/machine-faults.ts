@@ -1,5 +1,6 @@
 // Operations that inject and repair the faults of machines. If one machine is refused, none is changed.
 
+import { machineNameServer } from '../../simulation/agent/network-files.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { hasDaemon, killContainer, restartInOrder } from '../../simulation/faults/actions.ts';
 import { clearFaults } from '../../simulation/faults/repair.ts';
@@ -159,4 +160,24 @@ export function repair(session: Session): void {
   if (session.isPastConcealed)
     throw new ScenarioFailure('this swarm is an exercise: find the fault, and repair only that');
   clearFaults(session.swarm);
+}
+
+/** @throws ScenarioFailure if no machine can have the address, or another one has it */
+export function changeAddress(session: Session, machine: string, address: string): void {
+  const [host = ''] = session.hosts([machine]);
+  const { world } = session.swarm;
+  if (world.configOf(host).role !== 'node')
+    throw new ScenarioFailure(`${host} runs no engine: name a machine of the swarm`);
+  const octets = String(address).split('.').map(Number);
+  const [first = 0, , , last = 0] = octets;
+  const isIpv4 = octets.length === 4 && octets.map((each) => each & 255).join('.') === address;
+  if (!isIpv4 || first === 0 || first === 127 || first >= 224 || last === 0 || last === 255)
+    throw new ScenarioFailure(
+      `a machine cannot have the address ${JSON.stringify(address)}: give one such as 192.168.99.200`,
+    );
+  const owner = address === machineNameServer ? 'the gateway' : world.addresses.hostAt(address);
+  if (owner === host) return;
+  if (owner !== undefined)
+    throw new ScenarioFailure(`${owner} has the address ${address}: choose a free one`);
+  session.swarm.fault({ kind: 'address', host, ...(address !== world.addresses.first(host) && { address }) });
 }

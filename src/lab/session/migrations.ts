@@ -31,6 +31,8 @@ export const migrations: readonly Migration[] = [
   separateCommands,
   // Format 11 only adds: the senders of inputs in the journal, and the options of a proxy's routes.
   () => {},
+  // Format 12 only adds: changed addresses, and whether a task's service had an endpoint spec.
+  () => {},
 ];
 
 /** Format 10 stores the command of a story line in a field of its own. Its other changes only add. */

@@ -4,7 +4,7 @@
 import { addressesOf, hasEmbeddedDns, isOnNetwork } from './commands/addresses.ts';
 import type { Container } from './container.ts';
 
-const machineNameServer = '192.168.99.1';
+export const machineNameServer = '192.168.99.1';
 const embeddedNameServer = '127.0.0.11';
 
 /** Undefined for any other path. */

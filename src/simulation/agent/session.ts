@@ -34,6 +34,9 @@ export function connect(context: AgentContext, state: AgentState): void {
     fail(context, state, 'no managers');
     return;
   }
+  const peer =
+    manager === context.host && context.runsManager() ? undefined : state.remotes.get(manager)?.peer;
+  state.connection = peer && { peer, source: context.addr };
   state.description = context.description();
   requestSession(context, state, manager, agentCallTimeout / retransmissionInterval - 1);
 }

@@ -85,6 +85,8 @@ export interface LocalTask {
  * the session is closed and there are no tasks.
  */
 export interface AgentState {
+  /** The manager that was dialled last, and this machine's address at that time. Absent for its own manager. */
+  connection?: { readonly peer: ManagerPeer; readonly source: string } | undefined;
   session: Session;
   /** The daemon is about to exit: it accepts no assignments and restarts no containers. */
   shuttingDown: boolean;

@@ -5,7 +5,8 @@ import { standalonePrefix } from '../agent/container.ts';
 import { findImage, imageIdOf, type LocalImage, withAlgorithm } from '../agent/local-images.ts';
 import type { MountFiles } from '../agent/mounts.ts';
 import type { LocalNetwork } from '../agent/network/local-network.ts';
-import type { ControlQuery, ResourceCall } from '../model/calls.ts';
+import { sendToAddress } from '../manager/peers.ts';
+import type { ControlQuery, ManagerCall, ResourceCall } from '../model/calls.ts';
 import { behaviourOf, type ImageBehaviour, imageName } from '../model/images/image-behaviour.ts';
 import type { ImageOrigin } from '../model/images/image-config.ts';
 import type { ServiceProgram } from '../model/images/service-program.ts';
@@ -119,11 +120,19 @@ export class HostAgentContext implements AgentContext {
   }
 
   call(manager: string, call: DispatcherCall): void {
-    this.#context.send(manager, { kind: 'call', route: [this.host], forwarded: false, call });
+    this.#sendCall(manager, call);
   }
 
   callResourceApi(manager: string, call: ResourceCall | ControlQuery): void {
-    this.#context.send(manager, { kind: 'call', route: [this.host], forwarded: false, call });
+    this.#sendCall(manager, call);
+  }
+
+  /** A connection to another machine breaks when either end gives up its address. */
+  #sendCall(manager: string, call: ManagerCall): void {
+    const message = { kind: 'call', route: [this.host], forwarded: false, call } as const;
+    const { connection } = this.#memory.daemon;
+    if (connection?.peer.host !== manager) this.#context.send(manager, message);
+    else if (connection.source === this.addr) sendToAddress(this.#context, connection.peer, message);
   }
 
   serviceVersions(): number {
@@ -156,7 +165,7 @@ export class HostAgentContext implements AgentContext {
   }
 
   hostAt(address: string): string | undefined {
-    return this.#context.hostAt(address);
+    return this.#context.addresses.hostAt(address);
   }
 
   note(note: AgentNote): void {

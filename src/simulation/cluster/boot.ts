@@ -61,6 +61,7 @@ export function bootNode(context: NodeContext, config: NodeConfig, kept?: KeptNo
     startup: undefined,
     managerStarting: undefined,
     failure: undefined,
+    joinedThrough: undefined,
   };
   resumeDaemon(context, config, memory, kept?.containers ?? []);
   if (memory.locked === undefined) resume(context, config, memory, kept);

@@ -16,7 +16,7 @@ export function mutedContext(
     send(to, body) {
       if (!isDropped(to, body)) context.send(to, body);
     },
-    hostAt: (address) => context.hostAt(address),
+    addresses: context.addresses,
     hosts: () => context.hosts(),
     hostIndex: () => context.hostIndex(),
     hasDevice: (name) => context.hasDevice(name),

@@ -24,7 +24,7 @@ import {
   commandTransferStarted,
   pullImage,
 } from './daemon/pull-command.ts';
-import { beginShutdown, continueShutdown } from './daemon/shutdown.ts';
+import { beginShutdown, continueShutdown, refuseMessage } from './daemon/shutdown.ts';
 import { stopAwaitingSwarm } from './daemon/startup.ts';
 import { createVolume, removeVolume, writeVolume } from './daemon/volumes.ts';
 import { breakStaleStreams, closeLogs, logsTimedOut, openLogs } from './logs.ts';
@@ -76,7 +76,7 @@ export function handleNode(
       // A joining manager answers health checks before it runs (R-R121).
       if (memory.manager !== undefined || memory.joining !== undefined) {
         context.send(context.from, { ...body, kind: 'raft.healthy' });
-      }
+      } else refuseMessage(context, config, body);
       return;
     case 'call':
       if (memory.manager === undefined) refuseConnection(context, config, body);

@@ -73,6 +73,7 @@ export const swarmProgram: Program<SwarmTypes> = {
   isProbe: (body) => 'probe' in body,
   bypassesFirewall,
   addressOf: (config) => (config.role === 'registry' ? '' : config.addr),
+  withAddress: (config, addr) => (config.role === 'registry' ? config : { ...config, addr }),
 };
 
 /** Passes an event to a node, unless it is a message that the node cannot receive in its state. */

@@ -43,8 +43,9 @@ export interface SavedSwarm {
 /** Maps a `memoryForm` hash to the earlier schemas that it only adds to, whose saved state still loads. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    'a25367e2f170',
+    '9cb966f3ac4c',
     [
+      'a25367e2f170',
       '87938e5fe1ab',
       '61870b95281b',
       '7fbf41d3b0a9',
@@ -221,7 +222,7 @@ export class Swarm extends NodeCommands {
     const isFirst = this.world.hostCount === 0;
     const config: NodeConfig = {
       role: 'node',
-      addr: addressOf(this.shapes.length),
+      addr: this.#freeAddress(),
       description: describeMachine(machine),
       raft: { preVote: this.#preVote },
       images: isFirst ? createBehaviours() : copyBehaviours(this.#registry.images),
@@ -247,6 +248,13 @@ export class Swarm extends NodeCommands {
     this.#apply({ kind: 'add', host: name, config: { role: 'load-balancer', addr, ...config } });
   }
 
+  /** The next address in order, unless a machine has changed to it. */
+  #freeAddress(): string {
+    let number = this.shapes.length;
+    while (this.world.addresses.isKnown(addressOf(number))) number += 1;
+    return addressOf(number);
+  }
+
   #outsideAddress(): string {
     return outsideAddressOf(this.world.hostNames().length - this.shapes.length);
   }
@@ -254,13 +262,6 @@ export class Swarm extends NodeCommands {
   /** Replaces files on the disk of a machine whose engine is stopped. */
   writeFiles(host: string, files: DiskContent<SwarmTypes['record']>): void {
     this.#apply({ kind: 'write-files', host, files });
-  }
-
-  /** Gives a machine another IP address. Raft keeps the address with which its manager has joined (R-R242). */
-  setAddress(host: string, addr: string): void {
-    const config = this.world.configOf(host);
-    assert(config.role === 'node', 'the registry has no address');
-    this.#apply({ kind: 'configure', host, config: { ...config, addr } });
   }
 
   /** Makes the existing machines lose every later race in joining an overlay (network/bulk-sync.ts). */

@@ -33,6 +33,7 @@ import type { GossipMessage, TrafficMessage } from '../model/networking/traffic.
 import type { NodeDescription } from '../model/objects.ts';
 import type { Labels, Platform } from '../model/spec.ts';
 import type { Availability, NodeRole } from '../model/state.ts';
+import type { RecordedPeer } from '../sim/addresses.ts';
 import type { World } from '../sim/world.ts';
 import type { ImageNote, ImageRecord, PruneNote } from './daemon/images.ts';
 import type { LocalNetworkRecord } from './daemon/local-networks.ts';
@@ -97,6 +98,8 @@ export interface Joining {
   /** The command to answer; undefined when a promoted node joins the managers by itself. */
   readonly command: number | undefined;
   readonly manager: string;
+  /** The address at which `manager` is dialled. Default: its first. */
+  readonly managerAddr?: string | undefined;
   /** The port of `manager`, if it is not the managers' listen port. */
   readonly port: number | undefined;
   readonly token: string;
@@ -166,6 +169,8 @@ export interface NodeMemory {
   /** Set from when the daemon is told to stop until it exits. */
   shutdown: Shutdown | undefined;
   joining: Joining | undefined;
+  /** The manager named in `docker swarm join`, until the engine restarts. A promotion asks it first (R-R128). */
+  joinedThrough?: RecordedPeer | undefined;
   /** Set once the swarm node has stopped on its own (R-R154). */
   failure?: NodeFailure | undefined;
   renewal: Renewal | undefined;

@@ -10,7 +10,10 @@ import { localNetwork } from '../sim/network.ts';
 
 export type FaultOf = { readonly [F in Fault as F['kind']]: F };
 
-export type FaultWorld = Pick<SwarmWorld, 'hostOf' | 'isUp' | 'isPaused' | 'isCut' | 'isClosed' | 'linkOf'>;
+export type FaultWorld = Pick<
+  SwarmWorld,
+  'hostOf' | 'isUp' | 'isPaused' | 'isCut' | 'isClosed' | 'linkOf' | 'addresses'
+>;
 
 /** What a fault has changed, and the fault that restores it. Undefined if it is as it should be now. */
 type Repair = readonly [resource: string, repair: Fault | undefined];
@@ -211,6 +214,19 @@ const records = {
       // A write may have to wait for the sync before its own.
       delay: ({ syncLatency }) => 2 * syncLatency,
     },
+  },
+  address: {
+    text: ({ host, address }) =>
+      `${host} gets ${address === undefined ? 'its first address back' : `the address ${address}`}`,
+    line: ({ host, address }) =>
+      address === undefined ? 'lab repair' : `lab change-address ${host} ${address}`,
+    isMaintenance: ({ address }) => address === undefined,
+    repair: ({ host, address }) => [
+      `address/${host}`,
+      address === undefined ? undefined : { kind: 'address', host },
+    ],
+    count: { as: 'link', hits: ({ host, address }) => (address === undefined ? undefined : [host]) },
+    setting: { disturbs: ({ host }, { addresses }) => addresses.current(host) !== addresses.first(host) },
   },
   wipe: {
     text: ({ host }) => `the disk of ${host} is empty`,

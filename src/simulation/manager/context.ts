@@ -5,6 +5,7 @@ import type { ManagerCall, ManagerReply } from '../model/calls.ts';
 import type { CallMessage, ReplyMessage } from '../model/messages.ts';
 import type { NotSimulatedNote } from '../model/not-simulated.ts';
 import type { Entry } from '../raft/index.ts';
+import type { AddressBook } from '../sim/addresses.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { EntryData, ManagerRecord, ManagerTimer, PeerMessage } from './peer.ts';
 import type { ReactorTimer } from './reactors.ts';
@@ -55,6 +56,7 @@ export type ManagerBody = ManagerTimer | ReactorTimer;
 
 export interface ManagerContext {
   readonly host: string;
+  readonly addresses: AddressBook;
   now(): number;
   send(to: string, body: PeerMessage | CallMessage<ManagerCall> | ReplyMessage<ManagerReply>): void;
   later(delay: number, body: ManagerBody): number;

@@ -3,6 +3,7 @@
 // holds no state; one is created for each call of a reactor.
 
 import type { ManagerReply, Member } from '../model/calls.ts';
+import { defaultListenPort } from '../model/defaults.ts';
 import { type EngineChange, hasChange } from '../model/engine-versions.ts';
 import { formatId } from '../model/ids.ts';
 import type { ManagerPeer } from '../model/messages.ts';
@@ -156,6 +157,7 @@ export class HostLeaderContext<Name extends ReactorName>
       host,
       nodeId,
       weight: listedWeight,
+      ...(addr !== `${this.#context.addresses.first(host)}:${defaultListenPort}` && { addr }),
       ...(isLoopback(ipOf(addr)) && { loopback: true }),
     }));
   }

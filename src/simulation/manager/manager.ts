@@ -30,6 +30,7 @@ import {
   isConnected,
   markPeerActive,
   receivedFromPeer,
+  sendToMember,
 } from './peers.ts';
 import { raftEnvironment } from './raft-environment.ts';
 import { stepAndReport } from './raft-notes.ts';
@@ -213,7 +214,7 @@ export function closeManager(context: ManagerContext, manager: ManagerState): vo
   closeSessions(context, manager);
   const { raftId } = manager.self;
   for (const member of manager.members.values()) {
-    if (member.raftId !== raftId) context.send(member.host, { kind: 'raft.closed', raftId });
+    if (member.raftId !== raftId) sendToMember(context, manager, member, { kind: 'raft.closed', raftId });
   }
 }
 
@@ -249,7 +250,8 @@ export function handleManager(
       break;
     case 'raft.resolve': {
       const member = manager.members.get(body.message.to);
-      if (member !== undefined) context.send(from, { ...body, kind: 'raft.resolved', host: member.host });
+      const host = member && context.addresses.reach(member);
+      if (host !== undefined) context.send(from, { ...body, kind: 'raft.resolved', host });
       break;
     }
     case 'raft.resolved':
@@ -274,7 +276,7 @@ export function handleManager(
       context.send(from, { ...body, kind: 'raft.healthy' });
       break;
     case 'raft.healthy':
-      if (body.purpose === 'join') handleJoinerHealthy(context, manager, body.check);
+      if (body.purpose === 'join') handleJoinerHealthy(context, manager, body.check, body.refused);
       else candidateHealthy(context, manager, body.check);
       break;
     default:
@@ -329,7 +331,7 @@ function receive(context: ManagerContext, manager: ManagerState, message: RaftMe
   const check = manager.nextCheck;
   manager.nextCheck += 1;
   manager.checks.set(check, { message, deadline: context.now() + voteCheckTimeout });
-  context.send(candidate.host, { kind: 'raft.check', purpose: 'vote', check });
+  sendToMember(context, manager, candidate, { kind: 'raft.check', purpose: 'vote', check });
 }
 
 /** Passes a held vote request to Raft once its sender has responded to the health check. */

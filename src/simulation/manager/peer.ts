@@ -59,7 +59,13 @@ export type PeerMessage =
   | { readonly kind: 'raft.closed'; readonly raftId: number }
   /** A health check of a node that requests a vote or wants to join (R-R43, R-R121), and its response. */
   | { readonly kind: 'raft.check'; readonly purpose: 'vote' | 'join'; readonly check: number }
-  | { readonly kind: 'raft.healthy'; readonly purpose: 'vote' | 'join'; readonly check: number };
+  /** `refused`: no manager listens at the address that a joining node advertises. */
+  | {
+      readonly kind: 'raft.healthy';
+      readonly purpose: 'vote' | 'join';
+      readonly check: number;
+      readonly refused?: true;
+    };
 
 /** A manager's timers and finished disk writes, each with the `life` of the manager that set it. */
 export type ManagerTimer = { readonly life: number } & (

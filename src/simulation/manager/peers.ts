@@ -5,6 +5,7 @@
 import type { Member } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
 import { reportSnapshot, reportUnreachable } from '../raft/index.ts';
+import type { RecordedPeer } from '../sim/addresses.ts';
 import { advanceConnection, afterRefusal, afterSend, idle, isUsable, unused } from './connection.ts';
 import type { ManagerContext } from './context.ts';
 import type { RaftMessage } from './peer.ts';
@@ -23,6 +24,7 @@ export function connect(manager: ManagerState, member: Member): void {
       snapshotSent: false,
       connection: idle,
       queued: undefined,
+      source: undefined,
     });
   }
 }
@@ -57,7 +59,28 @@ export function sendToPeer(context: ManagerContext, manager: ManagerState, messa
   if (!isSent) return;
   // The recipient of a vote request responds with a health check.
   if (expectsResponse(message) || message.kind === 'vote') awaitAcknowledgement(manager, message.to);
-  context.send(member.host, { kind: 'raft', message });
+  sendToMember(context, manager, member, { kind: 'raft', message });
+}
+
+type Outgoing = Parameters<ManagerContext['send']>[1];
+
+/** Sends to the machine that has the recorded address now, if there is one (R-R242). */
+export function sendToAddress(context: ManagerContext, peer: RecordedPeer, body: Outgoing): void {
+  const host = context.addresses.reach(peer);
+  if (host !== undefined) context.send(host, body);
+}
+
+/** Sends over the connection to a member. It carries nothing once this machine has given up its own address. */
+export function sendToMember(
+  context: ManagerContext,
+  { peers }: ManagerState,
+  member: Member,
+  body: Outgoing,
+): void {
+  const peer = peers.get(member.raftId);
+  const own = context.addresses.current(context.host);
+  if (peer !== undefined) peer.source ??= own;
+  if (peer === undefined || peer.source === own) sendToAddress(context, member, body);
 }
 
 /** Whether a message to that member gets onto the network (R-R231). */
@@ -110,11 +133,14 @@ export function connectionClosed(context: ManagerContext, manager: ManagerState,
 /** At every tick, advances the timers of the connections, and sends the packets that are due. */
 export function advanceConnections(context: ManagerContext, manager: ManagerState, interval: number): void {
   for (const [raftId, peer] of manager.peers) {
+    // A manager dials every member, also a follower to which it has nothing to send.
+    peer.source ??= context.addresses.current(context.host);
     if (peer.connection.state === 'idle') continue;
     const { connection, probe } = advanceConnection(peer.connection, interval, jitter(context));
     peer.connection = connection;
-    const host = manager.members.get(raftId)?.host;
-    if (probe && host !== undefined) context.send(host, { kind: 'raft.probe', raftId });
+    if (connection.state === 'dialing') peer.source = undefined;
+    const member = manager.members.get(raftId);
+    if (probe && member !== undefined) sendToMember(context, manager, member, { kind: 'raft.probe', raftId });
   }
 }
 
@@ -136,7 +162,7 @@ function resolve(
   if (active.length === 0) return;
   const [raftId] = active[context.random(`resolve/${context.host}`, active.length)] ?? [];
   const asked = raftId === undefined ? undefined : members.get(raftId);
-  if (asked !== undefined) context.send(asked.host, { kind: 'raft.resolve', message });
+  if (asked !== undefined) sendToAddress(context, asked, { kind: 'raft.resolve', message });
 }
 
 /**

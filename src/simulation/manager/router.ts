@@ -20,7 +20,7 @@ import { connectionRefused, lostLeadership } from './error-messages.ts';
 import { HostLeaderContext } from './leader-context.ts';
 import { dispatch } from './leadership.ts';
 import { requestJoin } from './membership/join.ts';
-import { awaitAcknowledgement } from './peers.ts';
+import { awaitAcknowledgement, sendToMember } from './peers.ts';
 import { sendReply } from './reply.ts';
 import type { Leadership, ManagerState, Peer, WaitingCall } from './state.ts';
 
@@ -125,12 +125,12 @@ function tryCall(context: ManagerContext, manager: ManagerState, message: CallMe
 function forward(
   context: ManagerContext,
   manager: ManagerState,
-  { raftId, host }: Member,
+  member: Member,
   message: CallMessage<ManagerCall>,
 ): void {
-  awaitAcknowledgement(manager, raftId);
+  awaitAcknowledgement(manager, member.raftId);
   const route = message.route.at(-1) === context.host ? message.route : [...message.route, context.host];
-  context.send(host, { kind: 'call', route, forwarded: true, call: message.call });
+  sendToMember(context, manager, member, { kind: 'call', route, forwarded: true, call: message.call });
 }
 
 /** Sends the calls that a stalled connection has held up, unless their callers have given up. */

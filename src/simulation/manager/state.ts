@@ -12,6 +12,8 @@ import type { ReactorJob, States } from './reactors.ts';
 
 /** A connection to another manager, as this one sees it (R-R38). */
 export interface Peer {
+  /** This machine's address when it opened the connection. */
+  source?: string | undefined;
   active: boolean;
   /** When the oldest unanswered message was sent; undefined when none is. */
   awaitingSince: number | undefined;

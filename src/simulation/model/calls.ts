@@ -139,9 +139,9 @@ export type ManagerCall = ControlCall | LogsCall | CloseLogsCall | DispatcherCal
 export interface Member {
   readonly raftId: number;
   readonly nodeId: string;
-  /** The host to which its messages are sent. */
+  /** The machine on which it joined. */
   readonly host: string;
-  /** `ip:2377`, as users see it. */
+  /** `ip:2377`. Its messages go to this address. */
   readonly addr: string;
 }
 

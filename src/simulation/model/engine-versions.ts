@@ -29,6 +29,8 @@ export const changedIn = {
   pullError: '29.7.0',
   /** A service keeps responding when its ports change (R-N8, moby 51657). */
   stalePorts: '29.7.0',
+  /** An update that leaves out `Placement` no longer makes the leader panic (swarmkit commit eb52e393d). */
+  placementPanic: '29.7.0',
   /** A start interval no longer outlasts the start period (moby 52317). Known only from release notes. */
   lateHealthCheck: '29.8.0',
 } as const;

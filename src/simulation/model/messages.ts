@@ -145,6 +145,8 @@ export interface ManagerPeer {
   readonly host: string;
   readonly nodeId: string;
   readonly weight: number;
+  /** `ip:port`. Default: the first address of its machine, with the default port. */
+  readonly addr?: string;
   /** Set if it advertises a loopback address, at which other machines reach only themselves. */
   readonly loopback?: true;
 }

@@ -159,6 +159,8 @@ export interface Task extends StoreObject {
   readonly volumes?: readonly VolumeAttachment[];
   readonly jobIteration?: number;
   readonly logDriver?: LogDriver;
+  /** Set if its service had no `EndpointSpec`, which differs from a default one (R-O18). */
+  readonly lacksEndpointSpec?: true;
 }
 
 export interface AllocatedSubnet {

@@ -1,6 +1,7 @@
 // The interface between a host's program and the world. While it handles an event, a program reaches time,
 // randomness, the network and its disk only through its context.
 
+import type { AddressBook } from './addresses.ts';
 import { assert } from './assert.ts';
 import { readClock } from './clock.ts';
 import { type DiskFile, fileNames, readFile } from './disk.ts';
@@ -24,8 +25,7 @@ export interface Context<T extends WorldTypes> {
   readonly config: T['config'];
   /** The host that sent the message being handled; otherwise empty. */
   readonly from: string;
-  /** The host that has an address; undefined if there is none. */
-  hostAt(address: string): string | undefined;
+  readonly addresses: AddressBook;
   /** The names of all hosts, in their order. */
   hosts(): readonly string[];
   /** This host's position among all hosts, from 0. It never changes. */
@@ -102,6 +102,7 @@ export interface Program<T extends WorldTypes> {
   bypassesFirewall?(body: T['body']): boolean;
   /** The IPv4 address of a host, for firewall rules. */
   addressOf?(config: T['config']): string;
+  withAddress?(config: T['config'], address: string): T['config'];
   /** Size in bytes of the largest packet that a message needs. Called only for links with an MTU. */
   packetOf?(body: T['body']): number;
   /** Whether a message only serves an observer. It then has no effect on the fate of other messages. */
@@ -111,7 +112,7 @@ export interface Program<T extends WorldTypes> {
 /** The operations of a world that back a context. */
 export interface WorldOperations<T extends WorldTypes> {
   readonly shared: SharedStorage;
-  hostAt(address: string): string | undefined;
+  readonly addresses: AddressBook;
   hosts(): readonly string[];
   indexOf(host: string): number;
   send(site: HostEntry<T>, to: string, cause: number, body: T['body']): void;
@@ -171,8 +172,8 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
     return this.#world.shared;
   }
 
-  hostAt(address: string): string | undefined {
-    return this.#world.hostAt(address);
+  get addresses(): AddressBook {
+    return this.#world.addresses;
   }
 
   hosts(): readonly string[] {

@@ -8,6 +8,7 @@
 // - restart: the machine boots from its disk.
 // - pause: the machine is alive but not scheduled. Its events wait, and are handled in order on resume.
 // - wipe: empties the disk of a machine that is down.
+// - address: the machine gets another IP address (addresses.ts).
 //
 // Clocks and disks
 // - clock: sets a machine's rate and offset. Timers run on the machine's own clock.
@@ -77,6 +78,8 @@ export type Fault =
   | { readonly kind: 'restart'; readonly host: string; readonly automatic?: true }
   | { readonly kind: 'pause'; readonly host: string }
   | { readonly kind: 'resume'; readonly host: string }
+  /** Without `address`, the machine gets its first address back. */
+  | { readonly kind: 'address'; readonly host: string; readonly address?: string }
   | { readonly kind: 'wipe'; readonly host: string }
   | { readonly kind: 'clock'; readonly host: string; readonly ratePpm: number; readonly offset: number }
   | { readonly kind: 'slow-disk'; readonly host: string; readonly syncLatency: number }

@@ -2,6 +2,7 @@
 
 import { assert, unreachable } from './assert.ts';
 import { type HostClock, readClock, setClock, worldTime } from './clock.ts';
+import type { Program } from './context.ts';
 import { crashDisk, createDisk, flushDisk, replaceFiles } from './disk.ts';
 import type { AddHost, FaultEvent, WorldTypes } from './event.ts';
 import type { Fault } from './fault.ts';
@@ -14,6 +15,7 @@ import type { Streams } from './random.ts';
 /** The part of a world that a fault can change. */
 export interface FaultTarget<T extends WorldTypes> {
   readonly now: number;
+  readonly program: Program<T>;
   readonly hosts: Map<string, Host<T>>;
   readonly network: Network;
   readonly agenda: PendingEvents<T>;
@@ -34,6 +36,18 @@ export function applyFault<T extends WorldTypes>(target: FaultTarget<T>, event: 
     case 'configure':
       hostOf(target, fault.host).config = fault.config;
       return;
+    case 'address': {
+      const host = hostOf(target, fault.host);
+      const { addressOf, withAddress } = target.program;
+      assert(
+        addressOf !== undefined && withAddress !== undefined,
+        'the machines of this world have addresses',
+      );
+      const current = addressOf(host.config);
+      host.config = withAddress(host.config, fault.address ?? host.formerAddresses?.[0] ?? current);
+      host.formerAddresses = [...(host.formerAddresses ?? []), current];
+      return;
+    }
     case 'crash': {
       const host = hostOf(target, fault.host);
       clearStop(host);

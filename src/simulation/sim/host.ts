@@ -28,6 +28,8 @@ export interface Host<T extends WorldTypes> {
   firewall?: Firewall;
   /** The network devices that were left behind in its kernel. Absent until there is one. */
   devices?: Set<string>;
+  /** The addresses that it has given up, oldest first. Absent until there is one. */
+  formerAddresses?: readonly string[];
   disk: Disk<T['record']>;
   /** The program's volatile state; undefined while the machine is down. */
   state: T['state'] | undefined;

@@ -1,5 +1,6 @@
 // What a program's context does to the world: messages, timers, syncs, random numbers and notes.
 
+import { addressBook } from './addresses.ts';
 import { worldTime } from './clock.ts';
 import type { Program, SharedStorage, WorldOperations } from './context.ts';
 import type { Digest } from './digest.ts';
@@ -86,8 +87,7 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
     later,
     sync,
     random,
-    hostAt: (address) =>
-      [...hosts.values()].find(({ config }) => program.addressOf?.(config) === address)?.name,
+    addresses: addressBook(program, hosts),
     hosts: () => [...hosts.keys()],
     indexOf: (host) => [...hosts.keys()].indexOf(host),
     cancel: (timerId) => pendingEvents.cancel(timerId),

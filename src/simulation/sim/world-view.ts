@@ -1,5 +1,6 @@
 // The read-only queries of a `World` (world.ts) about its hosts, disks, links and firewalls.
 
+import { type AddressBook, addressBook } from './addresses.ts';
 import type { Program } from './context.ts';
 import { type Disk, type DiskContent, diskContent } from './disk.ts';
 import type { WorldTypes } from './event.ts';
@@ -12,12 +13,14 @@ import type { Network } from './network.ts';
 export class WorldView<T extends WorldTypes> {
   protected readonly program: Program<T>;
   protected readonly hosts = new Map<string, Host<T>>();
+  readonly addresses: AddressBook;
   protected readonly network: Network;
   protected readonly hostCache: HostCache<T>;
 
   protected constructor(program: Program<T>, network: Network) {
     this.program = program;
     this.network = network;
+    this.addresses = addressBook(program, this.hosts);
     this.hostCache = new HostCache(this.hosts, network);
   }
 

@@ -290,6 +290,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
   #createFaultTarget(): FaultTarget<T> {
     const world = this;
     return {
+      program: this.program,
       get now() {
         return world.#now;
       },

@@ -44,6 +44,7 @@ function completeTask(fields: Omit<Task, 'meta'>, meta: Meta): Writable<Task> {
   if (fields.volumes !== undefined) task.volumes = fields.volumes;
   if (fields.jobIteration !== undefined) task.jobIteration = fields.jobIteration;
   if (fields.logDriver !== undefined) task.logDriver = fields.logDriver;
+  if (fields.lacksEndpointSpec) task.lacksEndpointSpec = true;
   return task;
 }
 

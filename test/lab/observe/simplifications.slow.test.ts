@@ -30,6 +30,10 @@ const cases: readonly (readonly [what: string, script: string])[] = [
     `${cluster('--managers 1 --workers 1 --platform worker1=linux/arm64')}${onWorker} {example/web|nginx}`,
   ],
   ['log driver fluentd', `${one}${create} --log-driver fluentd {|--log-opt fluentd-async=true} nginx`],
+  [
+    'after its address has changed',
+    `${three}${onWorker} -p 80:80 nginx; lab change-address {worker1|worker2} 192.168.99.200; sleep 1`,
+  ],
   ['NFS or CIFS', `${three}${onWorker} ${nfs} nginx; lab isolate {worker1|worker2}; sleep 1`],
   [
     'is ESP',

@@ -78,6 +78,7 @@ const allSteps = values.map(
     [`close-port ${a} ${port}`, (lab) => lab.closePort(a, port)],
     [`open-port ${a} ${port}`, (lab) => lab.openPort(a, port)],
     [`clock ${a} --percent 150 --offset ${time}`, (lab) => lab.clock(a, { percent: 150, offset: time })],
+    [`change-address ${a} 192.168.99.200`, (lab) => lab.changeAddress(a, '192.168.99.200')],
     [`slow-disk ${a} --latency ${time}`, (lab) => lab.slowDisk(a, time)],
     [`tear-write ${a} --timeout ${time}`, (lab) => lab.tearWrite(a, time)],
     [`registry ${state}`, (lab) => lab.registry(state)],

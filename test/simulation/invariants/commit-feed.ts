@@ -1,10 +1,12 @@
 // A fake store that feeds its transactions to one invariant, for testing invariants of the cluster state
 // without a swarm.
 
+import { swarmProgram } from '../../../src/simulation/cluster/program.ts';
 import type { Checks, Invariant } from '../../../src/simulation/invariants/harness/invariant.ts';
 import type { ManagerState } from '../../../src/simulation/manager/state.ts';
 import type { ManagerCall, Member } from '../../../src/simulation/model/calls.ts';
 import type { Kind, Records } from '../../../src/simulation/model/objects.ts';
+import { addressBook } from '../../../src/simulation/sim/addresses.ts';
 import { createDisk } from '../../../src/simulation/sim/disk.ts';
 import { createHost } from '../../../src/simulation/sim/host.ts';
 import { localNetwork } from '../../../src/simulation/sim/network.ts';
@@ -63,6 +65,7 @@ export class CommitFeed {
           journal: [],
           isUp: () => true,
           isPaused: () => false,
+          addresses: addressBook(swarmProgram, new Map()),
           isCut: () => false,
           isClosed: () => false,
           linkOf: localNetwork,

@@ -22,6 +22,9 @@ const faults: { readonly [Kind in Fault['kind']]: fc.Arbitrary<readonly Fault[]>
   restart: host.map((host) => [{ kind: 'restart', host }]),
   pause: host.map((host) => [{ kind: 'pause', host }]),
   resume: host.map((host) => [{ kind: 'resume', host }]),
+  address: fc
+    .tuple(host, fc.nat(255))
+    .map(([host, last]) => [{ kind: 'address', host, address: `10.0.0.${last}` }]),
   // A disk is wiped only while its machine is down.
   wipe: host.map((host) => [
     { kind: 'crash', host },

@@ -6,7 +6,7 @@ import type { Context, Program } from '../../../src/simulation/sim/context.ts';
 import type { PlanStep, WorldTypes } from '../../../src/simulation/sim/event.ts';
 
 export interface Toy extends WorldTypes {
-  config: { readonly peers: readonly string[] };
+  config: { readonly peers: readonly string[]; readonly address?: string };
   state: {
     /** How many records of the journal are written, synced or not. */
     written: number;
@@ -102,7 +102,13 @@ function handle(context: Context<Toy>, state: Toy['state'], body: Toy['body']): 
   }
 }
 
-export const toy: Program<Toy> = { boot, handle, portOf: ({ kind }) => kind };
+export const toy: Program<Toy> = {
+  boot,
+  handle,
+  portOf: ({ kind }) => kind,
+  addressOf: ({ address = '' }) => address,
+  withAddress: (config, address) => ({ ...config, address }),
+};
 
 /** The machines of every toy world. */
 export const toyHosts = ['m1', 'm2', 'm3'] as const;

@@ -324,6 +324,7 @@ function fullTask(): Required<Omit<Task, 'meta'>> {
   const labels = makeLabels([['a', '1']]);
   const ports = [portConfig({ targetPort: 80, publishedPort: 8080 })];
   return {
+    lacksEndpointSpec: true,
     id: 't1',
     annotations: { name: 'a', labels },
     serviceAnnotations: { name: 'web', labels },

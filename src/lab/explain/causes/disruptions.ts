@@ -125,6 +125,11 @@ function disruptionName(
     case 'cut':
     case 'partition':
       return cutsOff(record, event, host) ? msg(fault.kind === 'cut' ? 'theCut' : 'thePartition') : undefined;
+    case 'address':
+      return fault.address !== undefined &&
+        (fault.host === manager || (fault.host === host && record.swarm.managerOf(host)))
+        ? msg('theAddressChange')
+        : undefined;
     case 'close':
       return fault.host === manager && fault.port === managersPort ? msg('theClosing') : undefined;
     case 'firewall':
@@ -227,6 +232,8 @@ function undoes(event: Event, disruption: Event, host: string): boolean {
       return (
         (fault.kind === 'resume' || fault.kind === 'crash' || fault.kind === 'stop') && fault.host === host
       );
+    case 'address':
+      return fault.kind === 'address' && fault.host === disruption.body.host;
     case 'cut':
     case 'partition':
       return fault.kind === 'heal';

@@ -105,6 +105,12 @@ function originOf(record: RunRecord, fact: Fact): readonly Origin[] {
       const now = record.state()?.get('node', fact.nodeId)?.spec.availability;
       return ofChange(changeThatMade(ofNode(fact.nodeId), ({ spec }) => spec.availability === now));
     }
+    case 'misaddressed': {
+      const moved = lastDisruption(record, fact.host, record.last.seq, ['address']);
+      const sent = (kind: string) =>
+        record.events.findLast(({ body, to }) => to === fact.host && body.kind === kind);
+      return moved ? [moved] : ofEvent(sent('node.join') ?? sent('node.init'));
+    }
     case 'left':
       return ofEvent(record.departures.get(fact.nodeId));
     case 'nodes excluded':

@@ -39,6 +39,13 @@ function repairOf(record: RunRecord, fault: Fault): Advice | undefined {
     fault.kind === 'firewall' ? ({ kind: 'open', host: fault.host, port: managersPort } as const) : repair;
   if (opening?.kind === 'open') return advice(msg('openPort', opening.port, opening.host), opening);
   if (repair?.kind === 'heal') return advice(msg('repairNetwork'), repair);
+  if (repair?.kind === 'address') {
+    const command = `lab change-address ${repair.host} ${record.world.addresses.first(repair.host)}`;
+    return {
+      fix: { text: msg('restoreAddress', repair.host), command },
+      inputs: [{ kind: 'fault', fault: repair }],
+    };
+  }
   const text = msg('undoFault', faultSummary(fault));
   // A command changes a link in both directions, and only the first counts as a fault in force.
   if (repair?.kind === 'link') return advice(text, repair, { ...repair, from: repair.to, to: repair.from });

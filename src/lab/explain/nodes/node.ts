@@ -38,6 +38,7 @@ import { explainLocked } from './lock.ts';
 import { explainLostManagers } from './lost-managers.ts';
 import { explainOutsider } from './outsider.ts';
 import { explainLeft } from './removal.ts';
+import { explainWrongAddress } from './wrong-address.ts';
 
 /** Returns undefined if the machine has no engine. */
 export function explainNode(record: RunRecord, host: string): Diagnosis | undefined {
@@ -54,7 +55,10 @@ export function explainNode(record: RunRecord, host: string): Diagnosis | undefi
     };
   }
   const blocked =
-    explainLeft(record, host, id) ?? explainLocked(record, host) ?? explainExpiredCertificate(record, host);
+    explainLeft(record, host, id) ??
+    explainWrongAddress(record, host, id) ??
+    explainLocked(record, host) ??
+    explainExpiredCertificate(record, host);
   if (blocked !== undefined) return blocked;
   // Prefer the store: a change that a leader proposed but never applied is missing from the record.
   const node = record.state()?.get('node', id) ?? last.event.after;

@@ -114,7 +114,10 @@ function withFacts(
   const failed = noRollback && releaseFailure(scope, slotsOf(scope));
   if (!failed) return withOrigins(record, diagnosis, facts);
   const link = linkAt(record.last, 'updater', noRollbackText(service, noRollback));
-  return withOrigins(record, { ...diagnosis, chain: chainOf([...diagnosis.chain, link]) }, [
+  // The chain of a paused update already names the failure action.
+  const chain =
+    service.updateStatus?.state === 'paused' ? diagnosis.chain : chainOf([...diagnosis.chain, link]);
+  return withOrigins(record, { ...diagnosis, chain }, [
     { kind: 'task ended', task: failed },
     noRollbackFact(service, noRollback),
     ...(cause.wanted - cause.running > 1 ? [settingFact(service, 'deploy.update_config.parallelism')] : []),

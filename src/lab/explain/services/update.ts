@@ -392,20 +392,22 @@ function explainStopped(
   const paused =
     service.updateStatus?.state === 'paused' || service.updateStatus?.state === 'rollback_paused';
   const advice = paused ? rollbackAdvice(record, service) : undefined;
+  const headStart = headStartLinks(record, progress);
   return {
     subject: name,
     line: msg('updateStopped', action, counted, slots, percent(ratio), percent(limit)),
     chain: chainOf([
       ...startLinks(record, progress).slice(0, 1),
       ...(deciding === undefined ? [] : causesOf(record, deciding)),
-      ...headStartLinks(record, progress),
+      ...headStart,
       updaterLink(
         at,
         event,
         msg('failureActionFires', comparison(progress), update.config.failureAction),
         facts,
       ),
-      ...(written === undefined ? [] : causesOf(record, written).slice(-1)),
+      // A chain has room for only one of the two, and the head start says more.
+      ...(written === undefined || headStart.length > 0 ? [] : causesOf(record, written).slice(-1)),
     ]),
     rule: {
       text: msg('ruleFailureAction'),

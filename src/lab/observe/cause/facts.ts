@@ -29,7 +29,11 @@ export type Fact =
     }
   | { readonly kind: 'task ended'; readonly task: Task }
   /** `unavailable`: its machine cannot reach the managers. `inactive`: it is drained or paused. */
-  | { readonly kind: 'unavailable' | 'inactive' | 'left'; readonly nodeId: string; readonly host: string }
+  | {
+      readonly kind: 'unavailable' | 'inactive' | 'left' | 'misaddressed';
+      readonly nodeId: string;
+      readonly host: string;
+    }
   /** The nodes that have met these constraints do so no longer, or were removed. */
   | {
       readonly kind: 'nodes excluded';
@@ -64,7 +68,12 @@ export function settingFact(service: Service, key: SettingKey, isDecisive = fals
 
 export function quorumFacts({ group, absent }: Votes): readonly Fact[] {
   return [
-    ...absent.map(({ why, ...node }): Fact => ({ kind: why === 'left' ? 'left' : 'unavailable', ...node })),
+    ...absent.map(
+      ({ why, ...node }): Fact => ({
+        kind: why === 'left' || why === 'misaddressed' ? why : 'unavailable',
+        ...node,
+      }),
+    ),
     ...(absent.some(({ why }) => why === 'locked')
       ? [{ kind: 'cluster setting', key: 'autoLock' } as const]
       : []),

@@ -5,14 +5,20 @@ import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import type { Member } from '../../../simulation/model/calls.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { byDescending } from '../../base/order.ts';
-import { countReachedMembers, isAbleToVote } from '../blockers.ts';
+import {
+  areInTouch,
+  countReachedMembers,
+  isAbleToVote,
+  isAtItsAddress,
+  machineOfMember,
+} from '../blockers.ts';
 import type { Outage, QuorumCause } from './cause.ts';
-import { areLinked, hasLeft, machineOutage } from './outages.ts';
+import { hasLeft, machineOutage } from './outages.ts';
 
 export interface AbsentMember {
   readonly host: string;
   readonly nodeId: string;
-  readonly why: Outage['state'] | 'left' | 'firewalled';
+  readonly why: Outage['state'] | 'left' | 'firewalled' | 'misaddressed';
 }
 
 export interface Votes {
@@ -38,21 +44,20 @@ export function votesOf(swarm: SwarmState, members: readonly Member[]): Votes {
   const running = members.filter((member) => isAbleToVote(swarm, member));
   const isFirewalled = ({ host }: Member): boolean =>
     running.some((other) => other.host !== host && world.isClosed(host, managersPort, other.host));
-  // Among groups of equal size, prefer one whose port is open, so that the closed port gets the blame.
+  // Among groups of equal size, prefer one that can be dialled, so that the closed port or the wrong address gets the blame.
   const [group = []] = running
-    .toSorted(byDescending((member) => !isFirewalled(member)))
-    .map(({ host }) =>
-      running.filter((other) => areLinked(world, host, other.host) && areLinked(world, other.host, host)),
-    )
+    .toSorted(byDescending((member) => !isFirewalled(member) && isAtItsAddress(swarm, member)))
+    .map((member) => running.filter((other) => areInTouch(swarm, member, other)))
     .sort(byDescending(({ length }) => length));
   const whyAbsent = (member: Member): AbsentMember['why'] => {
+    if (running.includes(member) && !isAtItsAddress(swarm, member)) return 'misaddressed';
     if (running.includes(member)) return isFirewalled(member) ? 'firewalled' : 'cut off';
     return hasLeft(swarm, member.host, member.nodeId)
       ? 'left'
       : (machineOutage(swarm, member.host) ?? 'failing');
   };
   return {
-    group: group.map(({ host }) => host),
+    group: group.map((member) => machineOfMember(swarm, member)),
     absent: members
       .filter((member) => !group.includes(member))
       .map((member) => ({ host: member.host, nodeId: member.nodeId, why: whyAbsent(member) })),

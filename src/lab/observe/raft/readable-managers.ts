@@ -1,12 +1,14 @@
 // The state of every manager, whether it runs or is only on the disk of a machine without power.
 
 import { isManagerRecord } from '../../../simulation/cluster/boot.ts';
+import { swarmProgram } from '../../../simulation/cluster/program.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import type { ManagerContext } from '../../../simulation/manager/context.ts';
 import { restartManager } from '../../../simulation/manager/manager.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
 import { readStorage } from '../../../simulation/manager/storage.ts';
+import { addressBook } from '../../../simulation/sim/addresses.ts';
 import { readFile } from '../../../simulation/sim/disk.ts';
 
 /** The managers that run, and those that are on the disks of machines without power, by machine. */
@@ -50,6 +52,7 @@ function detachedContext(host: string): ManagerContext {
   return {
     host,
     watched: false,
+    addresses: addressBook(swarmProgram, new Map()),
     now: ignore,
     send: ignore,
     later: ignore,

@@ -33,7 +33,7 @@ export const startChecks: readonly Check[] = [
   unpushedImage,
 ];
 /** For such a container too, and for every container after a change of the network. */
-export const networkChecks: readonly Check[] = [unreachableShare, filteredEncryption];
+export const networkChecks: readonly Check[] = [unreachableShare, filteredEncryption, movedMachine];
 
 function imageOf({ config }: Container): string {
   return config.image.replace(/@.*/, '');
@@ -186,4 +186,15 @@ function filteredEncryption(site: Site): Simplification | undefined {
       remedy: 'allow the protocol esp',
     }
   );
+}
+
+function movedMachine({ swarm: { world }, host, container }: Site): Simplification | undefined {
+  if (world.addresses.current(host) === world.addresses.first(host) || container.networks.length === 0)
+    return undefined;
+  return {
+    id: 'overlay-after-address-change',
+    subject: host,
+    what: `overlay networks still reach ${host} after its address has changed, but real ones may not`,
+    remedy: 'confirm requests to that machine on a real swarm',
+  };
 }

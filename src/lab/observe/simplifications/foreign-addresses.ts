@@ -1,4 +1,4 @@
-// Finds the nodes that advertise another address than their own (docs/fidelity.md).
+// Finds the nodes that advertise an address that no machine has ever had (docs/fidelity.md).
 
 import { advertisedIp } from '../../../simulation/cluster/membership/address.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -35,7 +35,7 @@ export class ForeignAddresses {
     if (this.#candidates.size === 0) return [];
     const members = this.#swarm.machines.flatMap(({ name }) => this.#member(name) ?? []);
     return members
-      .filter(({ own, advertised }) => members.length > 1 && advertised !== own)
+      .filter(({ advertised }) => members.length > 1 && !this.#swarm.world.addresses.isKnown(advertised))
       .map(({ name, own, advertised }) => ({
         id: 'foreign-address',
         subject: name,

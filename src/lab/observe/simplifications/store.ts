@@ -3,17 +3,20 @@
 import { isKilled } from '../../../simulation/cluster/daemon/shutdown.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
+import { hasChange } from '../../../simulation/model/engine-versions.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
-import type { Cluster, Node, Service } from '../../../simulation/model/objects.ts';
+import type { Cluster, Node, Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
+import { shouldRun } from '../converged.ts';
 
 export function simplificationsOfChange(swarm: Swarm, event: StoreEvent): readonly Simplification[] {
   if (event.action === 'remove') return [];
   if (event.kind === 'cluster')
     return certificates(swarm, event.action === 'update' ? event.before : undefined, event.after);
   return event.kind === 'service' && event.action === 'update'
-    ? rollbackRace(swarm, event.before, event.after)
+    ? [...rollbackRace(swarm, event.before, event.after), ...placementPanic(swarm, event.after)]
     : [];
 }
 
@@ -82,4 +85,25 @@ function rollbackRace(swarm: Swarm, before: Service, after: Service): readonly S
         },
       ]
     : [];
+}
+
+/** SwarmKit's `nodeMatches` reads the missing block if it is all that sets a placed task apart. */
+function placementPanic(swarm: Swarm, { id, spec }: Service): readonly Simplification[] {
+  const leader = spec.task.placement.unsent && swarm.leader();
+  const config = leader ? swarm.world.configOf(leader) : undefined;
+  if (config?.role !== 'node' || hasChange(config.description.engineVersion, 'placementPanic')) return [];
+  const differsOnlyInPlacement = (task: Task): boolean =>
+    shouldRun(task) &&
+    task.nodeId !== '' &&
+    !task.spec.placement.unsent &&
+    equalData(spec.task, { ...task.spec, placement: spec.task.placement });
+  if (!swarm.state()?.tasksOfService(id).some(differsOnlyInPlacement)) return [];
+  return [
+    {
+      id: 'placement-panic',
+      subject: spec.name,
+      what: `the update of ${spec.name} leaves out Placement, which makes a real leader before Docker 29.7 panic`,
+      remedy: 'send an empty Placement',
+    },
+  ];
 }

@@ -67,7 +67,7 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     if ('host' in fault) this.#addresses.touch(fault.host);
     if (fault.kind === 'crash' || (fault.kind === 'stop' && !fault.exited)) this.#starts.delete(fault.host);
     else if (fault.kind === 'restart') this.#report(this.#countStart(fault.host));
-    else if (['cut', 'partition', 'close', 'open', 'firewall', 'heal'].includes(fault.kind)) {
+    else if (['cut', 'partition', 'close', 'open', 'firewall', 'heal', 'address'].includes(fault.kind)) {
       this.#report(this.#filteredManager());
       for (const { name: host } of this.#swarm.machines) {
         const memory = this.#swarm.memoryOf(host);

@@ -170,4 +170,6 @@ export function refuseMessage(context: NodeContext, config: NodeConfig, body: Sw
   else if (body.kind === 'call') refuseConnection(context, config, body);
   else if (body.kind === 'raft.probe')
     context.send(context.from, { ...body, kind: 'raft.probed', listening: false });
+  else if (body.kind === 'raft.check' && body.purpose === 'join')
+    context.send(context.from, { ...body, kind: 'raft.healthy', refused: true });
 }

@@ -7,7 +7,7 @@ import { createAgentState } from '../../agent/state.ts';
 import { closeManager } from '../../manager/manager.ts';
 import type { ManagerOptions } from '../../manager/state.ts';
 import { managerFiles } from '../../manager/storage.ts';
-import type { CallError } from '../../model/messages.ts';
+import type { CallError, ManagerPeer } from '../../model/messages.ts';
 import type { Context } from '../../sim/context.ts';
 import type { DiskFile } from '../../sim/disk.ts';
 import { agentPrefix, HostAgentContext, type NodeListener } from '../agent-context.ts';
@@ -137,11 +137,11 @@ export function enterSwarm(
   config: NodeConfig,
   memory: NodeMemory,
   identity: Identity,
-  managers: readonly string[],
+  managers: readonly Pick<ManagerPeer, 'host' | 'addr'>[],
 ): void {
   setIdentity(context, memory, identity);
   const agentContext = new HostAgentContext(context, config, memory, identity);
-  const peers = managers.map((host) => ({ host, nodeId: '', weight: 1 }));
+  const peers = managers.map((peer) => ({ ...peer, nodeId: '', weight: 1 }));
   const record: AgentRecord = { kind: 'managers', managers: peers };
   agentContext.save('managers', record);
   runAgent(agentContext, memory, new Map([['managers', record]]), []);

@@ -65,12 +65,14 @@ function initSwarm(
     nodeId,
     role: 'manager',
     validity,
-    ...(advertised !== undefined && { advertised }),
+    // Unlike a join, an init stores the address even if the user has given none.
+    advertised: advertisedAddress(config, { advertised }),
   };
   const member = { nodeId, host: context.host, addr: advertisedAddress(config, identity) };
   const options = managerOptions(config, memory);
   memory.manager = initManager(context, member, seed === undefined ? options : { ...options, seed });
-  enterSwarm(context, config, memory, identity, [context.host]);
+  memory.joinedThrough = undefined;
+  enterSwarm(context, config, memory, identity, [{ host: context.host }]);
   context.note({ kind: 'answer', command, joined: identity });
 }
 

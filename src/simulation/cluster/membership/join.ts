@@ -3,6 +3,7 @@
 
 import { connectionError, connectionRefused } from '../../manager/error-messages.ts';
 import { joinManager } from '../../manager/manager.ts';
+import { sendToAddress } from '../../manager/peers.ts';
 import { reject } from '../../manager/router.ts';
 import type { ControlReply, ControlResult, ManagerCall } from '../../model/calls.ts';
 import { defaultListenPort } from '../../model/defaults.ts';
@@ -10,7 +11,7 @@ import { second } from '../../model/duration.ts';
 import { digestInHex, parseJoinToken } from '../../model/ids.ts';
 import type { CallError, CallMessage } from '../../model/messages.ts';
 import type { Certificate, Identity, Joining, NodeCommand, NodeConfig, NodeMemory } from '../types.ts';
-import { advertisedAddress } from './address.ts';
+import { advertisedAddress, knownPeer } from './address.ts';
 import { isValidAt, ownCertificateError, rootValidity, validityFrom, x509Error } from './certificate.ts';
 import {
   alreadyInSwarm,
@@ -66,6 +67,7 @@ export function beginJoin(
   begin(context, config, memory, {
     command,
     manager,
+    managerAddr: `${context.addresses.current(manager)}:${defaultListenPort}`,
     port,
     token,
     availability,
@@ -76,17 +78,20 @@ export function beginJoin(
 
 /**
  * Asks a manager to add this node to the Raft group. The node already has the manager role (R-R120, R-R128).
+ * @param known the manager to ask, unless the node remembers the address that it joined through
  */
 export function joinManagers(
   context: NodeContext,
   config: NodeConfig,
   memory: NodeMemory,
-  manager: string,
+  known: string,
   certificate: Certificate,
 ): void {
+  const { host: manager, addr: managerAddr } = memory.joinedThrough ?? knownPeer(memory, known);
   begin(context, config, memory, {
     command: undefined,
     manager,
+    managerAddr,
     port: undefined,
     token: '',
     availability: 'active',
@@ -111,7 +116,11 @@ function sendRequest(context: NodeContext, config: NodeConfig, memory: NodeMemor
   joining.refusal = undefined;
   joining.timer = context.later(phaseTimeouts[joining.phase], { kind: 'node.join-retry' });
   const call = request(context, config, joining, id);
-  context.send(joining.manager, { kind: 'call', route: [context.host], forwarded: false, call });
+  sendToAddress(
+    context,
+    { host: joining.manager, addr: joining.managerAddr },
+    { kind: 'call', route: [context.host], forwarded: false, call },
+  );
 }
 
 function request(context: NodeContext, config: NodeConfig, joining: Joining, id: number): ManagerCall {
@@ -272,7 +281,7 @@ function joined(
   context: NodeContext,
   config: NodeConfig,
   memory: NodeMemory,
-  { command, advertised }: Joining,
+  { command, advertised, manager, managerAddr }: Joining,
   { managers, ...certificate }: Certificate,
 ): void {
   memory.joining = undefined;
@@ -280,7 +289,12 @@ function joined(
   // A promoted node is in the swarm already and has an agent.
   if (command === undefined) return;
   const identity: Identity = { ...certificate, ...(advertised !== undefined && { advertised }) };
-  enterSwarm(context, config, memory, identity, managers);
+  const dialled = { host: manager, ...(managerAddr !== undefined && { addr: managerAddr }) };
+  memory.joinedThrough = dialled;
+  // The certificate names machines. Until the first session lists their addresses, only unchanged ones are known.
+  const isUnchanged =
+    managers.includes(manager) && managers.every((host) => context.addresses.reach({ host }) === host);
+  enterSwarm(context, config, memory, identity, isUnchanged ? managers.map((host) => ({ host })) : [dialled]);
   context.note({ kind: 'answer', command, joined: identity });
 }
 
@@ -294,8 +308,7 @@ export function refuseConnection(
   message: CallMessage<ManagerCall>,
 ): void {
   const { call } = message;
-  if (call.method !== 'swarm.root' && call.method !== 'swarm.join' && call.method !== 'dispatcher.session')
-    return;
+  if (!['swarm.root', 'swarm.join', 'raft.join', 'dispatcher.session'].includes(call.method)) return;
   const port = (call.method === 'swarm.root' && call.port) || defaultListenPort;
   reject(context, message, connectionRefused(`${addr}:${port}`));
 }

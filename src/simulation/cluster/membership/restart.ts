@@ -31,6 +31,7 @@ export function failSwarmNode(
   error: string,
 ): void {
   const delay = memory.failure === undefined ? firstDelay : Math.min(2 * memory.failure.delay, maxDelay);
+  memory.joinedThrough = undefined;
   memory.failure = { error, delay, timer: context.later(delay, { kind: 'node.restart-swarm' }) };
   withAgent(context, config, memory, closeSession);
 }

@@ -2,12 +2,14 @@
 // session, renews its certificate, and starts or stops its manager (R-R128, R-R134).
 
 import { callManager } from '../../manager/manager.ts';
+import { sendToAddress } from '../../manager/peers.ts';
 import { managerFiles } from '../../manager/storage.ts';
 import type { ControlReply } from '../../model/calls.ts';
 import { hour, millisecond, second } from '../../model/duration.ts';
 import type { Node } from '../../model/objects.ts';
 import { breakStaleStreams } from '../logs.ts';
 import type { Identity, NodeConfig, NodeMemory } from '../types.ts';
+import { knownPeer } from './address.ts';
 import { checkExpiry, isRenewalDue, isValidAt, validityFrom } from './certificate.ts';
 import { type NodeContext, nextCallId, setIdentity, stopManager } from './identity.ts';
 import { joinManagers } from './join.ts';
@@ -65,7 +67,7 @@ export function renew(context: NodeContext, memory: NodeMemory): void {
     return;
   }
   const manager = next ?? anyManager(memory);
-  if (manager !== undefined) context.send(manager, message);
+  if (manager !== undefined) sendToAddress(context, knownPeer(memory, manager), message);
 }
 
 /** The host of a manager that the agent knows: the one of its session, else the first. */

@@ -1,8 +1,9 @@
 // The routes `/_ping`, `/version` and `/info`: the engine's properties and its role in the swarm (R-R217).
 
-import { advertisedAddress, advertisedIp } from '../../cluster/membership/address.ts';
+import { advertisedIp } from '../../cluster/membership/address.ts';
 import { awaitsRestart } from '../../cluster/membership/restart.ts';
 import type { NodeMemory } from '../../cluster/types.ts';
+import { defaultListenPort } from '../../model/defaults.ts';
 import { hexOf } from '../../model/encoding/hex.ts';
 import { isOlder } from '../../model/engine-versions.ts';
 import { info as infoType } from '../api/info.ts';
@@ -33,14 +34,6 @@ const twoManagersWarning =
   '         no fault tolerance, and poses a high risk to lose control over the cluster.\n' +
   '         Refer to https://docs.docker.com/engine/swarm/admin_guide/ to configure the\n' +
   '         Swarm for fault-tolerance.';
-
-/** The address of a machine's manager, by its host. */
-function managerAddress({ swarm }: Engine, host: string): string {
-  const config = swarm.world.configOf(host);
-  const state = swarm.world.stateOf(host);
-  if (config.role !== 'node') return host;
-  return advertisedAddress(config, state?.role === 'node' ? state.identity : undefined);
-}
 
 function* swarmInfo(engine: Engine): Fiber<api.SwarmInfo> {
   const memory = volatileStateOf(engine);
@@ -91,10 +84,10 @@ function remoteManagers(
   { manager, agent }: NodeMemory,
 ): readonly { readonly NodeID: string; readonly Addr: string }[] | null {
   const known =
-    manager === undefined
+    manager === undefined || manager.store.version === 0
       ? [...(agent?.remotes.values() ?? [])].map(({ peer }) => ({
           NodeID: peer.nodeId,
-          Addr: managerAddress(engine, peer.host),
+          Addr: peer.addr ?? `${engine.swarm.world.addresses.first(peer.host)}:${defaultListenPort}`,
         }))
       : [...manager.members.values()].map(({ nodeId, addr }) => ({ NodeID: nodeId, Addr: addr }));
   const sorted = known.sort((a, b) => (a.Addr < b.Addr ? -1 : 1));

@@ -162,7 +162,13 @@ function* join(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   rejectIpv6(hostOf(manager) ?? manager);
   checkListenAddress(listen, own);
   // The advertise address is optional for a join, so an invalid one is ignored.
-  const advertised = attempt(RequestFailure, () => advertisedAddress(body.AdvertiseAddr, listen, own));
+  const advertised = attempt(
+    RequestFailure,
+    () =>
+      advertisedAddress(body.AdvertiseAddr, listen, own) ??
+      // An address that was given stays when the machine gets another.
+      (body.AdvertiseAddr === '' ? undefined : `${own}:${defaultListenPort}`),
+  );
   checkDataPathAddress(body.DataPathAddr, own);
   const availability = parseNewAvailability(body.Availability);
   const deadline = engine.swarm.world.now + joinWait;
@@ -191,12 +197,10 @@ function machineAt(engine: Engine, address: string): { readonly manager: string;
   const { world } = engine.swarm;
   const found = isLoopback(host)
     ? engine.host
-    : world.hostNames().find((name) => {
-        const config = world.configOf(name);
-        if (config.role !== 'node') return false;
-        return config.addr === host || name === host || advertisedAt(engine, name) === address;
-      });
-  if (found === undefined) return { manager: address };
+    : world.addresses.isKnown(host)
+      ? world.addresses.hostAt(host)
+      : world.hostNames().find((name) => name === host || advertisedAt(engine, name) === address);
+  if (found === undefined || world.configOf(found).role !== 'node') return { manager: address };
   const isOpen = port === defaultListenPort || advertisedAt(engine, found) === address;
   return { manager: found, ...(!isOpen && { port }) };
 }

@@ -20,7 +20,11 @@ export function toNode(node: Node, manager: ManagerView | undefined, tls: api.Tl
       Availability: spec.availability,
     },
     Description: description === undefined ? emptyDescription : toDescription(description, tls),
-    Status: { State: status.state, Message: status.message, Addr: status.addr },
+    Status: {
+      State: status.state,
+      Message: status.message,
+      Addr: node.description === undefined ? '' : status.addr,
+    },
     ManagerStatus: manager && {
       Leader: manager.leader,
       Reachability: manager.reachable ? 'reachable' : 'unreachable',

@@ -42,9 +42,7 @@ function certificate(
 ): ControlResult {
   const { name, certificateExpiry: usual } = defaultClusterSpec;
   const expiry = tx.findByName('cluster', name)?.spec.certificateExpiry || usual;
-  // The caller has reached this manager, even if the member list has an old address of it (R-R242).
-  const { self } = context;
-  const managers = context.members().map(({ raftId, host }) => (raftId === self.raftId ? self.host : host));
+  const managers = context.members().map(({ host }) => host);
   return {
     kind: 'certificate',
     nodeId,

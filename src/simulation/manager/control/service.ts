@@ -134,8 +134,8 @@ function conflicts(a: PortConfig, b: PortConfig): boolean {
 
 function checkFiles(reader: Reader, spec: ServiceSpec): void {
   const { secrets, configs } = spec.task.container;
-  checkReferences('secret', secrets, ({ id }) => reader.get('secret', id) !== undefined);
-  checkReferences('config', configs, ({ id }) => reader.get('config', id) !== undefined);
+  checkReferences('secret', secrets, ({ id, name }) => reader.get('secret', id)?.spec.name === name);
+  checkReferences('config', configs, ({ id, name }) => reader.get('config', id)?.spec.name === name);
 }
 
 function checkReferences(

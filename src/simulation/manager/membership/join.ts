@@ -9,8 +9,9 @@ import { parseIp } from '../../model/networking/ip.ts';
 import { type ConfigurationChange, proposeConfigurationChange } from '../../raft/index.ts';
 import { reader } from '../../store/store.ts';
 import type { ManagerContext } from '../context.ts';
-import { lostLeadership, proposalDropped } from '../error-messages.ts';
+import { connectionRefused, lostLeadership, proposalDropped } from '../error-messages.ts';
 import type { EntryData } from '../peer.ts';
+import { sendToAddress } from '../peers.ts';
 import { raftEnvironment } from '../raft-environment.ts';
 import { sendReply } from '../reply.ts';
 import type { Join, ManagerState } from '../state.ts';
@@ -114,7 +115,7 @@ function memberOf(manager: ManagerState, { nodeId }: Join): Member | undefined {
 function beginCheck(context: ManagerContext, manager: ManagerState, join: Join): void {
   join.phase = 'checking';
   const { check } = join;
-  context.send(join.host, { kind: 'raft.check', purpose: 'join', check });
+  sendToAddress(context, join, { kind: 'raft.check', purpose: 'join', check });
   context.later(healthCheckTimeout, {
     kind: 'manager.join-limit',
     life: manager.life,
@@ -124,15 +125,21 @@ function beginCheck(context: ManagerContext, manager: ManagerState, join: Join):
 }
 
 /** Proposes the configuration change once the new manager has responded to the health check. */
-export function handleJoinerHealthy(context: ManagerContext, manager: ManagerState, check: number): void {
+export function handleJoinerHealthy(
+  context: ManagerContext,
+  manager: ManagerState,
+  check: number,
+  isRefused = false,
+): void {
   const joins = manager.leadership?.joins;
   const join = joins?.[0];
   if (joins === undefined || join === undefined || join.check !== check || join.phase !== 'checking') return;
   const { nodeId, host, addr } = join;
   // The node was demoted in the meantime; as a member it would be a worker with a vote.
-  if (reader(manager.store).get('node', nodeId)?.spec.role === 'worker') {
+  const isDemoted = reader(manager.store).get('node', nodeId)?.spec.role === 'worker';
+  if (isDemoted || isRefused) {
     joins.shift();
-    fail(context, join, notAuthorized);
+    fail(context, join, isDemoted ? notAuthorized : unreachableJoiner(connectionRefused(addr)));
     nextJoin(context, manager);
     return;
   }
@@ -178,14 +185,20 @@ export function handleJoinTimeout(
   joins.shift();
   const rejection: CallError =
     phase === 'checking'
-      ? {
+      ? unreachableJoiner({
           code: 'DeadlineExceeded',
-          message:
-            'could not connect to prospective new cluster member using its advertised address: rpc error: code = DeadlineExceeded desc = received context error while waiting for new LB policy update: context deadline exceeded',
-        }
+          message: 'received context error while waiting for new LB policy update: context deadline exceeded',
+        })
       : { code: 'DeadlineExceeded', message: 'context deadline exceeded' };
   fail(context, join, rejection);
   nextJoin(context, manager);
+}
+
+function unreachableJoiner({ code, message }: CallError): CallError {
+  return {
+    code,
+    message: `could not connect to prospective new cluster member using its advertised address: rpc error: code = ${code} desc = ${message}`,
+  };
 }
 
 type Caller = Pick<Join, 'callId' | 'route'>;

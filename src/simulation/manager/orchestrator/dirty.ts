@@ -27,8 +27,15 @@ export function isDirty(reader: Reader, service: Service, task: Task): boolean {
   const spec = pulled(task) ? withPullOptionsOf(wanted, task.spec) : task.spec;
   return (
     !equalData(wanted, spec) ||
+    isEndpointSpecAddedOrDropped(service, task) ||
     !equalData(service.spec.endpoint ?? defaultEndpointSpec, task.endpoint?.spec ?? defaultEndpointSpec)
   );
+}
+
+/** A task from a session of 0.8.0 or earlier is never marked, so a drop must also show in the previous spec. */
+function isEndpointSpecAddedOrDropped({ spec, previousSpec }: Service, { lacksEndpointSpec }: Task): boolean {
+  if (lacksEndpointSpec) return spec.endpoint !== undefined;
+  return spec.endpoint === undefined && previousSpec?.endpoint !== undefined;
 }
 
 /** Whether the task's image has been pulled, so that registry credentials no longer matter (R-O16). */

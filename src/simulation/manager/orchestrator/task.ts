@@ -48,7 +48,9 @@ export function createTask(
     specVersion,
     desiredState,
     status: { state: TaskState.New, timestamp: tx.now, message: 'created', err: '' },
-    ...(spec.endpoint && { endpoint: { spec: spec.endpoint, ports: [], virtualIps: [] } }),
+    ...(spec.endpoint
+      ? { endpoint: { spec: spec.endpoint, ports: [], virtualIps: [] } }
+      : { lacksEndpointSpec: true }),
     networks: [],
     assignedGenericResources: [],
     ...(jobStatus && { jobIteration: jobStatus.iteration }),

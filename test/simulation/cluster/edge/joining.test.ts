@@ -88,7 +88,7 @@ describe('a request to join the Raft group', () => {
   it('R-R242: is not sent by a manager that restarts with another address', () => {
     const swarm = assembledSwarm(1, 0);
     crash(swarm, 'manager1');
-    swarm.setAddress('manager1', '192.168.99.200');
+    swarm.fault({ kind: 'address', host: 'manager1', address: '192.168.99.200' });
     restart(swarm, 'manager1');
     swarm.advance(5 * second);
     expect([...new Client(swarm, 'manager1').nodes().managers.values()]).toMatchObject([

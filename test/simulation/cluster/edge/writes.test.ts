@@ -185,7 +185,7 @@ describe('during a leadership transfer', () => {
         : undefined,
     );
     crash(swarm, 'worker1');
-    swarm.setAddress('worker1', '192.168.99.200');
+    swarm.fault({ kind: 'address', host: 'worker1', address: '192.168.99.200' });
     restart(swarm, 'worker1');
     swarm.advance(9 * second);
     expect(managerAt(swarm, 'manager1').raft.role).toBe('leader');

@@ -300,6 +300,11 @@ export const commandHelp: LabHelp = {
   'lab save': { short: '把整个世界保存到文件' },
   'lab say': { short: '打印一行解说，并开始新的一章' },
   'lab seed': { short: '输出种子，或用同样的机器和新的种子重新开始' },
+  'lab change-address': {
+    short: '更改机器的 IP 地址',
+    long: '其他节点仍然通过管理节点加入时的地址连接它。`ssh` 和 context 仍可通过名称访问这台机器。`lab repair` 恢复它最初的地址。',
+    flags: {},
+  },
   'lab slow-disk': {
     short: '让机器的磁盘变慢',
     long: '管理节点先把每个 Raft 条目同步到磁盘，然后才确认。`--latency 1ms` 恢复正常速度。',

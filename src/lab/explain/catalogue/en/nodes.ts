@@ -87,4 +87,9 @@ export const nodes = {
   drainSparesContainers: (node: string, containers: string) =>
     `${node} still runs ${containers}: a drain stops only the tasks of services.`,
   leftAndListed: (host: string) => `${host} has left the swarm, and stays listed until docker node rm.`,
+  theAddressChange: () => 'the address change',
+  restoreAddress: (host: string) => `Give ${host} its address back`,
+  notAtAddress: (manager: string, recorded: string, actual: string) =>
+    `Other nodes dial ${manager} at ${recorded}, but its address is ${actual}.`,
+  ruleRecordedAddress: () => 'A Raft member keeps the address with which it joined.',
 };

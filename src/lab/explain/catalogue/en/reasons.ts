@@ -21,6 +21,7 @@ const outageStates: Readonly<Record<Outage['state'], string>> = {
 const absences = {
   ...outageStates,
   left: 'no longer in the swarm, but still counted in Raft',
+  misaddressed: 'not at the address that Raft has recorded',
   firewalled: 'behind a firewall that blocks port 2377',
 };
 

@@ -37,6 +37,8 @@ const texts: { readonly [Kind in Fault['kind']]: (fault: FaultOf[Kind]) => strin
     `${host} 的防火墙被 ufw 修改，当前${firewall.enabled ? '已启用' : '未启用'}`,
   'leave-device': ({ host, device }) => `${host} 的 Docker 引擎遗留了设备 ${device}`,
   'delete-device': ({ host, device }) => `${host} 的设备 ${device} 被删除`,
+  address: ({ host, address }) =>
+    `${host} ${address === undefined ? '恢复了最初的地址' : `的地址变为 ${address}`}`,
   'slow-disk': ({ host, syncLatency }) => `${host} 的磁盘同步一次需要 ${formatDuration(syncLatency)}`,
   wipe: ({ host }) => `${host} 的磁盘被清空`,
 };

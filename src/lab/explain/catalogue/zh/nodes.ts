@@ -72,4 +72,9 @@ export const nodes: typeof english = {
     zh`${node} 从 ${time} 起被排空：它不再接受新任务，但仍运行着 ${n} 个独立容器。`,
   drainSparesContainers: (node, containers) => zh`${node} 仍在运行 ${containers}：排空只停止服务的任务。`,
   leftAndListed: (host) => zh`${host} 已离开集群，在运行 docker node rm 之前仍会被列出。`,
+  theAddressChange: () => '地址变更',
+  restoreAddress: (host) => zh`恢复 ${host} 原来的地址`,
+  notAtAddress: (manager, recorded, actual) =>
+    zh`其他节点通过 ${recorded} 连接 ${manager}，但它的地址是 ${actual}。`,
+  ruleRecordedAddress: () => 'Raft 成员始终使用加入时的地址。',
 };

@@ -19,6 +19,7 @@ const outageStates = {
 const absences = {
   ...outageStates,
   left: '已离开集群，但仍被计为 Raft 成员',
+  misaddressed: '不在 Raft 记录的地址上',
   firewalled: '防火墙挡住了 2377 端口',
 };
 

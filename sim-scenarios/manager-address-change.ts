@@ -1,0 +1,45 @@
+// A manager gets a new IP address, and the operator repairs the swarm.
+//
+// Raft keeps the address with which each member joined, so a manager needs a fixed address. A worker does not.
+
+import type { Scenario } from 'swarmlab';
+
+export default {
+  title: 'A manager changes its address, and must join again',
+  cluster: { managers: 3, workers: 1 },
+  script(lab) {
+    const inspect = (host: string, field: string) =>
+      lab.atLeader().docker(`node inspect ${host} -f '{{${field}}}'`).trim();
+
+    lab.say('worker1 gets a new address. No manager dials a worker, so it only has to connect again.');
+    lab.changeAddress('worker1', '192.168.99.150');
+    lab.wait('1m');
+    lab.expectEqual('the address of worker1', inspect('worker1', '.Status.Addr'), '192.168.99.150');
+
+    lab.say('manager3 gets a new address. The other managers keep dialling the old one.');
+    lab.changeAddress('manager3', '192.168.99.151');
+    lab.wait('1m');
+    lab.expectEqual('manager3', inspect('manager3', '.ManagerStatus.Reachability'), 'unreachable');
+
+    lab.say('A restart does not help. One more lost manager would now end the quorum.');
+    lab.daemonRestart('manager3');
+    lab.wait('1m');
+    lab.expectEqual('its address in Raft', inspect('manager3', '.ManagerStatus.Addr'), '192.168.99.102:2377');
+
+    lab.say('The operator demotes manager3 first, so that Raft stops counting it, and then removes it.');
+    lab.atLeader().docker('node demote manager3');
+    lab.wait('10s');
+    lab.atLeader().docker('node rm --force manager3');
+    lab.at('manager3').swarm.leave({ force: true });
+
+    lab.say('manager3 joins again, as a new member with its new address.');
+    const token = lab.atLeader().docker('swarm join-token -q manager').trim();
+    lab.at('manager3').docker(`swarm join --token ${token} manager1:2377`);
+    lab.wait('10s');
+    lab.expectEqual('its address in Raft', inspect('manager3', '.ManagerStatus.Addr'), '192.168.99.151:2377');
+
+    lab.say('The swarm tolerates the loss of a manager again.');
+    lab.crash('manager1');
+    lab.expect('another manager leads', lab.untilLeader('5m') !== 'manager1');
+  },
+} satisfies Scenario;
