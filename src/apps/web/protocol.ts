@@ -82,6 +82,8 @@ export type LessonMessage =
       readonly seed?: string;
       /** For reduced motion: waits run at full speed. */
       readonly skipsWaits: boolean;
+      /** After a reload: the step had been finished with this answer. */
+      readonly finishedWith?: number | 'skipped' | undefined;
     }
   /** The open lesson in another language. */
   | { readonly kind: 'translate-lesson'; readonly file: UserFile }
@@ -327,7 +329,13 @@ export type TimelineEvent = { readonly at: number } & (
       readonly availability: MachineViewModel['availability'];
     }
   | { readonly what: 'role'; readonly machine: string; readonly role: 'manager' | 'worker' }
-  | { readonly what: 'labels'; readonly machine: string; readonly labels: readonly string[] }
+  /** `labels` are new or changed, and `removed` are keys. */
+  | {
+      readonly what: 'labels';
+      readonly machine: string;
+      readonly labels: readonly string[];
+      readonly removed: readonly string[];
+    }
   | {
       readonly what: 'object';
       readonly action: 'create' | 'remove';
@@ -365,6 +373,8 @@ export type TimelineEvent = { readonly at: number } & (
   | { readonly what: 'asks'; readonly machine: string; readonly term: number }
   | { readonly what: 'leads'; readonly machine: string; readonly term: number }
   | { readonly what: 'no-leader' }
+  /** A leader that reaches no majority has noticed that. */
+  | { readonly what: 'steps-down'; readonly machine: string }
   | PropertyEvent
   /** By `lab timeout`. */
   | { readonly what: 'timed-out'; readonly machine: string }

@@ -40,6 +40,7 @@ const restartInterval = 10 * second;
 export class Goal {
   readonly #mustSurviveRestart: boolean;
   readonly #conditions: readonly SourceLine[];
+  readonly #mistakes: readonly SourceLine[];
   readonly #sandbox: Sandbox;
   readonly #safeguard: Safeguard | undefined;
 
@@ -47,6 +48,7 @@ export class Goal {
   constructor(section: Section, sandbox: Sandbox, safeguard: Safeguard | undefined) {
     this.#conditions = section.until;
     this.#mustSurviveRestart = section.mustSurviveRestart;
+    this.#mistakes = section.mistakes;
     this.#sandbox = sandbox;
     this.#safeguard = safeguard;
   }
@@ -63,16 +65,29 @@ export class Goal {
     return this.#failureNow() ?? damageFailure ?? this.#failureLater() ?? this.#failureOfFinalChecks(first);
   }
 
-  /** Like `failure`, but fills an empty `found` with the input of a silent `grep -q` or `test`. */
+  /** Like `failure`, but fills an empty `found` with the input of a silent `grep -q` or `test` that the learner sees. */
   describedFailure(): FailedCondition | undefined {
     const failure = this.failure();
-    if (failure === undefined || failure.found !== '') return failure;
+    if (failure === undefined || failure.found !== '' || failure.expected.comment !== undefined)
+      return failure;
     const { text } = failure.expected;
     // Extracts COMMAND from `test "$(COMMAND)" = 3`, or from `COMMAND | grep -q x` with an optional `!`.
     const [, source] = /"\$\((.+?)\)"/.exec(text) ?? /^!?(.+)\s\|\s/.exec(text) ?? [];
     return source === undefined
       ? failure
       : { ...failure, found: this.#sandbox.condition(source).output.trimEnd() };
+  }
+
+  /** The first mistake whose condition holds once the attempt has settled. With `isInvalid`, it cannot be evaluated. */
+  mistake(): (SourceLine & { readonly isInvalid: boolean }) | undefined {
+    if (this.#mistakes.length === 0) return undefined;
+    this.#sandbox.refresh();
+    this.#sandbox.pass(lookAhead);
+    for (const mistake of this.#mistakes) {
+      const { succeeded, isInvalid } = this.#sandbox.condition(mistake.text);
+      if (succeeded || isInvalid) return { ...mistake, isInvalid };
+    }
+    return undefined;
   }
 
   /** Explains the first failing condition in the copy where it failed. Slow, as it replays the run. */

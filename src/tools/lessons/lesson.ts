@@ -92,7 +92,14 @@ export interface Section {
   readonly after: readonly Block[];
   readonly hints: readonly (readonly Prose[])[];
   /** Commands that must not reach the goal. Only the checker runs them. */
-  readonly wrongRepairs: readonly CommandBlock[];
+  readonly wrongRepairs: readonly WrongAttempt[];
+  /** Conditions that show a likely mistake, each with a sentence as its comment. The first that holds is printed. */
+  readonly mistakes: readonly SourceLine[];
+}
+
+export interface WrongAttempt extends CommandBlock {
+  /** The line of the mistake that it must be told. Absent if no `sh mistake` block follows it. */
+  readonly mistakeLine?: number;
 }
 
 /** One of the faults that an exercise can have. Its other parts are added to those of the first step. */
@@ -204,4 +211,11 @@ export function matchesOutput(expected: string, line: string): boolean {
     from = at + part.length;
   }
   return true;
+}
+
+/** Text in backticks becomes code. */
+export function withCode(comment: string): readonly Inline[] {
+  return comment
+    .split('`')
+    .flatMap((text, i) => (text === '' ? [] : { kind: i % 2 === 0 ? 'text' : 'code', text }));
 }

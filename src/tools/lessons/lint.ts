@@ -105,7 +105,7 @@ function skeletonOf({ intro, steps, variables }: Lesson): SourceLine[] {
   };
   const ofSection = (
     kind: string,
-    { line, view, subjects, before, until, mustSurviveRestart, isGuarded, after, hints }: Section,
+    { line, view, subjects, before, until, mustSurviveRestart, isGuarded, after, hints, mistakes }: Section,
   ): SourceLine[] => [
     { line, text: `a ${kind} with ${hints.length} ${hints.length === 1 ? 'hint' : 'hints'}` },
     ...subjects.map((subject) => ({ line, text: `the subject \`${subjectLine(subject)}\`` })),
@@ -113,6 +113,7 @@ function skeletonOf({ intro, steps, variables }: Lesson): SourceLine[] {
     ...before.flatMap(ofBlock),
     ...labelled(mustSurviveRestart ? 'the `until restarted` condition' : 'the condition', until),
     ...(isGuarded ? [{ line, text: 'a guarded goal' }] : []),
+    ...labelled('the mistake', mistakes),
     ...after.flatMap(ofBlock),
   ];
   return [

@@ -17,6 +17,7 @@ import {
   type Step,
   solutionOf,
   type Variable,
+  type WrongAttempt,
 } from './lesson.ts';
 import { inlineOf, isBuiltIn, proseOf } from './markdown.ts';
 import { parseSubject, type Subject, viewOf } from './subject.ts';
@@ -83,7 +84,8 @@ interface Draft {
   isGuarded: boolean;
   readonly after: Block[];
   readonly hints: Prose[][];
-  readonly wrongRepairs: CommandBlock[];
+  readonly wrongRepairs: WrongAttempt[];
+  readonly mistakes: SourceLine[];
   /** What-if branches and causes. */
   readonly subsections: Draft[];
 }
@@ -99,6 +101,7 @@ function draft(line: number, title: readonly Inline[]): Draft {
     after: [],
     hints: [],
     wrongRepairs: [],
+    mistakes: [],
     subsections: [],
   };
 }
@@ -241,10 +244,11 @@ class Parser {
       } else if (flags.join(' ') === 'wrong') {
         this.#requireStep(section, line, 'a wrong repair');
         section.wrongRepairs.push({ kind: 'commands', line, commands, expected: [] });
-      } else if (!/^until(?: guarded)?(?: restarted)?$/.test(flags.join(' ')))
+      } else if (flags.join(' ') === 'mistake') this.#mistakes(section, commands.map(withComment), line);
+      else if (!/^until(?: guarded)?(?: restarted)?$/.test(flags.join(' ')))
         this.fail(
           line,
-          `unknown block \`${token.lang}\`; write \`sh\`, \`sh until\`, \`sh hidden\`, \`sh solution\` or \`sh wrong\``,
+          `unknown block \`${token.lang}\`; write \`sh\`, \`sh until\`, \`sh hidden\`, \`sh solution\`, \`sh wrong\` or \`sh mistake\``,
         );
       else {
         this.#requireStep(section, line, 'an `until` block');
@@ -257,6 +261,16 @@ class Parser {
     else if (language === 'view') this.#view(section, token.text.trim(), line);
     else if (language === 'subject') this.#subjects(section, token.text, line);
     else blocks.push({ kind: 'prose', line, prose: { kind: 'listing', text: token.text } });
+  }
+
+  /** The first line belongs to the wrong attempt above it, unless that has its mistake already. */
+  #mistakes(section: Draft, lines: readonly SourceLine[], line: number): void {
+    this.#requireStep(section, line, 'a mistake');
+    const silent = lines.find(({ comment }) => comment === undefined);
+    if (silent) this.fail(silent.line, 'a mistake needs a sentence; write `CONDITION # Sentence.`');
+    const attempt = section.wrongRepairs.pop();
+    if (attempt) section.wrongRepairs.push({ mistakeLine: lines[0]?.line ?? line, ...attempt });
+    section.mistakes.push(...lines);
   }
 
   #view(section: Draft, name: string, line: number): void {
@@ -393,6 +407,7 @@ function sectionOf(section: Draft, picture: Picture): Section {
     after: shown(blocks.slice(end)),
     hints,
     wrongRepairs,
+    mistakes: section.mistakes,
   };
 }
 
@@ -415,5 +430,6 @@ function causeOf(section: Draft, picture: Picture): Cause {
     after,
     hints,
     wrongRepairs,
+    mistakes: section.mistakes,
   };
 }

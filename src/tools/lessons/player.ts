@@ -318,8 +318,10 @@ export class LessonPlayer {
     return unmet && { ...unmet, ...(commandError !== undefined && { commandError }) };
   }
 
-  /** What `lab explain` knows about the unmet condition. It replays the run, so it is slow. */
+  /** The learner's mistake, or else what `lab explain` knows about the unmet condition. It is slow. */
   reason(language: Language): string | undefined {
+    const mistake = this.#hasOwnCommands ? this.goal.mistake() : undefined;
+    if (mistake?.isInvalid === false) return mistake.comment;
     return this.isRepair && this.isSolutionHidden ? undefined : this.goal.reason(language);
   }
 

@@ -24,6 +24,7 @@ import {
   questionOf,
   type SourceLine,
   solutionOf,
+  type WrongAttempt,
 } from './lesson.ts';
 import { type Problem, unverifiedNumbers } from './lint.ts';
 import { LessonPlayer, stepTimeout, type Unmet } from './player.ts';
@@ -96,7 +97,7 @@ export class Playthrough {
 
   /** Its commands must succeed, and the goal must not be reached, at once or by waiting. */
   async tryWrongRepair(
-    { line, commands }: CommandBlock,
+    { line, commands, mistakeLine }: WrongAttempt,
     position: Position,
     endTimes: readonly number[],
   ): Promise<void> {
@@ -115,6 +116,18 @@ export class Playthrough {
     await player.finishCommands();
     if (this.#verifyEnded() && this.#verifyOutput([]) && player.goal.isReachedByWaiting())
       this.#fail(line, 'the wrong repair counts; add to the goal what it breaks or leaves broken');
+    else if (mistakeLine !== undefined) this.#checkMistake(line, 'the wrong attempt', mistakeLine);
+  }
+
+  /** @param expected the line of the mistake that must be told. Default: none may be */
+  #checkMistake(line: number, what: string, expected?: number): void {
+    const found = this.#player.goal.mistake();
+    if (found?.isInvalid)
+      this.#fail(found.line, `invalid condition: ${this.#player.sandbox.condition(found.text).error}`);
+    else if (found === undefined && expected !== undefined)
+      this.#fail(expected, `the condition does not hold after ${what} of line ${line}`);
+    else if (found !== undefined && found.line !== expected)
+      this.#fail(found.line, `this mistake is also told to ${what} of line ${line}; narrow its condition`);
   }
 
   async #playSection(): Promise<boolean> {
@@ -124,6 +137,7 @@ export class Playthrough {
     if (!(await this.#reachGoal())) return false;
     this.endTimes.push(this.#host.session.swarm.world.now);
     this.#checkQuestion();
+    this.#checkMistake(solutionOf(section)[0]?.line ?? section.line, 'the solution');
 
     if (!(await this.#playBlocks(section.after))) return false;
     await this.#player.poll();
@@ -181,6 +195,7 @@ export class Playthrough {
     const command = explainCommandIn(hints.at(-1) ?? []) ?? '';
     const { succeeded, error } = sandbox.script(command);
     if (!succeeded) this.#fail(line, `the last hint, \`${command}\`, fails${quote(error)}`);
+    this.#checkMistake(line, 'the untouched exercise');
     const message = `the exercise is not broken: its goal is reached within ${formatDuration(lookAhead)} without a repair`;
     if (goal.isReachedByWaiting()) return this.#fail(until[0]?.line ?? line, message);
     return true;

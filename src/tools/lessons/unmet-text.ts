@@ -3,6 +3,7 @@
 import { lessonTexts } from './catalogue/texts.ts';
 import { fileTest, goalText } from './goal-text.ts';
 import type { Inline, Language, SourceLine } from './lesson.ts';
+import { withCode } from './lesson.ts';
 import type { Unmet } from './player.ts';
 import { type Damage, isPermanent } from './safeguard.ts';
 
@@ -46,13 +47,6 @@ export function unmetText(unmet: Unmet, hasGoal: boolean, language: Language): U
 /** A line of a goal as a sentence. */
 export function conditionText({ text, comment }: SourceLine, language: Language): readonly Inline[] {
   return comment === undefined ? goalText(text, language) : withCode(comment);
-}
-
-/** Text in backticks becomes code. */
-function withCode(comment: string): readonly Inline[] {
-  return comment
-    .split('`')
-    .flatMap((text, i) => (text === '' ? [] : { kind: i % 2 === 0 ? 'text' : 'code', text }));
 }
 
 function damageText(damage: Damage, language: Language): UnmetText {

@@ -54,6 +54,7 @@ function withCause(step: Step, cause: Cause): Step {
     after: [{ kind: 'prose', line, prose: heading }, ...after, ...step.after],
     hints: [...step.hints, ...hints],
     wrongRepairs: [...step.wrongRepairs, ...wrongRepairs],
+    mistakes: [...step.mistakes, ...cause.mistakes],
     causes: [],
   };
 }

@@ -173,6 +173,14 @@ export const claims: Readonly<Record<string, readonly [RegExp, Test]>> = {
     /^The leader (\S+) is (?:cut off|frozen)$/,
     every(({ roleOf, able }, name) => roleOf(name) === 'leader' && !able.includes(name)),
   ],
+  newLeader: [
+    /^(\S+) is the new leader$/,
+    every(({ roleOf, able }, name) => roleOf(name) === 'leader' && able.includes(name)),
+  ],
+  oldLeader: [
+    /^(\S+) still thinks it leads, but cannot commit$/,
+    every(({ roleOf, able }, name) => roleOf(name) === 'leader' && !able.includes(name)),
+  ],
   unchangeable: [
     /^(?:Nothing can be changed|It takes over once a quorum has confirmed that).*$/,
     ({ able, swarm }) => able.every((host) => swarm.managerOf(host)?.leadership === undefined),

@@ -52,3 +52,41 @@ test('a closing task does not count among the six steps', () => {
   expect(problems('## Task', solution, goal('until'))).toEqual([]);
   expect(problems('## More', '## Task', solution, goal('until'))).toHaveLength(1);
 });
+
+const tooFew = fence('sh wrong', 'docker service scale -d web=1');
+const mistake = (...conditions: string[]) =>
+  fence('sh mistake', ...conditions.map((each) => `${each} # Too few.`));
+
+test('a mistake is told once the attempt has settled, and only if its condition holds', async () => {
+  const { player, type } = await open(withTask(solution, mistake('lab expect tasks web 1'), goal('until')), {
+    step: 1,
+  });
+  expect(player.goal.mistake()).toBeUndefined();
+  await type('docker service scale -d web=1');
+  expect(player.goal.mistake()?.comment).toBe('Too few.');
+});
+
+test.each([
+  [[tooFew, mistake('lab expect tasks web 1')], []],
+  [[tooFew, mistake('lab expect tasks web 9')], [/does not hold after the wrong attempt/]],
+  [[tooFew, mistake('true')], [/also told to the solution/]],
+  [
+    [mistake('! lab expect tasks web 3'), tooFew, mistake('lab expect tasks web 1')],
+    [/also told to the wrong attempt/],
+  ],
+])('the checker verifies who is told a mistake (%#)', async (parts, expected) => {
+  expect(await messagesOf(solution, ...parts, goal('until'))).toEqual(
+    expected.map((each) => expect.stringMatching(each)),
+  );
+});
+
+test('a mistake needs a sentence', () => {
+  expect(() => withTask(solution, fence('sh mistake', 'true'), goal('until'))).toThrow('needs a sentence');
+});
+
+test('the input of a hidden check is not printed', async () => {
+  const { player } = await open(withTask(solution, fence('sh until', 'test "$(echo 2)" = 3 # Three run.')), {
+    step: 1,
+  });
+  expect(player.goal.describedFailure()?.found).toBe('');
+});

@@ -16,6 +16,7 @@ import {
   type Position,
   questionOf,
   whatIfsOf,
+  withCode,
 } from '../../../tools/lessons/lesson.ts';
 import type { LessonPlayer } from '../../../tools/lessons/player.ts';
 import { LessonPrinter } from '../../../tools/lessons/printer.ts';
@@ -280,7 +281,7 @@ export class LessonDialogue {
     ]);
     if (isTable) this.#print.output(found.text);
     const reason = this.#player.reason(this.#options.lesson.language);
-    if (reason !== undefined) this.#print.labelled([[words.reason, reason]]);
+    if (reason !== undefined) this.#print.labelled([[words.reason, withCode(reason)]]);
     this.#print.message(words.stuck, 'dim');
   }
 

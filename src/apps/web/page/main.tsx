@@ -2,6 +2,7 @@
 
 import type { Frame, ToPage, WorldSource } from '../protocol.ts';
 import { start, take } from './start.tsx';
+import { beforeReload } from './state/before-reload.ts';
 import { begin } from './state/begin.ts';
 import { firstWorld } from './state/first-world.ts';
 import { isLessonLink, withLessons } from './state/lesson.ts';
@@ -63,9 +64,15 @@ async function play(root: HTMLElement): Promise<void> {
   tell({ kind: 'slow-elections', on: slowElections.value });
   // A link opens paused, at exactly the moment that was shared.
   if (linked !== undefined) before = pace.value;
+  const isSandbox =
+    linked === undefined &&
+    !isLessonLink(location.hash) &&
+    (root.dataset.open ?? root.dataset.live) === undefined;
+  const isPaused = linked !== undefined || 'paused' in root.dataset || (isSandbox && beforeReload.isPaused);
   // The speed comes first, because a world with a violation pauses.
-  tell({ kind: 'speed', speed: linked === undefined && !('paused' in root.dataset) ? pace.value : 0 });
+  tell({ kind: 'speed', speed: isPaused ? 0 : pace.value });
   begin(world);
+  if (isSandbox) for (const line of beforeReload.unsaved) tell(line);
   keepWorlds();
   followLessonLink();
   addEventListener('hashchange', () => {

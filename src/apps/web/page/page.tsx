@@ -15,6 +15,7 @@ import { Definition } from './panels/term.tsx';
 import { Top } from './panels/top-bar.tsx';
 import { WhatIfProgress } from './panels/what-if.tsx';
 import { hidden } from './state/embedding.ts';
+import { isFirstScreen } from './state/first-world.ts';
 import { isCauseHidden } from './state/lesson.ts';
 import { part, phone } from './state/preferences.ts';
 import { beside, machines } from './state/world.ts';
@@ -36,6 +37,8 @@ function Wide(): JSX.Element {
       style={{ '--terminal': `${currentHeight()}px` }}
     >
       <Hatches />
+      {/* The one thing to do on the first screen is the first tab stop. */}
+      {isFirstScreen.value && <Side key="side" />}
       <Top />
       {isCauseHidden.value ? <DiagramCover /> : <Diagram />}
       <section class="time" aria-label={texts.value.time}>
@@ -43,7 +46,7 @@ function Wide(): JSX.Element {
         <Track />
       </section>
       <Terminal />
-      <Side />
+      {!isFirstScreen.value && <Side key="side" />}
       <Layers />
     </div>
   );

@@ -8,6 +8,7 @@ import { watchChanges } from './diagram/changed-tasks.ts';
 import { takeFlights } from './diagram/messages.tsx';
 import { takeMoment } from './diagram/motion.ts';
 import { takeRequests } from './diagram/requests.tsx';
+import { keepFocus } from './keep-focus.ts';
 import { Page } from './page.tsx';
 import { takeWhatIfProgress } from './panels/what-if.tsx';
 import { listenToKeys } from './shortcuts.ts';
@@ -34,6 +35,7 @@ export function start(root: HTMLElement, worker: WorkerPort): void {
   followNetwork();
   followFirstLoad();
   listenToKeys();
+  keepFocus();
   openDropped();
   openPasted();
   keepDraft();

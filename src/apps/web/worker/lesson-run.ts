@@ -140,10 +140,15 @@ export class LessonRun {
     choice: LessonChoice,
     at: Position | 'test',
     controls: LessonControls,
+    finishedWith?: number | 'skipped',
   ): Promise<LessonRun> {
     const opened = new LessonRun(choice, controls);
     const position = at === 'test' ? testPosition(choice.lesson) : at;
     await opened.#player.open(sectionAt(choice.lesson, position) === undefined ? { step: 0 } : position);
+    if (finishedWith !== undefined) {
+      opened.#player.answer(finishedWith);
+      opened.#startDrive('solution');
+    }
     return opened;
   }
 

@@ -77,10 +77,11 @@ export class Pace {
   }
 
   /** Starts slow motion if an election has just started and the page shows it. @returns whether it did */
-  detectElection({ campaigns, isLed: hasLeader }: Timeline, showsRaft: boolean): boolean {
+  detectElection(timeline: Timeline, showsRaft: boolean): boolean {
+    const { campaigns } = timeline;
     const isNew = campaigns > this.#electionsSeen;
     this.#electionsSeen = campaigns;
-    if (hasLeader) this.endSlowMotion();
+    if (this.#electionShownUntil > 0 && timeline.hasWorkingLeader) this.endSlowMotion();
     if (!isNew || !showsRaft || !this.slowsElections || this.speed <= slowMotion) return false;
     this.#electionShownUntil = this.#clock() + maxSlowMotion;
     this.#remainder = 0;

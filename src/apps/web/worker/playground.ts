@@ -329,6 +329,7 @@ export class Playground {
                 ...this.#lessonControls,
                 skipsWaits: message.skipsWaits,
               },
+              message.finishedWith,
             ),
           );
         return;

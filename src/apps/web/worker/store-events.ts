@@ -1,5 +1,6 @@
 // Changes of nodes and other cluster objects, as entries of the timeline.
 
+import { lookupLabel } from '../../../simulation/model/labels.ts';
 import type { Node } from '../../../simulation/model/objects.ts';
 import { predefinedLabel } from '../../../simulation/model/validate.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
@@ -28,8 +29,11 @@ export function nodeChanges(event: StoreEvent<'node'>): readonly UntimedEvent[] 
   if (before.spec.availability !== availability)
     changes.push({ what: 'availability', machine, availability });
   if (before.spec.role !== role) changes.push({ what: 'role', machine, role });
-  const labels = labelsOf(after);
-  if (labelsOf(before).join() !== labels.join()) changes.push({ what: 'labels', machine, labels });
+  const labels = labelsOf(after).filter((label) => !labelsOf(before).includes(label));
+  const removed = before.spec.labels.flatMap(([key]) =>
+    lookupLabel(after.spec.labels, key) === undefined ? key : [],
+  );
+  if (labels.length + removed.length > 0) changes.push({ what: 'labels', machine, labels, removed });
   return changes;
 }
 

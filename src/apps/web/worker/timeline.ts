@@ -72,6 +72,8 @@ export class Timeline implements Watcher<SwarmTypes> {
   readonly #lastFailureAt = new Map<string, number>();
   /** The IDs of services with tasks for which no node fits. */
   readonly #pending = new Set<string>();
+  /** The services whose last entry says that a task is pending. */
+  readonly #wasPending = new Set<string>();
   /** The IDs of `docker swarm init` commands in progress. */
   readonly #inits = new Set<number>();
   #isQuorumLost = false;
@@ -149,6 +151,16 @@ export class Timeline implements Watcher<SwarmTypes> {
   get isLed(): boolean {
     const current = this.#terms.at(-1);
     return current !== undefined && current.to === undefined;
+  }
+
+  /** Whether the leader can commit. One that is cut off still leads for some seconds. */
+  get hasWorkingLeader(): boolean {
+    return this.isLed && !this.#isStranded(this.#terms.at(-1)?.leader ?? '');
+  }
+
+  #isStranded(host: string): boolean {
+    const manager = this.#swarm.managerOf(host);
+    return manager !== undefined && reachableFrom(this.#swarm, host, manager) < majorityOf(manager);
   }
 
   /** @param events the failures since the last call */
@@ -243,6 +255,7 @@ export class Timeline implements Watcher<SwarmTypes> {
         this.#touchAll();
         return;
       case 'raft.deposed':
+        if (this.#isStranded(host)) this.#record({ what: 'steps-down', machine: host });
         if (this.#terms.at(-1)?.leader === host) this.#depose();
         return;
       default:
@@ -272,7 +285,7 @@ export class Timeline implements Watcher<SwarmTypes> {
 
   #campaign(host: string, term: number): void {
     const manager = this.#swarm.managerOf(host);
-    if (manager !== undefined && reachableFrom(this.#swarm, host, manager) < majorityOf(manager)) {
+    if (this.#isStranded(host)) {
       if (this.#sawHopelessCampaign) return;
       this.#sawHopelessCampaign = true;
     }
@@ -288,11 +301,10 @@ export class Timeline implements Watcher<SwarmTypes> {
     const nodeCountAt = (machine: string) => this.#swarm.managerOf(machine)?.store.tables.node.size ?? 0;
     const current = this.isLed ? this.#terms.at(-1)?.leader : undefined;
     const isOtherSwarm = raftGroups(this.#swarm).some(({ leader }) => leader === current && leader !== host);
-    // Start a new term, unless the current one belongs to another swarm with at least as many nodes. A switch
-    // between swarms ends the term without a `no-leader` entry, because that leader still leads.
+    // Start a new term, unless the current one belongs to another swarm with at least as many nodes. That
+    // gives no `no-leader` entry, because the old leader has led until now.
     if (current === undefined || !isOtherSwarm || nodeCountAt(host) > nodeCountAt(current)) {
-      if (isOtherSwarm) this.#endTerm();
-      else this.#depose();
+      if (this.isLed) this.#endTerm();
       this.#terms.push({ from: this.#now, term, leader: host });
     }
     this.#record({ what: 'leads', machine: host, term });
@@ -436,9 +448,16 @@ export class Timeline implements Watcher<SwarmTypes> {
       }
       const tasks = state.tasksOfService(id);
       const wanted = countTasks(service, tasks).desired;
-      if (!tasks.some(isUnschedulable)) this.#pending.delete(id);
+      // A global task is pending for a moment while its new node registers.
+      if (
+        !tasks.some(
+          (task) => isUnschedulable(task) && state.get('node', task.nodeId)?.status.state !== 'unknown',
+        )
+      )
+        this.#pending.delete(id);
       else if (!this.#pending.has(id)) {
         this.#pending.add(id);
+        this.#wasPending.add(id);
         this.#record({ what: 'pending', service: service.spec.name });
       }
       const reported = tasks.filter(isReportedRunning);
@@ -451,7 +470,7 @@ export class Timeline implements Watcher<SwarmTypes> {
       // Require `wanted > 0`, or a new global service would be complete before its first task is created.
       if (isComplete && !isUpdating && wanted > 0) {
         this.#complete.add(id);
-        if (!wasComplete) {
+        if (this.#wasPending.delete(id) || !wasComplete) {
           this.#record({ what: 'whole', service: service.spec.name, running, wanted });
         }
       }

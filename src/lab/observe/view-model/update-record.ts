@@ -69,7 +69,7 @@ export class UpdateRecord {
     this.service = service;
     this.from = first.at;
     this.#transitions = [first];
-    const tasks = state.tasksOfService(service.id).filter(({ status }) => !isTerminal(status.state));
+    const tasks = state.tasksOfService(service.id).filter((task) => !hasEnded(state, task));
     this.#slots = new Set(tasks.map(keyOf)).size;
     if (this.#slots <= maxLanes) for (const task of tasks) this.#laneOf(state, task);
   }
@@ -95,7 +95,7 @@ export class UpdateRecord {
 
   /** @param task as it is now, or as it was when it was deleted */
   recordTask(state: Reader, task: Task, now: number, isDeleted: boolean): void {
-    const isLive = !isDeleted && !isTerminal(task.status.state);
+    const isLive = !isDeleted && !hasEnded(state, task);
     const lane =
       this.#lanes.get(keyOf(task)) ??
       (this.#slots <= maxLanes && isLive ? this.#addLane(state, task) : undefined);
@@ -153,7 +153,7 @@ export class UpdateRecord {
     if (this.#lanes.has(keyOf(task))) return;
     const { bars } = this.#addLane(state, task);
     for (const each of state.tasksOfService(task.serviceId)) {
-      if (keyOf(each) !== keyOf(task) || isTerminal(each.status.state)) continue;
+      if (keyOf(each) !== keyOf(task) || hasEnded(state, each)) continue;
       const bar = this.#barOf(each, this.from);
       if (each.status.state === TaskState.Running) bar.running = this.from;
       bars.push(bar);
@@ -176,7 +176,11 @@ export class UpdateRecord {
   at(now: number): UpdateViewModel {
     const transitions = this.#transitions.filter(({ at }) => at <= now);
     const last = transitions.at(-1);
-    const lanes = [...this.#lanes.values()];
+    // In the order in which the updater takes the slots, the batches form a staircase.
+    const turnOf = (key: string): number => this.#passes[0]?.indexes.get(key) ?? this.#slots;
+    const lanes = [...this.#lanes]
+      .sort(([a, one], [b, other]) => turnOf(a) - turnOf(b) || compareNatural(one.name, other.name))
+      .map(([, lane]) => lane);
     const ends = lanes.flatMap(({ bars }) =>
       bars.flatMap(({ pass, hasFailed, ended = now }) => (pass && hasFailed && ended <= now ? [ended] : [])),
     );
@@ -208,8 +212,7 @@ export class UpdateRecord {
             .map((delay) => ({ from: delay.from, to: Math.min(delay.to, endOf(delay.pass, now)) })),
           tasks: bars.filter(({ created }) => created <= to).map((bar) => barAt(bar, to, now)),
         }))
-        .filter(({ batches, tasks }) => (this.#slots <= maxLanes ? tasks : batches).length > 0)
-        .sort((a, b) => compareNatural(a.name, b.name)),
+        .filter(({ batches, tasks }) => (this.#slots <= maxLanes ? tasks : batches).length > 0),
       otherSlots:
         this.#slots <= maxLanes
           ? 0
@@ -274,4 +277,12 @@ function verdictOf(
   const isQueued = pass.failures.has(id) || (pass.to === undefined && pass.update.ended.includes(id));
   if (isQueued) return 'queued';
   return running !== undefined && ended - running > monitor ? 'late' : 'missed';
+}
+
+/** A task that was given up with its node keeps its last state, because no agent reports another. */
+function hasEnded(state: Reader, { status, desiredState, nodeId }: Task): boolean {
+  return (
+    isTerminal(status.state) ||
+    (desiredState > TaskState.Running && state.get('node', nodeId)?.status.state === 'down')
+  );
 }

@@ -10,6 +10,7 @@ export function timeValue(text: string): GoTime {
     ['UTC', getter(() => timeValue(text))],
     ['String', getter(() => string(printed))],
     ['Unix', getter(() => integer(Math.floor((parseInstant(text) ?? 0) / 1_000_000), 'int64'))],
+    ['UnixNano', getter(() => integer(BigInt(parseInstant(text) ?? 0) * 1000n, 'int64'))],
   ]);
   return { kind: 'time', type: 'time.Time', text: trimTrailingZeros(text), printed, methods };
 }

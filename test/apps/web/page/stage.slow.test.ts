@@ -34,14 +34,18 @@ async function problemsOf(page: Page, name: string, parts: readonly string[]): P
 
 describePage('the stage', 'vite.web.config.ts', (open) => {
   /** Opens a plan whose lines are typed 10 s apart, and pauses at its end. */
-  async function openPlan(lines: readonly string[], until: string): Promise<Page> {
+  async function openPlan(
+    lines: readonly string[],
+    until: string,
+    cluster = { managers: 3, workers: 3 },
+  ): Promise<Page> {
     const page = await open('', still);
     await page.getByRole('button', { name: 'Pause', exact: true }).click();
     const typed = lines.map((line, i) => ({ at: `${10 * i}s`, on: 'manager2', type: line }));
     const plan = {
       swarmlab: 'plan',
       seed: 'swarm',
-      cluster: { managers: 3, workers: 3 },
+      cluster,
       lines: typed,
       until,
     };
@@ -115,6 +119,82 @@ describePage('the stage', 'vite.web.config.ts', (open) => {
     expect(await problemsOf(page, 'partition', ['.node'])).toEqual([]);
   });
 
+  test('a partitioned leader gets the ring, and leads beside its successor until it steps down', async () => {
+    const page = await openPlan(
+      [firstCommand, 'sleep 2; lab partition manager1,worker1 manager2,manager3,worker2,worker3'],
+      '27s',
+    );
+    await headline(page, /is the new leader/);
+    expect(await page.locator('.headline p').textContent()).toBe(
+      'manager1 still thinks it leads, but cannot commit.',
+    );
+    expect(await problemsOf(page, 'two leaders', ['.ring .who', '.node'])).toEqual([]);
+    await type(page, 'sleep 5');
+    await page.getByText('steps down: it reaches no majority').first().waitFor();
+    await headline(page, /now leads, in term 3/);
+  });
+
+  test('nineteen machines, and the logs of seven managers, are in sight', async () => {
+    const page = await openPlan([firstCommand], '10s', { managers: 7, workers: 12 });
+    await page.locator('.plates .tile').first().waitFor();
+    expect(await problemsOf(page, 'nineteen', ['.mini'])).toEqual([]);
+    await page.getByRole('button', { name: 'Raft', exact: true }).click();
+    expect(await problemsOf(page, 'seven logs', ['.ring .who', '.log .owner'])).toEqual([]);
+  });
+
+  test('an update of ten replicas is in sight, and the headline states how it has ended', async () => {
+    const update = 'docker service update -d --update-parallelism 2 --image nginx:1.29 hello';
+    const page = await openPlan([firstCommand, 'docker service scale -d hello=10', update], '60s');
+    await headline(page, /^hello .* nginx:1.29/);
+    expect(await problemsOf(page, 'ten', ['.lane', '.legend', '.settings'])).toEqual([]);
+  });
+
+  test('the menu of a machine labels, adds, drains and splits, and the story and headline follow', async () => {
+    const page = await openPlan([firstCommand, 'docker node update --label-add zone=a worker2'], '15s');
+    const choose = async (...entries: string[]) => {
+      await page.locator('[data-machine="worker2"] .of-machine').click();
+      for (const name of entries) await page.getByRole('menuitem', { name }).click();
+    };
+    await page.locator('.labels').getByText('zone=a').waitFor();
+    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await choose('Add the label');
+    await page.locator('.labels').getByText('disk=ssd').waitFor();
+    await choose('Remove the label');
+    await page.getByText('You removed the label disk').first().waitFor();
+    await choose('Add a machine', 'A service on every node');
+    await page.locator('.svc').getByText('app1').waitFor();
+    await choose('Add a machine', 'A worker');
+    await headline(page, 'worker4 has joined.');
+    expect(await page.getByText('no node fits').count()).toBe(0);
+    const tops = await page
+      .locator('.node[data-machine^="worker"]')
+      .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
+    expect(new Set(tops).size).toBe(1);
+    await choose('Drain');
+    await headline(page, /^worker2 is drained/);
+    await choose('Split it off');
+    await page.locator('.sides').waitFor();
+    await page.waitForFunction(() => document.activeElement !== document.body);
+  });
+
+  test('the first button is an early tab stop, and a reload keeps the pause and the last command', async () => {
+    const page = await open('', laptop);
+    await page.locator('.requests').getByText('client').first().waitFor({ state: 'attached' });
+    const first = page.getByRole('button', { name: /Take the power of worker2/ });
+    const isFocused = () => first.evaluate((button) => button === document.activeElement);
+    for (let stop = 0; stop < 20 && !(await isFocused()); stop++) await page.keyboard.press('Tab');
+    expect(await isFocused()).toBe(true);
+    await page.keyboard.press('Enter');
+    await first.waitFor({ state: 'detached' });
+    await page.waitForFunction(() => document.activeElement !== document.body);
+    await page.getByRole('button', { name: 'Pause', exact: true }).click();
+    await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+    await type(page, 'lab crash worker3');
+    await page.reload();
+    await page.locator('[data-machine="worker3"]').getByText('no power').waitFor();
+    await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+  });
+
   test('an election has the ring beside the machines, and its messages and logs are one click away', async () => {
     const page = await openPlan([firstCommand, 'lab crash manager1'], '15s');
     await headline(page, /^No leader/);
@@ -155,6 +235,9 @@ describePage('the stage', 'vite.web.config.ts', (open) => {
     });
     await page.getByText('HTTP 200').waitFor();
     await headline(page, 'The packet travels inside another packet.');
+    await page.getByRole('button', { name: 'Next step' }).waitFor();
+    await page.reload();
+    await page.getByRole('button', { name: 'Next step' }).waitFor();
   });
 
   test('a wrong attempt shows its cause and not the step before, and a phone has the goal above the terminal', async () => {

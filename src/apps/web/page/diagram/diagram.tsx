@@ -107,6 +107,7 @@ export function Diagram(): JSX.Element {
     <Root
       class={`stage ${isCaptioned.value ? 'has-subject' : 'free'}`}
       id="stage"
+      tabIndex={-1}
       data-subject={subject && subjectLine(subject)}
     >
       <Headline />

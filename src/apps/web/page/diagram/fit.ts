@@ -21,7 +21,8 @@ interface Size {
 }
 
 const inOneRow = scales.map((scale): Size => ({ scale, rows: 1 }));
-const inTwoRows = scales.filter((scale) => scale > 1).map((scale): Size => ({ scale, rows: 2 }));
+/** These come first at every scale, so that machines keep their places until two rows would have to scroll. */
+const inTwoRows = scales.map((scale): Size => ({ scale, rows: 2 }));
 
 const isPaused = computed(() => speed.value === 0);
 const lastLineAt = computed(() => marks.value.timelineEvents.findLast(({ what }) => what === 'line')?.at);

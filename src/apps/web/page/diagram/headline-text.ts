@@ -9,6 +9,7 @@ import { caption, subjects } from '../state/subject.ts';
 import { machines, marks, now, swarm } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { type Headline, headlineOf } from './headline.ts';
+import { resultOfLastAction } from './result.ts';
 import { servicesAbout, withTasksOf } from './subject/focus.ts';
 
 /** Headlines that report no problem. They cannot explain a violation, so they are not shown with one. */
@@ -31,6 +32,9 @@ export const headline = computed<readonly [head: string, more: string]>(() => {
   const isCount = fact.what === 'well' || fact.what === 'missing';
   const usual = [isPartial && isCount ? texts.value.ofServices(names, head) : head, more] as const;
   const violation = recentViolation.value;
-  if (violation === undefined) return usual;
+  const result = fact.what === 'well' ? resultOfLastAction.value : undefined;
+  const hasLostMachine = machines.value.some(({ truth }) => truth !== 'on');
+  if (violation === undefined)
+    return result === undefined ? usual : [result, hasLostMachine ? usual.join(' ') : usual[0]];
   return texts.value.violationHeadline(violation, calmKinds.includes(fact.what) ? undefined : usual);
 });

@@ -53,6 +53,8 @@ export type Headline =
   | Discard
   /** The machine has won the election, and leads once an entry of its term is committed. */
   | { readonly what: 'elected'; readonly machine: string }
+  /** A new leader is elected, and the `old` one, which is cut off, has not noticed. */
+  | { readonly what: 'two leaders'; readonly machine: string; readonly old: string }
   /** The leader cannot act, and the other managers have not replaced it yet. */
   | { readonly what: 'leader lost'; readonly outage: OutageView }
   | ({
@@ -154,7 +156,10 @@ function leaderHeadline(
 ): Headline | undefined {
   const lost = machines.filter(({ truth }) => truth !== 'on');
   const workingManagers = managers.filter(({ name }) => !lost.some((machine) => machine.name === name));
-  if (workingManagers.some(({ name }) => name === leader)) return undefined;
+  if (leader !== undefined && workingManagers.some(({ name }) => name === leader)) {
+    const old = strandedLeader(managers, machines);
+    return old === undefined ? undefined : { what: 'two leaders', machine: leader, old };
+  }
   const winner = workingManagers.find(({ state }) => state === 'leads');
   if (winner !== undefined) return { what: 'elected', machine: winner.name };
   if (split !== undefined) return { what: 'split', ...split };
@@ -254,4 +259,15 @@ function runningTwice(machines: readonly MachineViewModel[]): readonly string[] 
   const names = machines.flatMap(givenUpOn).map(({ name }) => name);
   // The tasks of a global service have no slot number, and are not replaced on other machines.
   return [...new Set(names.filter((name) => /\.\d+$/.test(name) && elsewhere.has(name)))].sort();
+}
+
+/** A manager that is cut off from the quorum, and still believes that it leads. */
+export function strandedLeader(
+  managers: SwarmView['managers'],
+  machines: readonly MachineViewModel[],
+): string | undefined {
+  return managers.find(
+    ({ name, state }) =>
+      state === 'leads' && machines.some((each) => each.name === name && each.truth === 'cut'),
+  )?.name;
 }

@@ -36,6 +36,8 @@ export function Cards({ title, machines, oldNodes = [], showsTitle = false }: Ca
   return (
     <section
       class="nodes"
+      data-first-row={machines.findIndex(({ role }) => role === 'worker')}
+      data-cards={cards}
       aria-label={title}
       style={{ '--cards': cards, '--halved': cards > 4 ? Math.ceil(cards / 2) : cards }}
     >
@@ -201,7 +203,9 @@ export function Machine({ machine, services, fresh, same = false }: MachineProps
         </p>
         {cutFrom !== undefined && <p class="belief alarm">{t.cannotReach(cutFrom)}</p>}
         {belief !== undefined && (truth !== 'on' || isBelievedNotReady) && (
-          <p class="belief">{t.swarmSays(t.beliefs[belief])}</p>
+          <p class="belief">
+            {truth === 'on' && belief === 'unknown' ? t.reconnects : t.swarmSays(t.beliefs[belief])}
+          </p>
         )}
         {belief === undefined && role !== 'none' && <p class="belief">{t.unknownToManagers}</p>}
       </header>

@@ -1,13 +1,14 @@
-// The paths of requests in the diagram: from a published port to a machine, and on to a task.
+// The paths of requests in the diagram: from a client to a machine, and on to a task.
 
 import type { RequestLeg, Stop } from '../../../../lab/observe/view-model/view-model.ts';
 import type { Place } from './ring-layout.ts';
 
-/** The position of a stop in the diagram. */
-export type StopPlaces = (stop: Stop) => Place | undefined;
+/** The position of a stop in the diagram, or of the client that sends requests to its machine. */
+export type StopPlaces = (stop: Stop, part?: 'client') => Place | undefined;
 
 /** How long positions are cached, in milliseconds. They seldom change, and reading them forces a layout. */
 const lasting = 300;
+const clientDistance = 12;
 const last = new Map<string, { readonly at: number; readonly places: StopPlaces }>();
 
 /** The positions of a diagram's elements. @param at wall-clock time @param picture a selector for the diagram */
@@ -33,20 +34,29 @@ function findStops(picture: string): StopPlaces {
       y: (box.top - corner.top + box.height * down) / scale + stage.scrollTop,
     };
   };
-  return ({ machine, task, port, balancer }) => {
-    const key = JSON.stringify([machine, task, port, balancer]);
+  /** Above the card, or below it if another card is in the way. */
+  const clientOf = (card: string): Place | undefined => {
+    const [top, bottom] = [find(card, 0.8, 0), find(card, 0.8, 1)];
+    if (top === undefined || bottom === undefined) return undefined;
+    const isInFirstRow = top.y <= (find('.nodes [data-machine]', 0, 0)?.y ?? top.y);
+    return { x: top.x, y: isInFirstRow ? top.y - clientDistance : bottom.y + clientDistance };
+  };
+  return ({ machine, task, port, balancer }, part) => {
+    const key = JSON.stringify([machine, task, port, balancer, part]);
     if (known.has(key)) return known.get(key);
     const card = `[data-machine="${CSS.escape(machine)}"]`;
     const place =
-      machine === ''
-        ? find(
-            balancer === undefined ? `[data-port="${port}"]` : `[data-balancer="${CSS.escape(balancer)}"]`,
-            0.5,
-            1,
-          )
-        : ((task === undefined
-            ? undefined
-            : find(`${card} [data-task="${CSS.escape(task)}"] .tile`, 0.5, 0.5)) ?? find(card, 0.5, 0));
+      part === 'client'
+        ? clientOf(card)
+        : machine === ''
+          ? find(
+              balancer === undefined ? `[data-port="${port}"]` : `[data-balancer="${CSS.escape(balancer)}"]`,
+              0.5,
+              1,
+            )
+          : ((task === undefined
+              ? undefined
+              : find(`${card} [data-task="${CSS.escape(task)}"] .tile`, 0.5, 0.5)) ?? find(card, 0.5, 0));
     known.set(key, place);
     return place;
   };
@@ -68,8 +78,12 @@ export function pathBetween(
   places: StopPlaces,
   { from, to, kind, due }: RequestLeg,
 ): RequestPath | undefined {
+  const placeOf = (stop: Stop, { machine }: Stop) =>
+    stop.machine === '' && stop.balancer === undefined && machine !== ''
+      ? places({ machine }, 'client')
+      : places(stop);
   // A lost request does not reach a task.
-  const [start, end] = [places(from), places(due === undefined ? { machine: to.machine } : to)];
+  const [start, end] = [placeOf(from, to), placeOf(due === undefined ? { machine: to.machine } : to, from)];
   const known = start ?? end;
   if (known === undefined) return undefined;
   // An outside client whose port no service shows is placed above the machine.

@@ -12,6 +12,7 @@ import { isFirstExperiment } from '../state/first-world.ts';
 import { prefersReducedMotion } from '../state/preferences.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
+import { entryMachines, noteClients } from './clients.ts';
 import { HitArea, Pill } from './messages.tsx';
 import { drawn, type Instant, useMotion } from './motion.ts';
 import { pathBetween, pointOnPath, type StopPlaces, stopsAt } from './request-paths.ts';
@@ -80,7 +81,9 @@ export function takeRequests(
 ): void {
   // Drop old requests, which arrive after a jump in time, as when a lesson opens at a later step.
   const since = now - Math.max(1, speed) * second;
-  const recent = (legs: readonly RequestLeg[] = []) => legs.filter(({ sent }) => sent >= since);
+  const recent = (legs: readonly RequestLeg[] = []) =>
+    legs.filter(({ sent }) => sent >= since && sent <= now);
+  noteClients(requests, now, isBack);
   const heartbeats = isFirstExperiment.peek() && speed === 1 ? flights.flatMap(heartbeatOf) : [];
   takeLegs(traffic.shown, recent([...requests, ...heartbeats]), speed, at, isBack);
   takeLegs(traffic.beside, recent(beside?.requests), speed, at, isBack || beside === undefined);
@@ -192,7 +195,8 @@ function returnsToClient(trip: Trip, { kind, to }: RequestLeg): boolean {
 
 function isOver(trip: Trip, instant: Instant): boolean {
   const last = trip.at(-1);
-  if (last === undefined) return true;
+  // A request from the future belongs to a world that has been replaced.
+  if (last === undefined || last.leg.sent > instant.now) return true;
   const ended = endedFor(last, instant);
   if (ended < 0 || last.leg.kind === 'heartbeat') return ended >= 0;
   // A lost request stays for `lostEndDuration`. An error response that has yet to reach the client waits for
@@ -223,7 +227,8 @@ export function Requests({
   const { trips, counts } = traffic[of];
   const all = trips.value;
   useMotion(all.size > 0);
-  if (all.size === 0 && counts.value.size === 0) return null;
+  const entries = of === 'shown' ? entryMachines.value : [];
+  if (all.size === 0 && counts.value.size === 0 && entries.length === 0) return null;
   const places = stopsAt(drawn.value.at, picture);
   const oldestHeartbeat = [...all.values()].find(([hop]) => hop?.leg.kind === 'heartbeat');
   return (
@@ -239,6 +244,10 @@ export function Requests({
           hasRoomForLabels={all.size < 3 || trip === oldestHeartbeat}
         />
       ))}
+      {entries.map((machine) => {
+        const place = places({ machine }, 'client');
+        return place && <Pill key={machine} {...place} words={texts.value.client} lost={false} />;
+      })}
     </svg>
   );
 }

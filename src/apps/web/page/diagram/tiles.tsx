@@ -7,9 +7,15 @@ import { texts } from '../texts/texts.ts';
 import { colourOf, serviceMarks } from './service-colours.ts';
 import { reportedOf } from './task-card.tsx';
 
+/** Up to this many tiles grow with the stage. */
+const maxLargePlates = 35;
+
 export function Plates({ machines }: { readonly machines: readonly MachineViewModel[] }): JSX.Element {
   return (
-    <section class="nodes plates" aria-label={texts.value.machines}>
+    <section
+      class={`nodes plates ${machines.length <= maxLargePlates ? 'large' : ''}`}
+      aria-label={texts.value.machines}
+    >
       {machines.map((machine) => (
         <Plate key={machine.name} machine={machine} />
       ))}

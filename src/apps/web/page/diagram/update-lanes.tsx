@@ -55,7 +55,10 @@ export function Lanes({ update, hasNote }: LanesProps): JSX.Element {
     <>
       <div
         class="lanes"
-        style={{ '--letters': Math.max(0, ...tasks.map(({ image }) => shortImage(image).length)) }}
+        style={{
+          '--letters': Math.max(0, ...tasks.map(({ image }) => shortImage(image).length)),
+          '--name-letters': Math.max(8, ...lanes.map(({ name }) => name.length)),
+        }}
       >
         <ul aria-label={t.slots}>
           {lanes.map((lane) => (

@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { questionOf, whatIfsOf } from '../../../../tools/lessons/lesson.ts';
+import { questionOf, whatIfsOf, withCode } from '../../../../tools/lessons/lesson.ts';
 import { pace, part } from '../state/preferences.ts';
 import { seek } from '../state/seek.ts';
 import { showsEverything } from '../state/subject.ts';
@@ -69,7 +69,9 @@ export function Missing({
         {reason !== undefined && (
           <>
             <dt>{w.reason}</dt>
-            <dd>{reason}</dd>
+            <dd>
+              <InlineText content={withCode(reason)} />
+            </dd>
           </>
         )}
       </dl>

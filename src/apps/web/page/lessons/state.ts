@@ -13,7 +13,9 @@ import {
   withTest,
 } from '../../../../tools/lessons/progress.ts';
 import { nextSeed } from '../../../../tools/lessons/seeds.ts';
+import { isTask } from '../../../../tools/lessons/task.ts';
 import type { LessonAction, LessonMessage, LessonView, UserFile } from '../../protocol.ts';
+import { beforeReload, forReload } from '../state/before-reload.ts';
 import { forget } from '../state/explanation.ts';
 import {
   awaitsExercise,
@@ -78,12 +80,15 @@ export function act(action: LessonAction): void {
 
 export function openLesson({ name, text }: UserFile, position: Position | 'test', seed = '1'): void {
   showsScore.value = false;
+  const { finished } = beforeReload;
+  beforeReload.finished = undefined;
   replay({
     kind: 'open-lesson',
     file: { name, text },
     position,
     seed,
     skipsWaits: prefersReducedMotion.value,
+    finishedWith: finished?.link === location.hash ? finished.answer : undefined,
   });
 }
 
@@ -206,6 +211,17 @@ effect(() => {
 effect(() => {
   if (fragment.value === undefined && !isLessonLink(location.hash)) return;
   history.replaceState(null, '', location.href.replace(/#.*/, '') + (fragment.value ?? ''));
+});
+
+// A task starts again after a reload, because playing it would reveal its solution.
+effect(() => {
+  const [view, link] = [lessonView.value, fragment.value];
+  const isGuided =
+    view !== undefined && !view.isTest && !view.isRepair && !isTask(view.lesson, view.state.position);
+  forReload.finished =
+    isGuided && link && view.state.phase === 'done'
+      ? { link, answer: view.state.answer ?? 'skipped' }
+      : undefined;
 });
 
 // A repair or a task is done in the terminal, which on a phone hides the lesson.

@@ -13,6 +13,7 @@ import { showsRaft } from '../state/lesson.ts';
 import { raftStage, updateChoice } from '../state/views.ts';
 import { machines, updates } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
+import { addChoice, labelAction, partitionActions } from './build-actions.ts';
 import type { Choice } from './menu.tsx';
 
 export interface Action {
@@ -56,9 +57,15 @@ export function machineActions(name: string): readonly (Action | Choice)[] {
     { what: actions.crash, line: `lab crash ${name}`, breaks: true },
     ...(truth === 'cut'
       ? recoveryAction(machine)
-      : [{ what: actions.isolate, line: `lab isolate ${name}`, breaks: true }]),
+      : [{ what: actions.isolate, line: `lab isolate ${name}`, breaks: true }, ...partitionActions(machine)]),
     { what: actions.freeze, line: `lab pause ${name}`, breaks: true },
-    ...(swarm === undefined ? [] : [inSwarm(swarm, availabilityAction(name, availability))]),
+    ...(swarm === undefined
+      ? []
+      : [
+          inSwarm(swarm, availabilityAction(name, availability)),
+          inSwarm(swarm, labelAction(machine)),
+          addChoice(),
+        ]),
     whyChoice(name),
   ];
 }
@@ -175,6 +182,7 @@ export function serviceActions(service: ServiceViewModel): readonly (Action | Ch
     ...(hasView ? [view] : []),
     ...networkChoices(service),
     ...commands.map((action) => inSwarm(swarmOfService(service), action)),
+    addChoice(),
   ];
 }
 

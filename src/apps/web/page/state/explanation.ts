@@ -98,6 +98,7 @@ export function subjectOf(timelineEvent: TimelineEvent): string | undefined {
     case 'split':
       return 'election';
     case 'asks':
+    case 'steps-down':
     case 'no-leader':
     case 'quorum-lost':
     case 'leads':

@@ -2,9 +2,10 @@
 // holds only 5 MB. Each tab has its own world; a new tab starts with the newest.
 
 import { computed, effect } from '@preact/signals';
+import { forReload, writeForReload } from './before-reload.ts';
 import { notify } from './notices.ts';
 import { askFile } from './worker-link.ts';
-import { branches, end, files, marks } from './world.ts';
+import { branches, end, files, marks, speed } from './world.ts';
 
 const database = 'swarmlab';
 const store = 'worlds';
@@ -52,9 +53,11 @@ async function allStored(db: IDBDatabase): Promise<readonly StoredWorld[]> {
 
 /** Set in the tab's storage when the next load of the page must not restore a world. */
 const freshKey = 'swarmlab.fresh';
+let isStartingFresh = false;
 
 /** Reloads the page with a new swarm. The stored world is replaced once the new one is saved. */
 export function restartFresh(): void {
+  isStartingFresh = true;
   try {
     sessionStorage.setItem(freshKey, 'true');
   } catch {
@@ -96,8 +99,10 @@ export function keepWorlds(): void {
     clearTimeout(timer);
     timer = 0;
     try {
+      const included = forReload.unsaved.length;
       const file = await askFile('page');
       if ('text' in file) await withDatabase((db) => write(db, file.text));
+      forReload.unsaved.splice(0, included);
       isFailing = false;
     } catch {
       // Storage is full or not available, as in some private windows. The page works without it.
@@ -125,6 +130,10 @@ export function keepWorlds(): void {
   // An edited file is stored immediately.
   effect(() => {
     if (files.value.length > 0) queueSave();
+  });
+  addEventListener('pagehide', () => {
+    forReload.isPaused = speed.value === 0;
+    if (!isStartingFresh) writeForReload();
   });
   addEventListener('visibilitychange', () => {
     if (document.visibilityState === 'hidden') queueSave();

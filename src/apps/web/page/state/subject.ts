@@ -14,6 +14,7 @@ import { type SubjectState, stateOf } from '../../../../tools/lessons/subject-st
 import { captionOf } from '../../../../tools/lessons/subject-text.ts';
 import { violationsIn } from '../../property-view.ts';
 import type { TimelineEvent } from '../../protocol.ts';
+import { strandedLeader } from '../diagram/headline.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
 import { lastChangedServices } from './last-change.ts';
@@ -92,7 +93,9 @@ const electingSwarm = computed(() => {
     (each) =>
       showsRaft.value &&
       each.managers.length > 1 &&
-      (each.leader === undefined ? hasQuorum(each) : hasJustElected && speed.value === 0),
+      (each.leader === undefined || strandedLeader(each.managers, machines.value) !== undefined
+        ? hasQuorum(each)
+        : hasJustElected && speed.value === 0),
   );
 });
 

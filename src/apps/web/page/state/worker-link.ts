@@ -10,6 +10,7 @@ import type {
   ToWorker,
   Variation,
 } from '../../protocol.ts';
+import { forReload } from './before-reload.ts';
 
 /** A worker, or a test double. */
 export interface WorkerPort {
@@ -27,6 +28,7 @@ export function connect(worker: WorkerPort): void {
 }
 
 export function tell(message: ToWorker): void {
+  if (message.kind === 'line') forReload.unsaved.push(message);
   post?.postMessage(message);
 }
 

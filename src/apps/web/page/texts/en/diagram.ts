@@ -204,4 +204,11 @@ export const diagramTexts = {
     output: 'Last printed',
     time: 'When it ran →',
   },
+  reconnects: 'connects to the leader',
+  client: 'client',
+  updateResult: (service: string, image: string, isRollback: boolean) =>
+    `${service} is ${isRollback ? 'rolled back' : 'updated'} to ${image}.`,
+  leaderResult: (machine: string, term: number) => `${machine} now leads, in term ${term}.`,
+  joinResult: (machine: string) => `${machine} has joined.`,
+  requestsEnter: (machines: readonly string[]) => `Requests enter the swarm at ${machines.join(' and ')}.`,
 };

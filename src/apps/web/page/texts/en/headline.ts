@@ -150,6 +150,11 @@ export const headlineTexts = {
         ];
       case 'elected':
         return [`${fact.machine} has won the election.`, 'It takes over once a quorum has confirmed that.'];
+      case 'two leaders':
+        return [
+          `${fact.machine} is the new leader.`,
+          `${fact.old} still thinks it leads, but cannot commit.`,
+        ];
       case 'leader lost':
         return [
           `The leader ${outageText(fact.outage)}.`,

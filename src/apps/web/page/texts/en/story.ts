@@ -102,6 +102,8 @@ export const storyTexts = {
         return say`${b(timelineEvent.machine)} leads in term ${timelineEvent.term}.`;
       case 'property':
         return propertySentence(timelineEvent);
+      case 'steps-down':
+        return say`${b(timelineEvent.machine)} steps down: it reaches no majority.`;
       case 'no-leader':
         return say`There is no leader.`;
       case 'stack':
@@ -128,7 +130,7 @@ export const storyTexts = {
         return say`You made ${b(timelineEvent.machine)} a ${timelineEvent.role}.`;
       case 'labels':
         return timelineEvent.labels.length === 0
-          ? say`You removed the labels of ${b(timelineEvent.machine)}.`
+          ? say`You removed the label ${timelineEvent.removed.join(', ')} from ${b(timelineEvent.machine)}.`
           : say`You labelled ${b(timelineEvent.machine)}: ${timelineEvent.labels.join(', ')}.`;
       case 'object':
         return say`You ${timelineEvent.action}d the ${timelineEvent.kind} ${b(timelineEvent.name)}.`;

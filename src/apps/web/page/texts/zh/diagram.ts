@@ -211,4 +211,10 @@ export const diagramTexts: typeof english = {
   doesNotExist: '不存在',
   noSuchService: (hasContainers) => `没有服务，${hasContainers ? '但仍有容器' : '也没有容器'}`,
   taskColumns: { task: '任务', machine: '机器', container: '容器', output: '最近的输出', time: '运行时段 →' },
+  reconnects: '正在连接领导者',
+  client: '客户端',
+  updateResult: (service, image, isRollback) => `${service} 已${isRollback ? '回滚' : '更新'}到 ${image}。`,
+  leaderResult: (machine, term) => `${machine} 现在是任期 ${term} 的领导者。`,
+  joinResult: (machine) => `${machine} 已加入。`,
+  requestsEnter: (machines) => `请求从 ${machines.join('、')} 进入集群。`,
 };

@@ -101,6 +101,8 @@ export const headlineTexts: typeof english = {
         ];
       case 'elected':
         return [`${fact.machine} 赢得了选举。`, '超过半数的管理节点确认后，它就开始领导。'];
+      case 'two leaders':
+        return [`${fact.machine} 是新的领导者。`, `${fact.old} 仍以为自己是领导者，但无法提交。`];
       case 'leader lost':
         return [`领导者 ${outagesText([fact.outage])}`, '在其他管理节点选出新的领导者之前，什么都不能更改。'];
       case 'paused':

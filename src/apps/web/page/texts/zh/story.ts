@@ -110,6 +110,8 @@ export const storyTexts: typeof english = {
         return say`${b(timelineEvent.machine)} 在任期 ${timelineEvent.term} 成为领导者。`;
       case 'property':
         return propertySentence(timelineEvent);
+      case 'steps-down':
+        return say`${b(timelineEvent.machine)} 联系不到多数节点，主动退位。`;
       case 'no-leader':
         return say`没有领导者。`;
       case 'stack':
@@ -136,7 +138,7 @@ export const storyTexts: typeof english = {
         return say`你把 ${b(timelineEvent.machine)} 设为${timelineEvent.role === 'manager' ? '管理' : '工作'}节点。`;
       case 'labels':
         return timelineEvent.labels.length === 0
-          ? say`你移除了 ${b(timelineEvent.machine)} 的标签。`
+          ? say`你移除了 ${b(timelineEvent.machine)} 的标签 ${timelineEvent.removed.join('、')}。`
           : say`你设置了 ${b(timelineEvent.machine)} 的标签：${timelineEvent.labels.join('、')}。`;
       case 'object':
         return say`你${timelineEvent.action === 'create' ? '创建' : '移除'}了${objects[timelineEvent.kind]} ${b(timelineEvent.name)}。`;

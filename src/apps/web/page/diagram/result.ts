@@ -1,0 +1,38 @@
+// Says what the user's last action has led to, for the headline of a sandbox in which nothing is wrong.
+
+import { computed } from '@preact/signals';
+import { captionOf } from '../../../../tools/lessons/subject-text.ts';
+import { isFirstScreen } from '../state/first-world.ts';
+import { lastAction } from '../state/last-change.ts';
+import { lessonView } from '../state/lesson.ts';
+import { machines, marks, now, swarm } from '../state/world.ts';
+import { texts } from '../texts/texts.ts';
+import { entryMachines } from './clients.ts';
+
+/** Undefined if the number of running tasks is the result, as after scaling. */
+export const resultOfLastAction = computed((): string | undefined => {
+  if (isFirstScreen.value || lessonView.value !== undefined) return undefined;
+  const t = texts.value;
+  const action = lastAction(marks.value.timelineEvents, now.value);
+  switch (action?.what) {
+    case 'leads':
+      return t.leaderResult(action.machine, action.term);
+    case 'joined':
+      return t.joinResult(action.machine);
+    case 'availability':
+    case 'role': {
+      const machine = machines.value.find(({ name }) => name === action.machine);
+      return machine && captionOf({ kind: 'node', machine, oldEntries: [] }, t.captions);
+    }
+    case 'update-ended': {
+      const image = swarm.value?.services
+        .find(({ name }) => name === action.service)
+        ?.image.replace(/@.*/, '');
+      return image && t.updateResult(action.service, image, action.how === 'rollback_completed');
+    }
+    case 'line':
+      return entryMachines.value.length > 0 ? t.requestsEnter(entryMachines.value.slice(0, 3)) : undefined;
+    default:
+      return undefined;
+  }
+});

@@ -1,0 +1,37 @@
+// What a reload must keep, and the stored world does not have yet. It is written when the page is left, to the
+// tab's own storage, because only that can be written at once.
+
+import type { ToWorker } from '../../protocol.ts';
+
+export interface BeforeReload {
+  isPaused?: boolean;
+  /** The lines that were typed since the world was last stored. */
+  unsaved: Extract<ToWorker, { readonly kind: 'line' }>[];
+  /** The link of a guided step that is finished, and the answer that it got. */
+  finished?: { readonly link: string; readonly answer: number | 'skipped' } | undefined;
+}
+
+const key = 'swarmlab.reload';
+
+function take(): BeforeReload {
+  try {
+    const text = sessionStorage.getItem(key);
+    sessionStorage.removeItem(key);
+    return { unsaved: [], ...JSON.parse(text ?? '{}') };
+  } catch {
+    return { unsaved: [] };
+  }
+}
+
+/** From the page that this one replaces. */
+export const beforeReload = take();
+/** For the page that will replace this one. */
+export const forReload: BeforeReload = { unsaved: [] };
+
+export function writeForReload(): void {
+  try {
+    sessionStorage.setItem(key, JSON.stringify(forReload));
+  } catch {
+    // Without storage there is no stored world either.
+  }
+}
