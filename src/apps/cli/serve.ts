@@ -11,7 +11,7 @@ import { withEngine } from '../../lab/setup/cluster.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import type { OutputFile } from '../../tools/io/output-file.ts';
 import { loadSession, messageOf, saveSession, sessionOutput } from '../../tools/io/session-file.ts';
-import { clusterFromFile } from '../../tools/io/swarm-file.ts';
+import { swarmFromFile } from '../../tools/io/swarm-file.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
 import { caveatLines } from '../../tools/report/caveats.ts';
 import type { EngineAddress } from '../../tools/run/client.ts';
@@ -129,7 +129,7 @@ function reportVerdicts({ session, guesses, caveatOptions }: Served, json: boole
 async function openSession(flags: ServeFlags): Promise<Served> {
   const { seed, managers, workers, from, fresh = false, project, load, property = [] } = flags;
   const properties = property.map((line) => asUsageError(() => parseProperty(line)));
-  const cluster = from === undefined ? { managers, workers } : clusterFromFile(from);
+  const cluster = from === undefined ? { managers, workers } : swarmFromFile(from).cluster;
   const session = new Session({ seed, cluster: withEngine(cluster, flags.engine), fresh });
   if (load !== undefined) loadSession(session, load);
   if (project === undefined) for (const each of properties) session.properties.add(each, true);

@@ -17,7 +17,7 @@ import type { OutputFile } from '../../tools/io/output-file.ts';
 import { PipedConsole } from '../../tools/io/piped-console.ts';
 import { withRealFolder } from '../../tools/io/save-folder.ts';
 import { loadSession, saveSession, sessionOutput } from '../../tools/io/session-file.ts';
-import { clusterFromFile } from '../../tools/io/swarm-file.ts';
+import { swarmFromFile } from '../../tools/io/swarm-file.ts';
 import { TerminalConsole } from '../../tools/io/terminal-console.ts';
 import { writePlan } from '../../tools/run/write-plan.ts';
 
@@ -48,7 +48,7 @@ export async function runShell(beginning: Beginning, flags: ShellFlags): Promise
   let save: OutputFile | undefined;
   let session: Session;
   try {
-    const cluster = from === undefined ? beginning.cluster : clusterFromFile(from);
+    const cluster = from === undefined ? beginning.cluster : swarmFromFile(from).cluster;
     session = new Session({ ...beginning, cluster: withEngine(cluster, flags.engine) });
     if (plan !== undefined) hideValuesIn(session);
     save = sessionOutput(flags.save);

@@ -90,7 +90,7 @@ export const faults = [
     aliases: ['mend'],
     usage: '',
     short: 'Clear all faults: machines, network, clocks, disks, firewalls, registry',
-    long: 'Changes made by an operator, such as draining a node, are not undone. Wiped disks stay empty.',
+    long: 'Changes made by an operator, such as draining a node, are not undone. Wiped disks stay empty. Each machine gets its first address back, even if it has joined again with another.',
     arity: noArguments,
     run: ({ session }) => machine.repair(session),
   },

@@ -102,6 +102,7 @@ export function dockerHost(session: Session, terminal: Terminal): DockerHost {
     out,
     err,
     onOmission: list,
+    onHint: (text) => err(`swarmlab: ${text}\n`),
     onWait: session.commands.onWait,
     onRemark: session.commands.onRemark,
     onDependsOn: (service, others) => session.subjects.state.dependsOn.set(service, others),

@@ -49,6 +49,8 @@ export interface DockerHost {
   readonly onWait?: (awaited: AwaitedService) => void;
   /** Receives the error of a failed command, and warnings about ignored parts of a stack file. */
   readonly onRemark?: (remark: Remark) => void;
+  /** Receives the cause of an error that Docker's own message does not name. */
+  readonly onHint?: (text: string) => void;
   /** Receives the `depends_on` of each deployed service, which no engine sees, by full service names. */
   readonly onDependsOn?: (service: string, others: readonly string[]) => void;
   /** The terminal width. Absent if stdout is not a terminal. */

@@ -15,7 +15,8 @@ export function loadScenarios(file: string): readonly Scenario[] {
     throw new ScenarioFailure(`${file}: there is no such file`);
   }
   if (!/\.[cm]?[jt]s$/.test(path)) {
-    throw new ScenarioFailure(`${file}: a scenario is a .ts or .js module`);
+    const remedy = /\.[cm]?[jt]s$/i.test(path) ? ': write the extension in lower case' : '';
+    throw new ScenarioFailure(`${file}: a scenario is a .ts or .js module${remedy}`);
   }
   let module: unknown;
   const { stackTraceLimit } = Error;

@@ -11,7 +11,10 @@ import { messageOf, readSessionFile } from './session-file.ts';
  *
  * @throws ScenarioFailure if the file cannot be read or parsed
  */
-export function clusterFromFile(path: string, flag = '--from'): ClusterRequest {
+export function swarmFromFile(
+  path: string,
+  flag = '--from',
+): { readonly cluster: ClusterRequest; readonly text: string } {
   let text: string;
   try {
     text = readSessionFile(path);
@@ -21,7 +24,7 @@ export function clusterFromFile(path: string, flag = '--from'): ClusterRequest {
   try {
     const { cluster, notes } = readRealSwarm(text);
     for (const note of notes) printError(`note: ${note}`);
-    return cluster;
+    return { cluster, text };
   } catch (error) {
     if (error instanceof ScenarioFailure) throw new ScenarioFailure(`${flag} ${path}: ${error.message}`);
     throw error;

@@ -272,6 +272,17 @@ function serviceAssumptions(
         isCondition: true,
       }),
     ),
+    ...services
+      .filter(({ isAssumed }) => isAssumed)
+      .map(
+        ({ name, image, networks }): Assumption<Message> => ({
+          id: 'proxy-stand-in',
+          subject: name,
+          about: 'proxy',
+          text: msg('assumedProxy', image, list(networks, 2)),
+          isCondition: false,
+        }),
+      ),
     ...services.flatMap(startConditions),
     ...withCheck.map(
       ({ image }): Assumption<Message> => ({

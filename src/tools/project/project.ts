@@ -26,6 +26,7 @@ export interface Project {
   readonly skipped?: readonly SkippedStack[];
   /** The user's real swarm. Default: one that is generated for the stacks. */
   readonly cluster?: ClusterRequest;
+  readonly proxyFiles?: Settings['proxyFiles'];
   /** The size of the generated swarm, in place of that in the settings. */
   readonly size?: Partial<Size>;
   /** The folder, on the first manager, of a scenario that starts from it. */

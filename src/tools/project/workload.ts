@@ -38,6 +38,7 @@ export class Deployments {
     const settings = {
       ...readSettings(...project.settings),
       ...project.size,
+      proxyFiles: project.proxyFiles,
       ...(engine !== undefined && { engine }),
     };
     this.#project = openProject(stackFilesOf(project), settings, project.cluster);

@@ -7,7 +7,7 @@ import { type AddressAnswer, addressRows, tableNotes } from '../project/routes/a
 import type { AddressTable, Table } from './report.ts';
 
 /** The short level shows at most this many rows. */
-const maxAddresses = 10;
+export const maxAddresses = 10;
 
 /**
  * @param faults the heading of the column with the results under faults
@@ -19,10 +19,11 @@ export function addressTable(
   faults: string,
   catalogue: Catalogue = english,
   more: (count: number) => string = (count) => `and ${count} more`,
+  maxRows = maxAddresses,
 ): AddressTable | undefined {
   if (answers.length === 0) return undefined;
   const full = addressRows(answers, faults, catalogue);
-  const shown = answers.length > maxAddresses ? byPriority(answers).slice(0, maxAddresses - 1) : undefined;
+  const shown = answers.length > maxRows ? byPriority(answers).slice(0, maxRows - 1) : undefined;
   const short: Table = shown
     ? [...addressRows(shown, faults, catalogue), [more(answers.length - shown.length)]]
     : full;
@@ -30,7 +31,7 @@ export function addressTable(
 }
 
 /**
- * Puts web addresses before plain ports, and within each the addresses that go down or lose data first.
+ * Puts the addresses that go down or lose data first, and among equals web addresses before plain ports.
  * Aliases come last. An alias is a further address of a service that has the same results.
  */
 function byPriority(answers: readonly AddressAnswer[]): readonly AddressAnswer[] {
@@ -44,7 +45,11 @@ function siteOf({ address, entry, service, faults, dataLost }: AddressAnswer): u
 }
 
 function byImportance(a: AddressAnswer, b: AddressAnswer): number {
-  return Number(isWebAddress(b.address)) - Number(isWebAddress(a.address)) || severityOf(b) - severityOf(a);
+  return (
+    severityOf(b) - severityOf(a) ||
+    Number(isWebAddress(b.address)) - Number(isWebAddress(a.address)) ||
+    a.address.split('/').length - b.address.split('/').length
+  );
 }
 
 /**

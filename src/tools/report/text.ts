@@ -59,18 +59,6 @@ export function reportText(report: Report, { level = 'short', paint, columns }: 
 }
 
 /**
- * Renders the headline and the table, for a command that prints them before it knows the rest of the report.
- */
-export function reportHead({ verdict, headline, addresses }: Report, options: TextOptions): string {
-  return reportText({ verdict, headline, addresses, entries: [] }, options);
-}
-
-/** Renders the lines of `reportText` that follow `reportHead`. */
-export function reportBody(report: Report, options: TextOptions): string {
-  return reportText(report, options).slice(reportHead(report, options).length + 1);
-}
-
-/**
  * Returns a paragraph for each link to the playground. Links are long, so they follow the report at every
  * level.
  */
@@ -176,6 +164,14 @@ function footerLines(parts: readonly string[], { columns }: Layout): readonly st
   return texts.flatMap((text) => proseLines(text, columns));
 }
 
+/** Renders an entry that follows a report. */
+export function entryText(
+  entry: Entry,
+  { paint = noColour, columns = plainLayout.columns }: TextOptions = {},
+): string {
+  return entryLines(entry, undefined, { paint, columns }).join('\n');
+}
+
 /** An empty line separates two entries, unless both have only a title. */
 function entryLines(entry: Entry, previous: Entry | undefined, layout: Layout): readonly string[] {
   const lines = [...titleLines(entry, layout), ...rowLines(entry.rows, layout)];
@@ -210,8 +206,13 @@ function codeLines({ code }: Row, { paint }: Layout): readonly string[] {
 }
 
 function tableLines(table: Table, { paint, columns }: Layout): readonly string[] {
-  const widths = columnWidths(table, columns);
+  const spans = (row: readonly string[]): boolean => row.length === 1 && table[0]?.length !== 1;
+  const widths = columnWidths(
+    table.filter((row) => !spans(row)),
+    columns,
+  );
   return table.flatMap((row, index) => {
+    if (spans(row)) return hanging(gap, proseLines(row.join(), columns - gap.length));
     const cells = widths.map((width, i) => ({ width, lines: proseLines(row[i] ?? '', width) }));
     const [first, ...others] = cells;
     // A first cell that is too wide for its column gets a line of its own.

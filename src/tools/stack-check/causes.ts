@@ -4,6 +4,7 @@ import { findingRecords } from '../project/load/finding-records.ts';
 import type { KeyPath, Location } from '../project/load/locate.ts';
 import type { StackService } from '../project/services/services.ts';
 import type { Finding } from './finding.ts';
+import { isAboutSize } from './judge/guesses.ts';
 
 /** Finds the keys below a service. */
 export type Locate = (service: string, keys: KeyPath) => Location | undefined;
@@ -19,7 +20,7 @@ export function mountOf(
 
 /**
  * @param findings worst first
- * @returns one finding for each cause, the errors first
+ * @returns one finding for each cause, the errors first, and last those that depend on the number of machines
  */
 export function byCause(
   findings: readonly Finding[],
@@ -53,7 +54,9 @@ export function byCause(
     ];
   };
   const sorted = findings.toSorted(
-    (a, b) => Number(a.severity === 'warning') - Number(b.severity === 'warning'),
+    (a, b) =>
+      Number(a.severity === 'warning') - Number(b.severity === 'warning') ||
+      Number(a.guesses.some(isAboutSize)) - Number(b.guesses.some(isAboutSize)),
   );
   const groups: { finding: Finding; readonly causes: readonly Cause[] }[] = [];
   for (const finding of sorted) {

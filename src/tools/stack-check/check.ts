@@ -9,15 +9,19 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { assumptionInEnglish, assumptionsOf, imageAssumptions } from '../project/assumptions.ts';
+import { isOneMachine, smallestSwarm } from '../project/cluster/size.ts';
 import { deploy, describeServices } from '../project/deploy/deploy.ts';
 import { guessesOf } from '../project/guesses.ts';
 import { findingNames, findingRecords } from '../project/load/finding-records.ts';
 import { locator } from '../project/load/locate.ts';
+import { withRepository } from '../project/load/repository.ts';
 import { noSettings, type Settings } from '../project/load/settings.ts';
 import type { SkippedStack } from '../project/load/skipped.ts';
-import { type OpenStack, type StackFile, sourcesOf } from '../project/load/stack-file.ts';
+import { type OpenStack, openStack, type StackFile, sourcesOf } from '../project/load/stack-file.ts';
 import { type OpenProject, openProject } from '../project/project.ts';
+import { withAssumedProxy } from '../project/routes/assumed-proxy.ts';
 import { serviceCalled, serviceNamesIn } from '../project/services/names.ts';
+import type { StackService } from '../project/services/services.ts';
 import { review } from '../sweep/review.ts';
 import { withAcceptances } from './acceptance.ts';
 import { inEnglish, list, msg } from './catalogue/message.ts';
@@ -25,6 +29,7 @@ import { byCause, type Locate } from './causes.ts';
 import { stackCaveats, upperBoundCaveats } from './caveats.ts';
 import type { Finding } from './finding.ts';
 import { note } from './judge/facts.ts';
+import { needsSeveralMachines, withOneMachine } from './one-machine.ts';
 import { candidatesFor, withFixesApplied } from './remedies/apply.ts';
 import { largerSwarm, needsLargerSwarm, withMissingCells, withRepaired, workingImages } from './repairs.ts';
 import type { FailOn, StackResult } from './result.ts';
@@ -39,6 +44,8 @@ export interface CheckSettings extends Partial<Settings>, TrialOptions {
   readonly cluster?: ClusterRequest;
   /** Commands that change the services of that swarm before the first trial. */
   readonly lines?: readonly string[];
+  /** Runs the trials on one machine too. Default: if nothing shows that there are several. */
+  readonly alsoOnOneMachine?: boolean;
   /** The other stacks of the project. */
   readonly skipped?: readonly SkippedStack[] | undefined;
 }
@@ -54,7 +61,7 @@ export async function checkStack(
   overrides: CheckSettings = {},
 ): Promise<StackResult> {
   const files = [stacks].flat();
-  const project = projectOf(files, { ...defaults, ...overrides });
+  const project = await projectOf(files, { ...defaults, ...overrides });
   const { settings, isReal } = project;
   const trials = await trialsOn(project);
   const { managers, workers, services } = trials;
@@ -78,31 +85,55 @@ export async function checkStack(
       images: workingImages(settings, findings, services),
     };
     // Evaluate with the user's original settings, so that a value set by the repair does not count as stated.
-    return await trialsOn(projectOf(fixedFiles, repairedSettings), settings);
+    return await trialsOn(await projectOf(fixedFiles, repairedSettings), settings);
   };
   return {
     stack: files.length === 0 ? 'the swarm' : listOf(files.map(({ stack }) => stack)),
     ...(files.some(({ isNameGuessed }) => isNameGuessed) && { isNameGuessed: true }),
-    ...(await resultOf(trials, project, repair)),
+    ...resultOf(
+      await alsoOnOneMachine(await rerunBlockedTrials(trials, repair), files, { ...defaults, ...overrides }),
+      project,
+    ),
   };
 }
 
-function projectOf(files: readonly StackFile[], settings: CheckedProject['settings']): CheckedProject {
-  const project = openProject(files, settings, settings.cluster);
-  const { setup } = project;
-  return { ...project, setup: { ...setup, lines: [...setup.lines, ...(settings.lines ?? [])] } };
+async function projectOf(
+  files: readonly StackFile[],
+  given: CheckedProject['settings'],
+): Promise<CheckedProject> {
+  const { setup, ...open } = openProject(files, given, given.cluster);
+  const own = { ...open, setup: { ...setup, lines: [...setup.lines, ...(given.lines ?? [])] } };
+  // The user's addresses may lead through the proxy that is yet to be assumed.
+  const { addresses, ...settings } = own.settings;
+  const described = await describeServices({ ...own, settings });
+  const project = withAssumedProxy(own, described);
+  const isDescribed = project === own && addresses === undefined;
+  return { ...project, described: isDescribed ? described : await describeServices(project) };
+}
+
+async function alsoOnOneMachine(
+  several: Trials,
+  files: readonly StackFile[],
+  settings: CheckedProject['settings'],
+): Promise<Trials> {
+  const { cluster, survive, alsoOnOneMachine: isAsked } = settings;
+  const smallest = smallestSwarm(several.services, withRepository(settings, files.map(openStack)));
+  const isOpen = cluster === undefined && survive.length === 0 && isOneMachine(smallest);
+  if (isOneMachine(several) || !(isAsked ?? isOpen)) return several;
+  const single = await trialsOn(
+    await projectOf(files, { ...settings, managers: 1, workers: 0, properties: [] }),
+  );
+  return !isAsked && needsSeveralMachines(several, single)
+    ? several
+    : withOneMachine(several, single, settings);
 }
 
 type CheckedProject = OpenProject<
   Settings & CheckSettings & Required<Pick<CheckSettings, 'seed' | 'failOn'>>
->;
+> & { readonly described: readonly StackService[] };
 
 async function trialsOn(project: CheckedProject, settings = project.settings): Promise<Trials> {
-  return await runTrials(
-    await deploy(project, await describeServices(project), settings.seed),
-    settings,
-    project.setup,
-  );
+  return await runTrials(await deploy(project, project.described, settings.seed), settings, project.setup);
 }
 
 /**
@@ -120,15 +151,11 @@ function locatorOf(stacks: readonly OpenStack[]): Locate {
   };
 }
 
-async function resultOf(
-  first: Trials,
-  project: CheckedProject,
-  repair: Repair,
-): Promise<Omit<StackResult, 'stack'>> {
+function resultOf(all: Trials, project: CheckedProject): Omit<StackResult, 'stack'> {
   const { settings, setup, stacks } = project;
   const { skipped = [] } = settings;
   const locate = locatorOf(stacks);
-  const { cells, findings, services, notSimulated = [], ...trials } = await rerunBlockedTrials(first, repair);
+  const { cells, findings, services, notSimulated = [], ...trials } = all;
   const located = findings.map((finding) => ({
     ...asDeployed(finding, stacks, services),
     ...locate(finding.service, finding.cause)?.place,

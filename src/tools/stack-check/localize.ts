@@ -17,7 +17,9 @@ export function localizeFinding(finding: FindingWithFix, catalogue: Catalogue): 
     why: render(messages.why, catalogue),
     also: messages.also.map((trial) => render(trial, catalogue)),
     guesses,
-    ...(guesses.length > 0 && { assumes: catalogue.semicolonSeparated(guesses.map(({ text }) => text)) }),
+    ...(guesses.length > 0 && {
+      assumes: catalogue.semicolonSeparated([...new Set(guesses.map(({ text }) => text))]),
+    }),
     sameCause: sameCause.map((other) => localizeFinding(other, catalogue)),
     ...(fix && { fix: localizeFix(fix, catalogue) }),
     ...(holdsMessage && { holds: render(holdsMessage, catalogue) }),

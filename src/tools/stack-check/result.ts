@@ -124,6 +124,8 @@ export interface StackResult {
   readonly failOn: FailOn;
   readonly managers: number;
   readonly workers: number;
+  /** Nothing shows the number of machines, so the trials have run on a single machine too. */
+  readonly alsoOnOneMachine?: true;
   /** The CPUs and the memory, in GiB, of each generated machine. Absent for a real swarm. */
   readonly machineSize?: Readonly<Record<Resource, number>>;
   /** The number of trials. */

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
-import { clusterFromFile } from '../../../src/tools/io/swarm-file.ts';
+import { swarmFromFile } from '../../../src/tools/io/swarm-file.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { isInstalled } from '../../installed.ts';
 import { type } from '../../released/typist.ts';
@@ -18,7 +18,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const isThere = isInstalled('the docker client', spawnSync('docker', ['--version']).status === 0);
 
 const [, collect = ''] =
-  /```sh test=\S+\n(.*)\n```/.exec(readFileSync('docs/guides/your-swarm.md', 'utf8')) ?? [];
+  /```sh test=\S+\n(.*)\n```/.exec(readFileSync('docs/guides/projects.md', 'utf8')) ?? [];
 
 test.skipIf(!isThere)(
   'what the real client lists is the same in both, and the file can be checked',
@@ -48,7 +48,7 @@ test.skipIf(!isThere)(
     }
     type(first.session, 'lab wait converged');
     await run(first.port, collect);
-    const cluster = clusterFromFile(join(folder, 'swarm.json'));
+    const cluster = swarmFromFile(join(folder, 'swarm.json')).cluster;
     const second = await openServer({ cluster });
     expect(await lists(second.port)).toEqual(await lists(first.port));
     await first.close();

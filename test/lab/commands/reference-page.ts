@@ -7,7 +7,7 @@ import { conditionHelp } from '../../../src/lab/properties/conditions/parse.ts';
 const head = `# The lab command
 
 \`lab\` sets up the simulated machines, injects faults, advances time and inspects the results. It works in
-[scripts](../guides/scripts.md), the [shell](../guides/shell.md), the playground and the [server](../guides/server.md).
+[scripts](../guides/scripts.md), the [shell](../guides/shell.md), the playground and the [server](../guides/test-double.md#the-server).
 This page has the \`--help\` of each of its commands.
 `;
 

@@ -28,6 +28,13 @@ test('an explanation replays the run, and names the change', async () => {
   expect(explain('manager3')).toMatch(/192.168.99.102.*192.168.99.200.*\[fault\].*R-R242/s);
 });
 
+test('a repair that takes the new address from a manager that has joined again is the root', async () => {
+  const rejoin =
+    'docker node demote manager3; sleep 10; docker node rm -f manager3; ssh manager3 docker swarm leave -f; ssh manager3 docker swarm join --token $(docker swarm join-token -q manager) manager1:2377';
+  const explain = await explainerAfter(`${move}; ${rejoin}; sleep 30; lab repair; sleep 60`, 3, 0);
+  expect(explain('manager3')).toMatch(/address.*\[fault\]/);
+});
+
 test.each([
   ['192.168.99.100', 'manager1 has the address'],
   ['192.168.99.1', 'the gateway has the address'],

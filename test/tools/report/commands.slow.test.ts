@@ -118,8 +118,8 @@ describe('a stack check', () => {
   test('shows its table, and each finding with its fix', async () => {
     const { code, text, markup } = await check(stack);
     expect(code).toBe(1);
-    expect(text).toContain('FAILED shop: 1 error');
-    expect(gridsOf(markup)[0]?.[0]).toMatch(/^db ✓ ok .*✕ FAIL 1/);
+    expect(text).toContain('FAILED shop: 1 warning');
+    expect(gridsOf(markup)[0]?.[0]).toMatch(/^db ✓ ok .*warn 1/i);
     expect(text).toMatch(/\(data-left-behind\).*merge into the file.*constraints:.*shop.yml --show 1/);
   });
 

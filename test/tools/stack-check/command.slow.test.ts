@@ -115,7 +115,7 @@ describe('a baseline', () => {
       `services:\n  db: { ${postgres}, volumes: ['rows:/var/lib/postgresql/data']${deploy} }\nvolumes: { rows: {} }`;
     const at = repository({
       'shop.yml': stack(', deploy: { placement: { constraints: [node.role == manager] } }'),
-      'later.yml': stack(''),
+      'later.yml': stack(', deploy: { replicas: 2, placement: { max_replicas_per_node: 1 } }'),
       'swarmlab.yml': 'workers: 0\n',
     });
     await run([at('shop.yml')], { writeBaseline: true });

@@ -1,7 +1,7 @@
 // A cell of the table gives the worse answer with its condition, and names no machine that swarmlab has invented.
 
 import { expect, test } from 'vitest';
-import { reportBody, reportHead, reportText } from '../../../src/tools/report/text.ts';
+import { reportText } from '../../../src/tools/report/text.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { fixStack } from '../../../src/tools/stack-check/remedies/check-with-fixes.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
@@ -83,9 +83,7 @@ test('the table is known before the fixes, and nobody is asked for an exit code'
   const fixed = await fixStack(stacks, result, settings);
   const options = { file: 'shop.yml' };
   const text = reportText(stackReport(fixed, options));
-  expect(
-    `${reportHead(stackReport(result, options), {})}\n${reportBody(stackReport(fixed, options), {})}`,
-  ).toBe(text);
+  expect(stackReport(result, options).addresses).toEqual(stackReport(fixed, options).addresses);
   expect(text).toContain('api can stay stopped after an engine restart');
   expect(text).not.toContain('stop_code');
 });

@@ -79,8 +79,8 @@ test('a volume is not moved, a constraint is not removed, and a health test is n
   expect(fixedText).toBe(text);
   expect(findings.map(({ advice }) => advice)).toEqual([
     expect.stringContaining('mount a volume at /var/lib/postgresql,'),
-    expect.stringContaining('remove the constraint'),
     expect.stringContaining('the programs of shop/web are not known'),
+    expect.stringContaining('remove the constraint'),
   ]);
 });
 

@@ -129,7 +129,7 @@ test('the printed answers are one valid file, after which only the questions bey
       `deploy: { resources: { reservations: { memory: 6G } }, placement: { constraints: [node.labels.db == yes] } }`,
     ),
   ];
-  const guessed = await check(texts, 'managers: 1');
+  const guessed = await check(texts, 'managers: 1\nworkers: 3');
   const answers = printedAnswers(guessed);
   expect(topics(guessed)).toEqual(['machine size', 'labels', 'storage', 'storage']);
   expect([...readSettings(answers, 'x').storage.keys()]).toEqual(['/mnt/pool/books', '.']);
@@ -137,7 +137,7 @@ test('the printed answers are one valid file, after which only the questions bey
   expect(
     englishLines(reportText({ ...guessed, stack: 'a', fixedText: '' }, { ...options, catalogue: chinese })),
   ).toEqual([]);
-  const confirmed = await check(texts, `    managers: 1\n${answers}`);
+  const confirmed = await check(texts, `    managers: 1\n    workers: 3\n${answers}`);
   expect(graded(guessed)).not.toEqual([]);
   expect(graded(confirmed)).toEqual(graded(guessed).map((each) => each.replace('warning', 'error')));
   expect(topics(confirmed)).toEqual(['storage']);

@@ -18,7 +18,7 @@ import { caseCount } from '../../cases.ts';
 import { load, onManagers, socket } from '../project/sites.ts';
 
 const [, exportLine = ''] =
-  /```sh test=\S+\n(.*)\n```/.exec(readFileSync('docs/guides/your-swarm.md', 'utf8')) ?? [];
+  /```sh test=\S+\n(.*)\n```/.exec(readFileSync('docs/guides/projects.md', 'utf8')) ?? [];
 const size = { managers: 3, workers: 1 };
 const groups = new Set(['machine lost', 'new image'] as const);
 

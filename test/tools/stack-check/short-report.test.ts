@@ -117,11 +117,11 @@ test('a long table keeps the sites, and the addresses that go down', () => {
     return [
       ...Array.from({ length: 10 }, (_, i) => ({ ...up, address: `books:${i}` })),
       { ...base, address: 'down:80', faults: { state: 'down', at: [] }, dataLost: [] } as const,
-      { ...up, address: 'http://a.test', dataLost: [] },
+      { ...up, address: 'http://a.test' },
     ];
   });
   expect(reportText({ ...result, addresses }, options)).toMatch(
-    /data\n +http:\/\/a\.test .*\n +down:80 .*and 3 more: see --verbose/s,
+    /data\n +down:80 .*\n +http:\/\/a\.test .*\n +books:0 .*and 3 more: see --verbose/s,
   );
 });
 

@@ -24,20 +24,20 @@ export class TrialProgress {
   readonly #bar = new Progress();
   readonly #began = performance.now();
   #printedAt = this.#began;
-  #isLong = false;
+  isLong = false;
 
   announce({ services, machines, seconds }: Estimate): void {
-    this.#isLong = seconds >= long.estimated;
-    if (this.#isLong)
+    this.isLong = seconds >= long.estimated;
+    if (this.isLong)
       printError(
         `Checking ${count(services, 'service')} on ${count(machines, 'machine')}. This takes about ${roughly(seconds)}.`,
       );
   }
 
-  startSearch({ findings }: StackResult): OnTrial {
+  startSearch({ findings }: Pick<StackResult, 'findings'>): OnTrial {
     const seconds = (performance.now() - this.#began) / 1000;
     const task = `Searching for fixes for ${count(findings.length, 'finding')}`;
-    if (findings.length > 0 && !process.stderr.isTTY && (this.#isLong || seconds >= long.measured))
+    if (findings.length > 0 && !process.stderr.isTTY && (this.isLong || seconds >= long.measured))
       printError(`${task}. This takes about ${roughly(searchFactor * seconds)}.`);
     return this.start(task);
   }

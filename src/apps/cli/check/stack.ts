@@ -6,12 +6,10 @@ import { asUsageError, ScenarioFailure, UsageError } from '../../../lab/base/fai
 import { encodeLike, fileText } from '../../../lab/base/file-text.ts';
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
-import { withEngine } from '../../../lab/setup/cluster.ts';
 import { bytesOfText, textOfBytes } from '../../../simulation/model/encoding/bytes.ts';
 import { painter, print, printError } from '../../../tools/io/output.ts';
 import { OutputFile } from '../../../tools/io/output-file.ts';
 import { outputKinds } from '../../../tools/io/output-kinds.ts';
-import { clusterFromFile } from '../../../tools/io/swarm-file.ts';
 import { withoutRejected } from '../../../tools/project/deploy/deploy.ts';
 import {
   existingSettings,
@@ -20,7 +18,7 @@ import {
   settingsPath,
 } from '../../../tools/project/load/files.ts';
 import { locator } from '../../../tools/project/load/locate.ts';
-import { readProject } from '../../../tools/project/load/read-project.ts';
+import { readProject, readSavedSwarm } from '../../../tools/project/load/read-project.ts';
 import { StackRejection } from '../../../tools/project/load/rejection.ts';
 import { readSettings, type Settings, UnfitSetting } from '../../../tools/project/load/settings.ts';
 import { type StackFile, sourcesOf } from '../../../tools/project/load/stack-file.ts';
@@ -29,11 +27,15 @@ import { untagged } from '../../../tools/project/services/images.ts';
 import { serviceCalled } from '../../../tools/project/services/names.ts';
 import { fenced, reportMarkdown } from '../../../tools/report/markdown.ts';
 import { printable } from '../../../tools/report/printable.ts';
-import { linkParagraphs, reportBody, reportHead, reportText } from '../../../tools/report/text.ts';
+import { linkParagraphs, reportText } from '../../../tools/report/text.ts';
 import { stepErrorText } from '../../../tools/run/optional-step.ts';
 import { type CheckSettings, checkStack } from '../../../tools/stack-check/check.ts';
 import { estimateOf } from '../../../tools/stack-check/estimate.ts';
-import { fixStack, withoutFixes } from '../../../tools/stack-check/remedies/check-with-fixes.ts';
+import {
+  type FixLimits,
+  fixStack,
+  withoutFixes,
+} from '../../../tools/stack-check/remedies/check-with-fixes.ts';
 import type { ResultWithFixes } from '../../../tools/stack-check/remedies/fixed-result.ts';
 import { unusedAcceptanceText } from '../../../tools/stack-check/report/content.ts';
 import { unifiedDiff } from '../../../tools/stack-check/report/diff.ts';
@@ -53,6 +55,7 @@ import type { PageFlags } from '../play.ts';
 import { textOptionsOf } from '../text-options.ts';
 import { saveBaseline } from './baseline.ts';
 import { type CiFlags, CiReports } from './ci.ts';
+import { printDefaultReport } from './default-report.ts';
 import { refuseOtherStack } from './fixed-file.ts';
 import { TrialProgress } from './progress.ts';
 
@@ -97,7 +100,7 @@ interface CheckInput {
   /** The bytes of the stack files, from which `--fixed` and `--diff` start. */
   readonly originals: readonly Original[];
   readonly stacks: readonly StackFile[];
-  readonly settings: Pick<CheckSettings, 'cluster' | 'skipped'>;
+  readonly settings: Pick<CheckSettings, 'cluster' | 'skipped' | 'proxyFiles'>;
 }
 
 /**
@@ -115,9 +118,9 @@ export async function swarmCommand(from: string, flags: StackFlags): Promise<num
   return await runCheck(from, [], flags, (progress) => {
     if (flags.fixed !== undefined)
       throw new ScenarioFailure('--fixed needs a stack file: name one, or remove the flag');
-    const cluster = withEngine(clusterFromFile(from, '--swarm'), flags.engine);
-    progress.announce(estimateOf([], cluster));
-    return { originals: [], stacks: [], settings: { cluster } };
+    const settings = readSavedSwarm(from, flags.engine);
+    progress.announce(estimateOf([], settings.cluster));
+    return { originals: [], stacks: [], settings };
   });
 }
 
@@ -197,18 +200,28 @@ async function runCheck(
     if (!hasReport) return exitCodes.passed;
     const options = { file: path, args: repeatedArgs(files, flags) };
     const layout = textOptionsOf(process.stdout, flags);
-    // The search for fixes takes long, so the default report prints its verdict and table first.
-    const printsHeadFirst = json !== true && markdown !== true && flags.verbose !== true;
-    if (printsHeadFirst) print(reportHead(stackReport(result, options), layout));
-    const withFixes = await fixStack(input.stacks, result, {
-      ...settings,
-      onTrial: progress.startSearch(result),
-    }).catch((error: unknown) => {
-      progress.end();
-      printError(`note: ${stepErrorText('look for a fix', error)}`);
-      return withoutFixes(input.stacks, result);
-    });
-    progress.end();
+    const search = async (limits?: FixLimits): Promise<ResultWithFixes> => {
+      const onTrial = progress.startSearch(limits ?? result);
+      try {
+        return await fixStack(input.stacks, result, { ...settings, onTrial }, limits).finally(() =>
+          progress.end(),
+        );
+      } catch (error) {
+        printError(`note: ${stepErrorText('look for a fix', error)}`);
+        return withoutFixes(input.stacks, result);
+      }
+    };
+    const isDefault = json !== true && markdown !== true && flags.verbose !== true;
+    const needsAllFixes = [fixed, diff, html, flags.junit, flags.sarif, flags.annotations].some(Boolean);
+    const withFixes = isDefault
+      ? await printDefaultReport({
+          result,
+          options,
+          layout,
+          isLong: progress.isLong,
+          search: needsAllFixes ? () => search() : search,
+        })
+      : await search();
     const texts = [withFixes.fixedText, ...(withFixes.fixedOverrides ?? [])];
     const edits = input.originals.map((original, i) => ({
       original,
@@ -224,11 +237,8 @@ async function runCheck(
     html?.write(await (await import('../../../tools/report/html/report.ts')).reportHtml(title, report));
     if (json === true) print(reportJson(withFixes));
     else {
-      const text =
-        markdown === true
-          ? reportMarkdown(report)
-          : (printsHeadFirst ? reportBody : reportText)(report, layout);
-      print([text, ...linkParagraphs(report)].join('\n'));
+      if (!isDefault) print(markdown === true ? reportMarkdown(report) : reportText(report, layout));
+      for (const paragraph of linkParagraphs(report)) print(paragraph);
     }
     ci?.write(withFixes, settings);
     if ((diff ?? fixed) !== undefined && edits.length > 0 && json !== true)
@@ -359,7 +369,8 @@ function warnAboutUnusedSettings({ images, roles, zeroDowntime = [] }: Settings,
     printError(`warning: ${printable(unusedAcceptanceText(entry))}`);
   const unused = [
     ...[...images.keys()].filter(
-      (name) => !services.some(({ image }) => image === name || untagged(image) === name),
+      (name) =>
+        !services.some(({ image, imageVariable }) => [image, untagged(image), imageVariable].includes(name)),
     ),
     ...[...roles.keys(), ...(zeroDowntime === true ? [] : zeroDowntime)].filter(
       (name) => serviceCalled(name, services) === undefined,

@@ -106,10 +106,12 @@ function originOf(record: RunRecord, fact: Fact): readonly Origin[] {
       return ofChange(changeThatMade(ofNode(fact.nodeId), ({ spec }) => spec.availability === now));
     }
     case 'misaddressed': {
-      const moved = lastDisruption(record, fact.host, record.last.seq, ['address']);
-      const sent = (kind: string) =>
-        record.events.findLast(({ body, to }) => to === fact.host && body.kind === kind);
-      return moved ? [moved] : ofEvent(sent('node.join') ?? sent('node.init'));
+      const isOrigin = (event: RunRecord['events'][number]): boolean =>
+        event.to === fact.host && ['address', 'node.join'].includes(event.body.kind);
+      return ofEvent(
+        record.events.findLast(isOrigin) ??
+          record.events.findLast(({ body, to }) => to === fact.host && body.kind === 'node.init'),
+      );
     }
     case 'left':
       return ofEvent(record.departures.get(fact.nodeId));

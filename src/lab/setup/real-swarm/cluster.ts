@@ -24,8 +24,15 @@ export interface RealSwarm {
  */
 export function readRealSwarm(text: string): RealSwarm {
   const own = parseClusterRequest(text);
-  if (own !== undefined) return { cluster: own, notes: [] };
-  const inspected = readInspectOutput(text);
+  return own === undefined ? swarmOf(readInspectOutput(text)) : { cluster: own, notes: [] };
+}
+
+/** The objects in such a text, with the values and configs that a cluster must not carry. None for a plan's cluster. */
+export function inspectedIn(text: string): InspectOutput | undefined {
+  return parseClusterRequest(text) === undefined ? readInspectOutput(text) : undefined;
+}
+
+function swarmOf(inspected: InspectOutput): RealSwarm {
   const notes: string[] = [];
   const names = machineNames(inspected, notes);
   const machines = inspected.nodes.length === 0 ? defaultCluster : machinesOf(inspected.nodes, names);

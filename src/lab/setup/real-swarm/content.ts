@@ -20,7 +20,7 @@ import type { InspectOutput } from './read.ts';
  * @returns undefined if the swarm has no services or networks
  */
 export function contentOf(
-  { nodes, services, networks: saved, tasks }: InspectOutput,
+  { nodes, services, networks: saved, tasks, configs: texts }: InspectOutput,
   machines: ReadonlyMap<string, string>,
   notes: string[],
 ): SwarmContent | undefined {
@@ -55,7 +55,7 @@ export function contentOf(
       `the names of networks are guessed, ${listOf(networks.guessed, 5)}: \`docker network inspect $(docker network ls -qf scope=swarm) >> FILE\` adds the real ones`,
     );
   }
-  const files = [...secrets, ...configs];
+  const files = [...secrets, ...configs.filter((name) => !texts.has(name))];
   if (files.length > 0) notes.push(`secrets and configs have placeholder content: ${listOf(files, 5)}`);
   if (networks.requests.length + specs.length === 0) return undefined;
   return {
@@ -87,7 +87,7 @@ function placementOf(
   );
 }
 
-function hostNamesOf({ Name = '', Networks, TaskTemplate }: api.ServiceSpec): readonly string[] {
+export function hostNamesOf({ Name = '', Networks, TaskTemplate }: api.ServiceSpec): readonly string[] {
   return [Name, ...(TaskTemplate.Networks ?? Networks ?? []).flatMap(({ Aliases }) => Aliases ?? [])];
 }
 

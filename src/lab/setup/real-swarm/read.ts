@@ -7,7 +7,8 @@ import { service } from '../../../simulation/engine/api/service.ts';
 import { task } from '../../../simulation/engine/api/task.ts';
 import type * as api from '../../../simulation/engine/api.ts';
 import { JsonSyntaxError, type Parsed, parseJsonStream } from '../../../simulation/engine/encoding/parse.ts';
-import { ParseFailure } from '../../../simulation/model/failure.ts';
+import { decodeBase64 } from '../../../simulation/model/encoding/base64.ts';
+import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 
 export interface InspectOutput {
@@ -15,6 +16,8 @@ export interface InspectOutput {
   readonly services: readonly api.Service[];
   readonly networks: readonly api.Network[];
   readonly tasks: readonly api.Task[];
+  /** The text of each config, by name. */
+  readonly configs: ReadonlyMap<string, string>;
 }
 
 export const howToCollect =
@@ -37,6 +40,7 @@ export function readInspectOutput(text: string): InspectOutput {
   const tasks = objects.filter((each) => has(each, 'ServiceID') && has(each, 'DesiredState'));
   if (nodes.length + services.length === 0) throw new ScenarioFailure(wrongObjectsMessage(objects));
   return {
+    configs: new Map(objects.flatMap(configOf)),
     nodes: uniqueBy(
       nodes.map((each) => decodeObject('node', each, node)),
       ({ ID }) => ID,
@@ -54,6 +58,15 @@ export function readInspectOutput(text: string): InspectOutput {
       ({ ID }) => ID,
     ),
   };
+}
+
+function configOf(fields: Fields): readonly (readonly [name: string, text: string])[] {
+  const [name, data] = ['Name', 'Data'].map((key) => fieldsOf(fields, 'Spec')?.get(key));
+  if (typeof name !== 'string' || typeof data !== 'string') return [];
+  const text = attempt(ParseFailure, () => decodeBase64(data));
+  if (text === undefined)
+    throw new ScenarioFailure(`the data of the config ${name} is damaged: save it again`);
+  return [[name, text]];
 }
 
 /** A file that was appended to twice contains duplicates. The last one wins. */

@@ -34,9 +34,18 @@ export function hasPort(state: AgentState, container: Container, port: number): 
 export function defaultPorts({ config, image, files, mounts }: Container): readonly number[] | undefined {
   const isConfigured =
     config.cmd.length + image.cmd.length + config.entrypoint.length + files.length > 0 ||
-    mounts.some(({ target }) => /conf|^\/etc\//.test(target)) ||
-    config.env.some((entry) => /^\w*(?:PORT|ADDR)/.test(entry));
+    mayConfigurePorts(mounts, config.env);
   return isConfigured || image.commandKnown ? undefined : serverOf(image)?.ports;
+}
+
+export function mayConfigurePorts(
+  mounts: readonly { readonly target: string }[],
+  env: readonly string[],
+): boolean {
+  return (
+    mounts.some(({ target }) => /conf|^\/etc\//.test(target)) ||
+    env.some((entry) => /^\w*(?:PORT|ADDR)/.test(entry))
+  );
 }
 
 /** The IDs of commands' requests lie between those of clients, which are positive, and those of dependency calls. */

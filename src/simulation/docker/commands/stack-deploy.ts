@@ -12,6 +12,7 @@ import type {
 } from '../../engine/api.ts';
 import { attemptFiber, type Fiber } from '../../engine/fiber.ts';
 import { isOlder } from '../../model/engine-versions.ts';
+import { attempt } from '../../model/failure.ts';
 import { parseImage } from '../../model/images/image.ts';
 import { type ApiClient, fetchDaemonFeatures, fetchJson, postJson, send } from '../client.ts';
 import { type Command, exactly, type Invocation } from '../command-line/command.ts';
@@ -27,10 +28,12 @@ import { mappingAt, mappingsAt, stringAt, stringsAt } from '../compose/read.ts';
 import { checkStackName, composeFileFlag, createWarningLogger, orchestratorFlag } from '../compose/stack.ts';
 import type { Mapping } from '../compose/value.ts';
 import { deprecatedKeys, explainKeys, unsupportedKeys } from '../compose/warnings.ts';
+import { strayCharacterIn } from '../compose/yaml/stray-characters.ts';
 import { CommandFailure, failureText, NotFoundError, withErrorPrefix } from '../failure.ts';
 import { collectFailures, throwIfFailed } from '../for-each.ts';
 import { compareText } from '../output/format.ts';
 import type { DockerHost } from '../process.ts';
+import { FileError } from '../process.ts';
 import { registryAuth } from '../service/auth.ts';
 import { waitOnService } from '../service/progress.ts';
 import { resolveConfigs, resolveSecrets } from '../service/references.ts';
@@ -100,7 +103,7 @@ interface Deployment {
 function* run({ args, flags, client, host }: Invocation): Fiber<number> {
   const [stack = ''] = args;
   checkStackName(stack);
-  const config = loadStack(flags.slice('compose-file'), host);
+  const config = loadWithHint(flags.slice('compose-file'), host);
   const resolve = flags.text('resolve-image');
   if (!['always', 'changed', 'never'].includes(resolve)) {
     throw new CommandFailure(`Invalid option ${resolve} for flag --resolve-image`);
@@ -129,6 +132,18 @@ function* run({ args, flags, client, host }: Invocation): Fiber<number> {
   }
   if (!flags.on('detach')) yield* waitOnServices(ids, flags.on('quiet'), client, host);
   return 0;
+}
+
+function loadWithHint(names: readonly string[], host: DockerHost): Config {
+  try {
+    return loadStack(names, host);
+  } catch (error) {
+    for (const name of error instanceof CommandFailure ? names : []) {
+      const stray = strayCharacterIn(attempt(FileError, () => host.readFile(name)) ?? '');
+      if (stray) host.onHint?.(`${name}: ${stray.hint}`);
+    }
+    throw error;
+  }
 }
 
 /** @throws CommandFailure */

@@ -99,4 +99,6 @@ export const chinese: Catalogue = {
   onCondition: (answer, condition) => zh`${answer}（如果${condition}）`,
   noMainFileIn: (folder) => zh`${folder} 里没有 traefik.yml`,
   downAt: (parts) => parts.join('或'),
+  assumedProxy: (image, networks) => zh`假设你的代理是 ${networks} 上的 ${image}，它没有经过测试`,
+  otherwise: (failure, answer) => zh`${failure}；否则${answer}`,
 };

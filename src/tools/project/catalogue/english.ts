@@ -110,6 +110,9 @@ export const english = {
   onCondition: (answer: string, condition: string) => `${answer}, if ${condition}`,
   noMainFileIn: (folder: string) => `${folder} has no traefik.yml`,
   downAt: (parts: readonly string[]) => `down ${parts.join(' or ')}`,
+  assumedProxy: (image: string, networks: string) =>
+    `your proxy is assumed to be ${image} on ${networks}, and is not tested`,
+  otherwise: (failure: string, answer: string) => `${failure}; otherwise ${answer}`,
 };
 
 export type Catalogue = typeof english;

@@ -91,7 +91,7 @@ export function generateSetup(stacks: readonly OpenStack[], settings: Settings):
 
 function placementOf(
   service: Mapping,
-  { stack, config: { volumes }, nodeLabels = [] }: OpenStack,
+  { stack, folder, config: { volumes }, nodeLabels = [] }: OpenStack,
   settings: Settings,
 ): Placement {
   const deploy = mappingAt(service, 'deploy') ?? new Map();
@@ -100,7 +100,7 @@ function placementOf(
   const profile = profileOf(image, settingsOfImage(image, settings.images));
   const isBound = mappingsAt(service, 'volumes').some((mount) => {
     const source = stringAt(mount, 'source');
-    if (stringAt(mount, 'type') === 'bind') return pathScope(source, settings.storage) === 'local';
+    if (stringAt(mount, 'type') === 'bind') return pathScope(source, settings.storage, folder) === 'local';
     const volume = volumes.get(source);
     if (volume === undefined) return false;
     // Only the rest of the service shows where a known image keeps its data.

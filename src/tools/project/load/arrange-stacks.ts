@@ -28,18 +28,23 @@ function needs(user: Stack, creator: Stack): boolean {
 
 /**
  * Scripts that deploy most files show what the swarm has. Of the others, it can only have those that these need:
- * one that creates their network, or the only one on the ports of the web.
+ * one that creates their network, or the only one on the ports of the web. Any deploy command rules out the
+ * files that are only for Compose.
  */
 export function undeployedStacks(stacks: readonly Stack[]): readonly Stack[] {
-  const others = stacks.filter(({ candidate }) => candidate.doubt === 'undeployed');
+  const others = stacks.filter(
+    ({ candidate }) => candidate.doubt === 'undeployed' || candidate.isOnlyForCompose,
+  );
   const deployed = stacks.filter((stack) => !others.includes(stack));
   const filesOf = (some: readonly Stack[]): number => some.flatMap(({ candidate }) => candidate.paths).length;
-  if (filesOf(deployed) <= filesOf(others)) return [];
+  const areMostDeployed =
+    filesOf(deployed) > filesOf(others.filter(({ candidate }) => !candidate.isOnlyForCompose));
   const isEntrance = (stack: Stack): boolean =>
     'open' in stack && portsOf(stack.open).some(({ port }) => webPorts.includes(port));
   const isWanted = (stack: Stack): boolean =>
-    deployed.some((user) => needs(user, stack)) || (isEntrance(stack) && !deployed.some(isEntrance));
-  return others.filter((stack) => !isWanted(stack));
+    deployed.some((user) => needs(user, stack)) ||
+    (!stack.candidate.isOnlyForCompose && isEntrance(stack) && !deployed.some(isEntrance));
+  return others.filter((stack) => (areMostDeployed || stack.candidate.isOnlyForCompose) && !isWanted(stack));
 }
 
 const webPorts = ['80/tcp', '443/tcp'];

@@ -145,7 +145,13 @@ function candidatesOf(
       withDoubt(stack.run.kind === 'example' ? withRivals(stack, variantsOf(stack)) : stack),
     ),
     ...others.map((stack): Candidate => {
-      const guess = { ...stack, isGuessed: true } as const;
+      const namesContainers = files.some((file) => stack.paths.includes(file.path) && file.namesContainers);
+      const areOthersNamed = isScripted || (namesContainers && deployed.some(({ run }) => !run.isGeneric));
+      const guess = {
+        ...stack,
+        isGuessed: true,
+        isOnlyForCompose: areOthersNamed && isForCompose(stack),
+      } as const;
       if (isScripted) return { ...guess, doubt: 'undeployed' };
       return isForCompose(stack) ? { ...guess, doubt: 'compose' } : guess;
     }),

@@ -33,6 +33,8 @@ export interface Candidate extends FoundStack {
   /** Only the files suggest that they belong together. */
   readonly isGuessed?: true;
   readonly doubt?: StackFile['doubt'];
+  /** The project's commands name other stacks, and these files have nothing for a swarm. */
+  readonly isOnlyForCompose?: boolean;
 }
 
 export interface Opened {

@@ -1,4 +1,4 @@
-// What the commands of a project do to its swarm besides deploying stacks: node labels, and the subnets of networks.
+// What the commands of a project do to its swarm besides deploying stacks: node labels, subnets and local images.
 
 import { formatSubnet, parseSubnet, type Subnet } from '../../../simulation/model/networking/ip.ts';
 import { overlap } from '../../../simulation/model/networking/subnets.ts';
@@ -6,13 +6,21 @@ import type { Run } from './commands/read-commands.ts';
 import { type NodeLabel, type StackFile, scriptHost } from './stack-file.ts';
 
 /** For each label and network, the first run that has it counts. */
-export function preparation(runs: readonly Run[]): Pick<StackFile, 'nodeLabels' | 'subnets'> {
+export function preparation(runs: readonly Run[]): Pick<StackFile, 'nodeLabels' | 'subnets' | 'localImages'> {
   const all = runs.map(labelsOf);
   const nodeLabels = all.flatMap((own) =>
     own.filter(([, label]) => all.find((labels) => labels.some((each) => each[1] === label)) === own),
   );
   const subnets = usableSubnets(new Map(runs.toReversed().flatMap((run) => [...run.subnets])));
-  return { ...(nodeLabels.length > 0 && { nodeLabels }), ...(subnets.length > 0 && { subnets }) };
+  // An image without a registry or an account in its name cannot be pushed.
+  const localImages = runs.some(({ sharesImages }) => sharesImages)
+    ? []
+    : runs.flatMap(({ built }) => built).filter((image) => !image.includes('/'));
+  return {
+    ...(localImages.length > 0 && { localImages }),
+    ...(nodeLabels.length > 0 && { nodeLabels }),
+    ...(subnets.length > 0 && { subnets }),
+  };
 }
 
 /** Such as `NODE_ID` or `node-name` in a document. */

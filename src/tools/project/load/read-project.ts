@@ -3,10 +3,12 @@
 import { relative, resolve, sep } from 'node:path';
 import { inFile, ScenarioFailure } from '../../../lab/base/failure.ts';
 import { withEngine } from '../../../lab/setup/cluster.ts';
+import { inspectedIn } from '../../../lab/setup/real-swarm/cluster.ts';
 import { printErrorOnce } from '../../io/output.ts';
-import { clusterFromFile } from '../../io/swarm-file.ts';
+import { swarmFromFile } from '../../io/swarm-file.ts';
 import { hideValuesOf } from '../hide-values.ts';
 import type { Project } from '../project.ts';
+import { savedProxyFiles } from '../proxy-files/saved.ts';
 import { folderIn } from './file-tree.ts';
 import { disk, isProject, type StackOptions } from './files.ts';
 import { type LoadOptions, loadProject } from './load-project.ts';
@@ -16,13 +18,24 @@ export type ReadOptions = Omit<LoadOptions, 'cluster' | 'onChoice'>;
 /** `loadProject` for the disk. From now on, the process prints and writes none of the project's hidden values. */
 export function readProject(paths: readonly string[], given: StackOptions, how: ReadOptions = {}): Project {
   const { swarm, engine } = given;
+  const saved = swarm === undefined ? undefined : readSavedSwarm(swarm, engine);
   const project = loadProject(disk, paths, given, {
     ...how,
-    ...(swarm !== undefined && { cluster: withEngine(clusterFromFile(swarm, '--swarm'), engine) }),
+    ...(saved && { cluster: saved.cluster }),
     onChoice: (lines) => printErrorOnce(lines.join('\n')),
   });
   hideValuesOf(project);
-  return project;
+  return saved?.proxyFiles?.length ? { ...project, proxyFiles: saved.proxyFiles } : project;
+}
+
+/** Reads the file of `--swarm`. Its configs may hold passwords, so only their routes are returned. */
+export function readSavedSwarm(
+  path: string,
+  engine: StackOptions['engine'],
+): Required<Pick<Project, 'cluster' | 'proxyFiles'>> {
+  const { cluster, text } = swarmFromFile(path, '--swarm');
+  const inspected = inspectedIn(text);
+  return { cluster: withEngine(cluster, engine), proxyFiles: inspected && savedProxyFiles(inspected) };
 }
 
 /** A project on which the user's own commands go on. */

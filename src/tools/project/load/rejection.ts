@@ -5,6 +5,7 @@ import { LineCounter, parseDocument } from 'yaml';
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { listOf } from '../../../lab/base/wording.ts';
 import { isMapping, isSequence, type Mapping, type Value } from '../../../simulation/docker/compose/value.ts';
+import { strayCharacterIn } from '../../../simulation/docker/compose/yaml/stray-characters.ts';
 import { type KeyPath, locator, type Place, placeText } from './locate.ts';
 import type { UnsetVariable } from './variables.ts';
 import type { Source } from './written.ts';
@@ -31,33 +32,15 @@ export class StackRejection extends ScenarioFailure {
   }
 }
 
-/**
- * What copying leaves in a file: a code fence, or a character that looks like a space where YAML needs one, which is
- * in the indentation and after a key or a dash.
- */
-const strayCharacters = [
-  [
-    /^(?:[^\S\n]*(?:- *)?|[^\n#:"']*: *)[\u00a0\u2007\u202f](?=.*\S)/m,
-    'has a no-break space, which YAML does not take as a space: replace it',
-  ],
-  [/^ *\t(?=.*\S)/m, 'is indented with a tab, which YAML does not allow: use spaces'],
-  [/^```/m, 'is a code fence of Markdown: remove it'],
-] as const;
-
-/** Names such a character in a rejected file. Docker's message does not, and an editor may not show it. */
+/** Names a stray character in a rejected file. Docker's message does not, and an editor may not show it. */
 export function invisibleMistake(sources: readonly Source[], error: string): StackRejection | undefined {
   for (const { path, text } of sources) {
-    // Scripts in block scalars may well contain tabs.
-    const hasSyntaxError = parseDocument(text, { uniqueKeys: false }).errors.length > 0;
-    for (const [pattern, remedy] of hasSyntaxError ? strayCharacters : strayCharacters.slice(0, 1)) {
-      const index = text.search(pattern);
-      if (index < 0) continue;
-      const line = text.slice(0, index).split('\n').length;
+    const stray = strayCharacterIn(text);
+    if (stray)
       return new StackRejection(
-        { ...(path !== undefined && { file: path }), line },
-        `${error}\nLine ${line} ${remedy}.`,
+        { ...(path !== undefined && { file: path }), line: stray.line },
+        `${error}\n${stray.hint}`,
       );
-    }
   }
   return undefined;
 }

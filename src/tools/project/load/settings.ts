@@ -18,6 +18,8 @@ import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { checkEngine } from '../../../lab/setup/cluster.ts';
 import { exitCode } from '../../../lab/setup/program.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
+import { sizeLimits } from '../../../simulation/model/limits.ts';
+import type { ProxyFiles } from '../proxy-files/types.ts';
 import type { ImageSettings } from '../services/images.ts';
 import { type Role, roles } from '../services/roles.ts';
 import type { PathScope, StorageSettings } from '../services/storage.ts';
@@ -27,6 +29,8 @@ import { invisibleMistake, StackRejection } from './rejection.ts';
 import { checkAddresses, type NeedSetting, readNeed } from './route-settings.ts';
 
 export interface Settings {
+  /** What the configs of a saved swarm say about routes, by service. It is no key of `swarmlab.yml`. */
+  readonly proxyFiles?: readonly (readonly [service: string, files: ProxyFiles])[] | undefined;
   /** The files of each stack, relative to `swarmlab.yml`, in the order of deployment. */
   readonly stacks?: Readonly<Record<string, string | readonly string[]>>;
   /** What each service needs, in the place of what is inferred. */
@@ -171,12 +175,20 @@ const stacks: Check = (place, value) => {
   mapOf(stackFiles)(place, value);
 };
 
+function countBetween(min: number, max: number): Check {
+  return (place, value) => {
+    number(place, value);
+    if (!Number.isInteger(value) || Number(value) < min || Number(value) > max)
+      throw new ScenarioFailure(`${place} must be a whole number from ${min} to ${max}, not ${value}`);
+  };
+}
+
 const check = options<SettingsYaml>({
   stacks,
   needs: mapOf(list(readNeed)),
   addresses: checkAddresses,
-  managers: number,
-  workers: number,
+  managers: countBetween(1, sizeLimits.managers),
+  workers: countBetween(0, sizeLimits.workers),
   engine: checkEngine,
   cpus: cpuCount,
   memory: memorySize,

@@ -24,6 +24,10 @@ export interface StackFile extends Source {
   readonly stack: string;
   /** The user has not given that name. */
   readonly isNameGuessed?: true;
+  /** It is not the user's, but stands for a proxy that is deployed elsewhere. */
+  readonly isAssumed?: true;
+  /** The images that the project's commands build, and do not pass on. */
+  readonly localImages?: readonly string[];
   /** Further files, which docker merges into this one in order. */
   readonly overrides?: readonly Source[];
   /** Among the stacks of its project. Default: 0. */

@@ -28,6 +28,9 @@ export function readProxyFiles(
   stack: OpenStack,
   all: readonly OpenStack[],
 ): readonly (readonly [string, ProxyFiles])[] {
+  const names = all.flatMap(({ stack, config }) =>
+    [...config.services.keys()].flatMap((key) => [key, `${stack}_${key}`]),
+  );
   return [...stack.config.services].flatMap(([key, service]) => {
     const image = stringAt(service, 'image');
     const profile = profileOf(image, new Map(stack.builds).get(image));
@@ -50,7 +53,7 @@ export function readProxyFiles(
     );
     const isOfficial = officialImage.test(image) && !new Map(stack.builds).has(image);
     const input = inputOf(new Map([...builtIn, ...texts]), service, isOfficial);
-    const { mistake, ...files } = parse(format, input, targets, all);
+    const { mistake, ...files } = readSettingsFiles(format, input, targets, names);
     // An error in the files stops the proxy (a refusal) only if it is sure to read them as they are here.
     const readsTheseFiles = isOfficial && copies.length === 0 && hasDefaultStartup(service, format, targets);
     const faultyMount = readsTheseFiles && mistake && mountContaining(mistake.place, mounts);
@@ -59,7 +62,7 @@ export function readProxyFiles(
   });
 }
 
-const officialImage = /^(?:docker\.io\/)?(?:library\/)?(?:nginx|caddy|traefik)(?:[:@]|$)/;
+export const officialImage = /^(?:docker\.io\/)?(?:library\/)?(?:nginx|caddy|traefik)(?:[:@]|$)/;
 
 /** Whether nothing can change the files before the proxy reads them, and all its variables are known. */
 function hasDefaultStartup(service: Mapping, format: Format, targets: readonly string[]): boolean {
@@ -154,11 +157,12 @@ function inputOf(texts: MountedTexts, service: Mapping, isOfficial: boolean): Re
   return { texts, env, argv, isOfficial };
 }
 
-function parse(
+/** @param names the host names of all services */
+export function readSettingsFiles(
   format: Format,
   input: ReaderInput,
   targets: readonly string[],
-  all: readonly OpenStack[],
+  names: readonly string[],
 ): Reading {
   const { texts, argv, env } = input;
   switch (format) {
@@ -169,7 +173,7 @@ function parse(
     case 'traefik':
       return readTraefik(texts, { argv, env: [...env].map((pair) => pair.join('=')) });
     case 'other':
-      return mentionedServices(texts, all);
+      return mentionedServices(texts, names);
   }
 }
 
@@ -181,10 +185,7 @@ const hostMention =
  * For a proxy without a reader: finds the services that its files mention as hosts. Only service names are
  * returned, so that no secret in the files can leak.
  */
-function mentionedServices(texts: MountedTexts, all: readonly OpenStack[]): ProxyFiles {
-  const names = all.flatMap(({ stack, config }) =>
-    [...config.services.keys()].flatMap((key) => [key, `${stack}_${key}`]),
-  );
+function mentionedServices(texts: MountedTexts, names: readonly string[]): ProxyFiles {
   const content = [...texts.values()].join('\n').replace(/^[ \t]*#.*/gm, '');
   const mentioned = Array.from(content.matchAll(hostMention), ([, ...groups]) =>
     groups.join('').replace(/^tasks\./, ''),

@@ -84,7 +84,7 @@ export function addressesOf(all: readonly StackService[]): readonly ProjectAddre
       withRoute(formatWebAddress(address), address.port, entry, service, facts),
     ),
     ...all
-      .filter((service) => isLongRunning(service) && !service.routing?.sites.length)
+      .filter((service) => isLongRunning(service) && !service.isAssumed && !service.routing?.sites.length)
       .flatMap(({ name, port }) =>
         port?.protocol === 'tcp'
           ? withRoute(`${name}:${port.publishedPort}`, port.publishedPort, name, name)

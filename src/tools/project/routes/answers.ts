@@ -67,6 +67,8 @@ export interface AddressAnswer<Message = unknown> extends ProjectAddress {
   readonly faults: Availability;
   /** The availability while its service gets a new image. Only the stack check tries that. */
   readonly deploy?: Availability;
+  /** For an address that fails without a fault only by a guess: its answers if the guess is wrong. */
+  readonly otherwise?: { readonly faults: Availability; readonly deploy: Availability } | undefined;
   /** The services on the route that lose data. Absent if no data was watched, or data is only at risk. */
   readonly dataLost?: readonly string[];
   readonly conditions?: readonly CellCondition<Message>[];
@@ -119,16 +121,18 @@ export function addressRows(
 }
 
 function addressRow(answer: AddressAnswer, catalogue: Catalogue): readonly string[] {
-  const { address, deploy, conditions = [] } = answer;
+  const { address, otherwise, conditions = [] } = answer;
+  const { deploy } = otherwise ?? answer;
   const cell = (column: CellCondition['column'], text: string): string => {
-    const condition = conditions.find((each) => each.column === column);
-    return condition === undefined ? text : catalogue.onCondition(text, condition.text);
+    const texts = conditions.filter((each) => each.column === column).map((each) => each.text);
+    return texts.length === 0 ? text : catalogue.onCondition(text, catalogue.list(texts, 3));
   };
   const deployText =
     deploy && (deploy.state === 'broken' ? '-' : availabilityText(answer, deploy, true, catalogue));
+  const faults = cell('faults', faultsText(answer, catalogue));
   return [
     address,
-    cell('faults', faultsText(answer, catalogue)),
+    otherwise ? catalogue.otherwise(faults, faultsText({ ...answer, ...otherwise }, catalogue)) : faults,
     ...(deployText === undefined ? [] : [cell('deploy', deployText)]),
     cell('data', dataText(answer, catalogue)),
   ];

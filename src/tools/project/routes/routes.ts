@@ -67,7 +67,7 @@ export function routedServices(swarm: Swarm, { settings, stacks }: OpenProject):
   const needs = needsOf(all, (service) => files.get(service)?.needs ?? [], settings.needs);
   const links = new Map(
     all
-      .filter((service) => isLongRunning(service) && !service.usesHostNetwork)
+      .filter((service) => isLongRunning(service) && !service.usesHostNetwork && !service.isAssumed)
       .map((service) => [service.name, linkOf(service, proxies, state, stacks)]),
   );
   const fromFiles = [...files.values()].flatMap((each) => each?.sites ?? []);

@@ -16,10 +16,11 @@ export type NamedService = ServiceNames & { readonly stack?: OpenStack };
 
 /** In the order of the files. */
 export function serviceNamesIn(stacks: readonly OpenStack[]): readonly NamedService[] {
+  const areSeveral = stacks.filter(({ isAssumed }) => !isAssumed).length > 1;
   return stacks.flatMap((stack) =>
     namesIn(stack.contents, 'services').map((key) => {
       const fullName = `${stack.stack}_${key}`;
-      return { name: stacks.length > 1 ? fullName : key, key, fullName, stack };
+      return { name: areSeveral && !stack.isAssumed ? fullName : key, key, fullName, stack };
     }),
   );
 }

@@ -11,6 +11,7 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import type { PortConfig, ServiceSpec } from '../../../simulation/model/spec.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { msg } from '../catalogue/message.ts';
+import { imageVariableOf } from '../load/repository.ts';
 import type { Settings } from '../load/settings.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 import { definitionsOf, writtenSource } from '../load/written.ts';
@@ -20,7 +21,7 @@ import { profileWithProxy } from './custom-proxy.ts';
 import { settingsOf } from './data-directory.ts';
 import { type Dependency, dependencyFinder, stackOf } from './dependencies.ts';
 import { holdsEmbeddedDatabase } from './embedded-database.ts';
-import { columnOf, type ImageProfile, rowOf, settingsOfImage } from './images.ts';
+import { columnOf, type ImageProfile, rowOf, settingsOfImage, untagged } from './images.ts';
 import { type NamedService, type ServiceNames, serviceNamesIn } from './names.ts';
 import { type Refusal, refusalOf } from './refusals.ts';
 import {
@@ -46,6 +47,14 @@ export interface StackService extends InferredRole, ServiceNames {
   readonly port: PortConfig | undefined;
   /** How requests reach it. Undefined if it gets none: then only its ready replicas are counted. */
   readonly probe: Probe | undefined;
+  /** It stands for a proxy that is deployed elsewhere, and is neither judged nor blamed. */
+  readonly isAssumed?: true;
+  /** Its image is built on one machine, and nothing shows that others get it. */
+  readonly hasLocalImage?: true;
+  /** Such as `${IMAGE}`, if an unset variable is the name of its image. */
+  readonly imageVariable?: string | undefined;
+  /** By their names in the swarm. */
+  readonly networks: readonly string[];
   readonly usesHostNetwork: boolean;
   /** Whether the name of one of its networks contains the placeholder for an unset variable. */
   readonly hasGuessedNetwork: boolean;
@@ -106,6 +115,7 @@ export function servicesOf(
       const volume = stack?.config.volumes.get(written ?? '');
       const origin = {
         name: written ?? mount.source,
+        folder: stack?.folder,
         isExternal: volume !== undefined && isExternal(volume),
       };
       return storageOf(mount, origin, profile, settings.storage) ?? [];
@@ -115,7 +125,7 @@ export function servicesOf(
     );
     const standIns = stack?.unset.flatMap(({ standIn }) => standIn || []) ?? [];
     const definitions = stack && definitionsOf(stack.contents, key);
-    const proxyFiles = new Map(stack?.proxyFiles).get(key);
+    const proxyFiles = stack ? new Map(stack.proxyFiles).get(key) : new Map(settings.proxyFiles).get(name);
     return {
       name,
       key,
@@ -126,6 +136,10 @@ export function servicesOf(
       profile,
       replicas: desiredTaskCount(state, service),
       port: ports.find(({ protocol }) => protocol === 'tcp') ?? ports[0],
+      ...(stack?.isAssumed && { isAssumed: stack.isAssumed }),
+      ...(stack?.localImages?.includes(untagged(image)) && { hasLocalImage: true as const }),
+      imageVariable: imageVariableOf(image, stacks),
+      networks,
       usesHostNetwork: networks.includes('host'),
       hasGuessedNetwork: standIns.some((text) => networks.some((network) => network.includes(text))),
       containerName: stringAt(definition, 'container_name'),
@@ -303,4 +317,9 @@ export function canOverlap(service: StackService): boolean {
 export function localData({ spec, storage }: StackService): readonly Storage[] {
   if (spec.mode.kind !== 'replicated') return [];
   return storage.filter(({ type, scope, holdsData }) => type === 'volume' && scope === 'local' && holdsData);
+}
+
+/** Without an assumed proxy. */
+export function ownServices(all: readonly StackService[]): readonly StackService[] {
+  return all.filter(({ isAssumed }) => !isAssumed);
 }

@@ -26,7 +26,11 @@ export type StorageSettings = ReadonlyMap<string, PathScope>;
 
 export function storageOf(
   mount: Mount,
-  { name, isExternal }: { readonly name: string; readonly isExternal: boolean },
+  {
+    name,
+    isExternal,
+    folder,
+  }: { readonly folder?: string | undefined; readonly name: string; readonly isExternal: boolean },
   profile: ImageProfile,
   settings: StorageSettings,
 ): Storage | undefined {
@@ -36,7 +40,7 @@ export function storageOf(
   const scope =
     stated ??
     (type === 'bind'
-      ? pathScope(source, settings)
+      ? pathScope(source, settings, folder)
       : type === 'cluster'
         ? 'shared'
         : volumeScope(driver, new Map(options), settings));
@@ -68,11 +72,13 @@ const sharedPath =
 const systemPath =
   /^\/(?:dev|proc|sys|run|boot|var\/(?:run|log|lib\/(?:docker|containerd))|lib\/modules|usr\/(?:share|bin))(?:\/|$)|^\/etc\/(?:os-release|lsb-release|machine-id|hostname|hosts|passwd|group|resolv\.conf|ssl\/certs)\/?$/;
 
-export function pathScope(path: string, settings: StorageSettings): Storage['scope'] {
+/** @param folder that of the stack file. Its name is in the path of a relative mount, but says nothing about it. */
+export function pathScope(path: string, settings: StorageSettings, folder = ''): Storage['scope'] {
   const configured = configuredScope(path, settings);
   if (configured !== undefined) return configured;
   if (systemPath.test(path) || hasPath({ volumes: new Map() }, path)) return 'system';
-  return sharedPath.test(path) ? 'shared' : 'local';
+  const steps = path.split('/').filter((step, i) => step !== folder.split('/')[i]);
+  return sharedPath.test(steps.join('/')) ? 'shared' : 'local';
 }
 
 /** The setting of the longest path that contains this one. */

@@ -2,6 +2,7 @@
 
 import { hasSymptom } from '../../project/load/finding-records.ts';
 import { addressesOf, indispensable } from '../../project/routes/addresses.ts';
+import { ownServices } from '../../project/services/services.ts';
 import type { Catalogue } from '../catalogue/english.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { StackResult, TrialGroup } from '../result.ts';
@@ -84,7 +85,7 @@ export class GridBuilder {
         .map((row) => ({ ...row, cells: columns.map((column) => this.#cell(row, column, result)) }))
         .filter(({ name, cells }) => name !== '' || cells.some((cell) => cell?.severity !== undefined)),
     });
-    const serviceRows = [...services.map(({ name }) => name), ''].map(
+    const serviceRows = [...ownServices(services).map(({ name }) => name), ''].map(
       (name) => ({ kind: 'service', name }) as const,
     );
     const addressRows = addressesOf(services).map(

@@ -17,6 +17,7 @@ import {
   availabilityOf,
   type Episode,
 } from '../../project/routes/answers.ts';
+import { serviceCalled } from '../../project/services/names.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Cell } from '../result.ts';
@@ -24,6 +25,7 @@ import type { TrialResult } from '../trials/strategy.ts';
 import { withSlowestDetection } from '../trials/time-bounds.ts';
 import { acceptedGuess } from './guesses.ts';
 import { hasMountSource } from './paths.ts';
+import { closedPort } from './ports.ts';
 import type { Surroundings, Violation } from './violation.ts';
 
 /** @param criticalManagers those whose loss costs the quorum, if chance decides which tasks run on them */
@@ -39,18 +41,23 @@ export function addressAnswers(
     .filter(({ group, findings }) => group === 'new image' && findings.includes('update-stuck'))
     .map(({ service }) => service);
   return addressesOf(services).map((address) => {
+    const isEntryAssumed = services.some(({ name, isAssumed }) => isAssumed && name === address.entry);
     const episodes = (group: Cell['group']): readonly Episode[] =>
       results
         .filter(({ trial }) => trial.group === group)
         .flatMap((result) => {
-          const seen = episodeOf(address, result, stuck);
+          const measured = episodeOf(address, result, stuck);
+          const seen = measured && isEntryAssumed ? withoutEntry(measured, address, result) : measured;
           // What a trial has shown does not rest on a guess about host paths.
           const episode = seen?.isDown ? seen : (tiedEpisode(address, result, services, swarm) ?? seen);
           return episode === undefined || (episode.isDown && result.trial.arrangement) ? [] : episode;
         });
     const neverUp = address.route.find(({ name }) => !results[0]?.observed.services.has(name));
     const [start = { isDown: true, seconds: 0, hop: neverUp?.name }] = episodes('deploy');
-    const failure = start.isDown || start.seconds > 0 ? start : blindEntry(address, services, cells, swarm);
+    const failure =
+      start.isDown || start.seconds > 0
+        ? start
+        : (blindEntry(address, services, cells, swarm) ?? portEpisode(address, services));
     const under = (own: readonly Episode[]): Availability =>
       availabilityOf(address, failure ? [{ ...failure, isDown: true, isFaultless: true }] : own);
     const own = withData.filter(({ service }) => dataStops(address).some(({ name }) => name === service));
@@ -63,19 +70,71 @@ export function addressAnswers(
         data === 'lost' && (!tied.includes(service) || findings.includes('data-not-in-volume')),
     );
     const lost = [...new Set(losses.map(({ service }) => service))];
-    const machineLosses = episodes('machine lost');
+    const withUntried = (tried: readonly Episode[]): readonly Episode[] => [
+      ...tried,
+      ...unluckyLosses(address, tried, services, criticalManagers),
+      ...lossOfOnlyMachine(results, isEntryAssumed ? address.service : address.entry),
+      ...lossOfFileServers(address, results),
+    ];
+    const byTasks = (group: Cell['group']) => taskEpisodes(address, group, results, cells);
     return {
       ...address,
-      faults: under([
-        ...machineLosses,
-        ...unluckyLosses(address, machineLosses, services, criticalManagers),
-        ...lossOfOnlyMachine(results),
-        ...lossOfFileServers(address, results),
-      ]),
+      ...(failure && {
+        otherwise: {
+          faults: withoutRequests(availabilityOf(address, withUntried(byTasks('machine lost')))),
+          deploy: withoutRequests(availabilityOf(address, byTasks('new image'))),
+        },
+      }),
+      faults: under(withUntried(episodes('machine lost'))),
       deploy: under(episodes('new image')),
       ...((lost.length > 0 || (own.length > 0 && !own.some(endangersData))) && { dataLost: lost }),
     };
   });
+}
+
+/** The first service that the address needs, and that a trial has left without a ready task. */
+function lostHop(address: ProjectAddress, { observed }: TrialResult): string | undefined {
+  return indispensable(address).find((name) => observed.services.get(name)?.readyImages.length === 0);
+}
+
+/** A failure at an assumed proxy counts only if the project has failed too. */
+function withoutEntry(episode: Episode, address: ProjectAddress, result: TrialResult): Episode {
+  if (serviceCalled(episode.hop ?? address.entry, address.route)?.name !== address.entry) return episode;
+  const hop = result.trial.group === 'machine lost' ? lostHop(address, result) : address.service;
+  return hop === undefined && episode.isDown
+    ? { ...episode, isDown: false, seconds: 0 }
+    : { ...episode, hop };
+}
+
+/** What the tasks on its route have done, for an address to which requests fail anyway. */
+function taskEpisodes(
+  address: ProjectAddress,
+  group: Cell['group'],
+  results: readonly TrialResult[],
+  cells: readonly Cell[],
+): readonly Episode[] {
+  const names = group === 'new image' ? [address.service] : indispensable(address);
+  const own = cells.filter((cell) => cell.group === group && names.includes(cell.service));
+  const seconds = Math.max(0, ...own.map(({ downtime = 0 }) => downtime));
+  return results
+    .filter(({ trial }) => trial.group === group && !trial.arrangement)
+    .flatMap((result) => {
+      const hop = lostHop(address, result);
+      if (hop === undefined && own.some(({ isBlocked }) => isBlocked)) return [];
+      return { machine: result.trial.touched[0], isDown: hop !== undefined, seconds, hop };
+    });
+}
+
+function withoutRequests(availability: Availability): Availability {
+  return availability.state === 'up' ? { ...availability, sentNoRequests: true } : availability;
+}
+
+function portEpisode(
+  { address, service: hop }: ProjectAddress,
+  all: readonly StackService[],
+): Episode | undefined {
+  const isClosed = all.some((each) => each.name === hop && closedPort(each) !== undefined);
+  return isClosed && isWebAddress(address) ? { isDown: true, seconds: 0, hop } : undefined;
 }
 
 /** Its files are still there, but may be corrupt or incomplete, so they do not count as kept. */
@@ -123,9 +182,11 @@ function unluckyLosses(
 }
 
 /** On one machine, the power cut is the trial of its loss. */
-function lossOfOnlyMachine(results: readonly TrialResult[]): readonly Episode[] {
+function lossOfOnlyMachine(results: readonly TrialResult[], hop: string): readonly Episode[] {
   return results.flatMap(({ trial: { group, touched } }) =>
-    group === 'power cut' && touched.length === 1 ? { machine: touched[0], isDown: true, seconds: 0 } : [],
+    group === 'power cut' && touched.length === 1
+      ? { machine: touched[0], isDown: true, seconds: 0, hop }
+      : [],
   );
 }
 

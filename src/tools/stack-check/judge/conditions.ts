@@ -5,13 +5,15 @@
 // `faults` is the result for a lost machine: `up`, `down` (no recovery), `broken` (fails without a fault),
 // `unknown` or `not tested`. A hop is the service at which requests fail.
 
+import { isOneMachine, smallestSwarm } from '../../project/cluster/size.ts';
 import { dataStops, indispensable } from '../../project/routes/addresses.ts';
 import type { AddressAnswer, Availability, Breakage, CellCondition } from '../../project/routes/answers.ts';
 import type { StackService } from '../../project/services/services.ts';
+import { ownServices } from '../../project/services/services.ts';
 import { inEnglish, type Message, msg } from '../catalogue/message.ts';
 import type { Finding, Guess } from '../finding.ts';
 import type { TrialGroup } from '../result.ts';
-import { guessedLabels, isOnManagers, labelsOf } from './guesses.ts';
+import { guessedLabels, isOnManagers, isOnWorkers, labelsOf } from './guesses.ts';
 import type { Evaluation } from './judge.ts';
 import type { Surroundings } from './violation.ts';
 
@@ -61,6 +63,7 @@ export function withConditions(
         : conditionsFor(hopsOf(faults), isOutageIn(faults.state === 'broken' ? 'deploy' : 'machine lost')),
     ],
     ['faults', isUpByAssumption ? [msg('noMainFileIn', unreadFolder)] : []],
+    ['faults', faults.state === 'up' ? sizeCondition(answer, services, swarm) : []],
     [
       'deploy',
       conditionsFor(
@@ -73,11 +76,34 @@ export function withConditions(
   const conditions = byColumn.flatMap(([column, [message]]) =>
     message ? { column, message, text: inEnglish(message) } : [],
   );
+  const { otherwise, ...rest } = answer;
+  const described = (own: Availability) =>
+    swarm.isReal ? own : withMachinesDescribed({ ...answer, faults: own }, services);
+  const isGuessed = conditions.some(({ column }) => column === 'faults');
   return {
-    ...answer,
-    faults: swarm.isReal ? faults : withMachinesDescribed(answer, services),
+    ...rest,
+    faults: described(faults),
+    ...(otherwise && isGuessed && { otherwise: { ...otherwise, faults: described(otherwise.faults) } }),
     conditions,
   };
+}
+
+/** Without a second manager, a task on the lost one is not replaced. Without a second machine, nothing is left. */
+function sizeCondition(
+  address: AddressAnswer,
+  all: readonly StackService[],
+  { isReal, managers, settings }: Surroundings,
+): readonly Message[] {
+  const smallest = smallestSwarm(all, settings);
+  if (isReal || smallest.managers > 1) return [];
+  const needsManagers = ownServices(all).some(
+    (each) =>
+      indispensable(address).includes(each.name) &&
+      !isOnWorkers(each) &&
+      (each.replicas === 1 || isOnManagers(each)),
+  );
+  if (needsManagers && managers > 1) return [msg('severalManagers')];
+  return isOneMachine(smallest) ? [msg('severalMachines')] : [];
 }
 
 /** Path components that name a file system which keeps its files on several machines. */
@@ -108,6 +134,7 @@ function untestedRisk(
       ...guessedLabels({ service, all, swarm }).map((label) =>
         riskAt(service.name, label, msg('oneLabelled', label)),
       ),
+      ...(service.hasLocalImage ? [riskAt(service.name, '', msg('onlyBuiltThere', service.image))] : []),
       ...paths.map(({ name }) => riskAt(service.name, name, msg('servedByOne', name))),
     ];
   });

@@ -10,6 +10,7 @@ import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
 import { isOneMachine, smallestSwarm } from '../../project/cluster/size.ts';
 import type { FindingName } from '../../project/load/finding-records.ts';
+import type { Settings } from '../../project/load/settings.ts';
 import { stackOf } from '../../project/services/dependencies.ts';
 import { untagged } from '../../project/services/images.ts';
 import { memoryOf } from '../../project/services/memory.ts';
@@ -17,12 +18,13 @@ import {
   hasHealthCheck,
   hasHostPort,
   isPinned,
+  ownServices,
   type StackService,
   startsFirst,
 } from '../../project/services/services.ts';
 import type { Storage } from '../../project/services/storage.ts';
 import { inEnglish, list, type Message, msg } from '../catalogue/message.ts';
-import type { Guess } from '../finding.ts';
+import type { Finding, Guess } from '../finding.ts';
 import type { Deployed, Subject } from './violation.ts';
 
 type Placed = Pick<Subject, 'service' | 'swarm'>;
@@ -37,8 +39,8 @@ function guess(
   return isGuessed ? [{ text: inEnglish(message), message, correction: { at, value } }] : [];
 }
 
-function imageKey({ image }: StackService, key: string): readonly string[] {
-  return ['images', untagged(image), key];
+function imageKey({ image, imageVariable }: StackService, key: string): readonly string[] {
+  return ['images', imageVariable ?? untagged(image), key];
 }
 
 export function heapGuess(service: StackService): readonly Guess[] {
@@ -138,6 +140,12 @@ export function isOnManagers({ spec }: StackService): boolean {
   );
 }
 
+export function isOnWorkers({ spec }: StackService): boolean {
+  return spec.task.placement.constraints.some((each) =>
+    /node\.role\s*(?:==\s*worker|!=\s*manager)/i.test(each),
+  );
+}
+
 /** The labels that its constraints require, as `KEY=VALUE`. */
 export function labelsOf({ spec }: StackService): readonly string[] {
   return usableConstraints(spec.task.placement.constraints)
@@ -157,17 +165,35 @@ function needsSeveralMachines(service: StackService): boolean {
 export function severalMachinesGuesses(subject: Deployed): readonly Guess[] {
   if (subject.swarm.isReal) return [];
   const guesses = severalEligibleGuesses(subject);
-  return guesses.length > 0 ? guesses : secondMachineGuesses(subject);
+  return guesses.length > 0 ? guesses : secondMachineGuesses(subject.all, subject.swarm.settings);
 }
 
-/** Guesses a second machine only for several stacks that fit on one. A single stack must suit any swarm. */
-function secondMachineGuesses({ all, swarm }: Deployed): readonly Guess[] {
-  if (stackCount(all) < 2 || !isOneMachine(smallestSwarm(all, swarm.settings))) return [];
-  return [...managersGuess(swarm, all.filter(isOnManagers)), ...workersGuess(swarm)];
+/** Guesses a second machine for a project that fits on one. It takes both settings to say otherwise. */
+export function secondMachineGuesses(all: readonly StackService[], settings: Settings): readonly Guess[] {
+  if (!isOneMachine(smallestSwarm(all, settings))) return [];
+  const text = msg('severalMachines');
+  return [
+    ...guess(settings.managers === undefined, text, ['managers'], 1),
+    ...guess(settings.workers === undefined, text, ['workers'], 0),
+  ];
+}
+
+export function oneMachineGuess({ workers }: Settings): readonly Guess[] {
+  return guess(true, msg('oneMachine'), [workers === undefined ? 'workers' : 'managers'], 3);
+}
+
+export function isAboutSize({ correction: { at } }: Guess): boolean {
+  return at[0] === 'managers' || at[0] === 'workers';
+}
+
+/** The fields of a finding that follow from its guesses. */
+export function gradeOf(guesses: readonly Guess[]): Pick<Finding, 'severity' | 'guesses' | 'assumes'> {
+  if (guesses.length === 0) return { severity: 'error', guesses };
+  return { severity: 'warning', guesses, assumes: [...new Set(guesses.map(({ text }) => text))].join('; ') };
 }
 
 export function stackCount(services: readonly StackService[]): number {
-  return new Set(services.map(({ spec }) => stackOf(spec))).size;
+  return new Set(ownServices(services).map(({ spec }) => stackOf(spec))).size;
 }
 
 function managersGuess(
@@ -193,6 +219,8 @@ export function guessedLabels({
 function severalEligibleGuesses({ service, all, swarm }: Deployed): readonly Guess[] {
   const { settings } = swarm;
   const labels = guessedLabels({ service, all, swarm });
+  const mayHaveOneWorker =
+    isOnWorkers(service) && settings.workers === undefined && smallestSwarm(all, settings).workers === 1;
   const mayHaveOneManager = isOnManagers(service) && smallestSwarm(all, settings).managers === 1;
   return [
     ...labels.flatMap((label) => {
@@ -200,6 +228,7 @@ function severalEligibleGuesses({ service, all, swarm }: Deployed): readonly Gue
       const text = withRiskOfOneMachine(msg('severalLabelled', label), labelled);
       return guess(true, text, ['labels', label], 1);
     }),
+    ...guess(mayHaveOneWorker, msg('severalWorkers'), ['workers'], 1),
     ...(mayHaveOneManager ? managersGuess(swarm, all.filter(isOnManagers)) : []),
   ];
 }

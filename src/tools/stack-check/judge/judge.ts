@@ -12,6 +12,7 @@ import type { SettledSwarm } from '../../project/deploy/settle.ts';
 import { findingNames } from '../../project/load/finding-records.ts';
 import { memoryKillOf } from '../../project/services/memory.ts';
 import type { StackService } from '../../project/services/services.ts';
+import { ownServices } from '../../project/services/services.ts';
 import { isFailure } from '../../sweep/outcome.ts';
 import { inEnglish, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
@@ -20,10 +21,12 @@ import type { TrialResult } from '../trials/strategy.ts';
 import { failingAddress } from './addresses.ts';
 import { cellOf } from './cells.ts';
 import { dataJudges, splitVolume } from './data.ts';
+import { gradeOf } from './guesses.ts';
 import { outOfMemory } from './memory.ts';
 import { nameJudges } from './names.ts';
 import { pathJudges } from './paths.ts';
-import { proxyJudges, staleAddresses, staticUpstream } from './proxy.ts';
+import { wrongPort } from './ports.ts';
+import { behindAssumedProxy, proxyJudges, staleAddresses, staticUpstream } from './proxy.ts';
 import { recovery } from './recovery.ts';
 import { replicaJudges } from './replicas.ts';
 import { neverUp, startJudges } from './start.ts';
@@ -42,6 +45,7 @@ import {
 const judges: readonly ((subject: Subject) => Judgement)[] = [
   ...nameJudges,
   ...proxyJudges,
+  wrongPort,
   ...startJudges,
   ...pathJudges,
   ...dataJudges,
@@ -84,7 +88,7 @@ export function evaluate(
   swarm: Surroundings,
 ): Evaluation {
   const groups = new Set<TrialGroup>(results.map(({ trial }) => trial.group));
-  const judged = base.services.map((service) => ({
+  const judged = ownServices(base.services).map((service) => ({
     service,
     trials: mergeUpdateViolations(
       results
@@ -149,7 +153,7 @@ function judgeRelease(
 ): readonly JudgedTrial[] {
   const violation =
     staticUpstream(service, result.observed.addresses, all) ??
-    staleAddresses(service, result.observed.addresses);
+    behindAssumedProxy(staleAddresses(service, result.observed.addresses), service, all);
   return violation === undefined ? [] : [{ result, judgements: [violation] }];
 }
 
@@ -310,9 +314,7 @@ function findingOf(
     breaks: inEnglish(breaks),
     alsoBreaks: alsoBreaks && inEnglish(alsoBreaks),
     why: inEnglish(why),
-    severity: guesses.length === 0 ? 'error' : 'warning',
-    guesses,
-    ...(guesses.length > 0 && { assumes: guesses.map(({ text }) => text).join('; ') }),
+    ...gradeOf(guesses),
     service,
     when: trial.name,
     try: trial.name,

@@ -17,7 +17,23 @@ import { asksForContinuity, mayRestart } from './outage.ts';
 import { allStoppedFirst } from './update.ts';
 import type { Subject, Violation } from './violation.ts';
 
-export const proxyJudges = [needsManager, ignoredLabels, proxyNetwork];
+export const proxyJudges = [needsManager, ignoredLabels, proxyNetwork].map(
+  (judge) => (subject: Subject) => behindAssumedProxy(judge(subject), subject.service, subject.all),
+);
+
+/** What a proxy makes of a service's labels is a guess if the proxy itself is one. */
+export function behindAssumedProxy(
+  violation: Violation | undefined,
+  service: StackService,
+  all: readonly StackService[],
+): Violation | undefined {
+  const isAssumed = all.find(({ name }) => name === service.routing?.link?.proxy)?.isAssumed;
+  if (violation === undefined || !isAssumed || violation.guesses?.length) return violation;
+  return {
+    ...violation,
+    guesses: acceptedGuess(service, violation.name, msg('proxyAsAssumed'), 'our proxy differs'),
+  };
+}
 
 const serviceLabels = ['deploy', 'labels'];
 

@@ -76,7 +76,7 @@ export function updateAdvice(service: StackService): Message | undefined {
   const steps = [
     keys.length > 0 && msg('setUpdateConfig', keys.join(', ')),
     !hasHealthCheck(service) &&
-      (healthTest(service) === undefined ? msg('noTestKnown', check, image) : check),
+      (healthTest(service) === undefined ? msg('noTestKnown', check, service.imageVariable ?? image) : check),
   ].filter((step) => step !== false);
   return steps.length === 0 ? undefined : msg('steps', steps);
 }

@@ -4,26 +4,58 @@
 
 import { openStack, type StackFile, sourcesOf } from '../../project/load/stack-file.ts';
 import { type CheckSettings, checkStack } from '../check.ts';
-import { occurrences } from '../finding.ts';
+import { type Finding, occurrences } from '../finding.ts';
 import type { StackResult } from '../result.ts';
 import { asCommands, candidatesFor, fixedFiles, withFixesApplied } from './apply.ts';
 import { withFixes } from './find-fixes.ts';
 import { combined, type FindingWithFix, type Fix, type ResultWithFixes } from './fixed-result.ts';
+
+/** Limits a search to what a short report needs. */
+export interface FixLimits {
+  readonly findings: readonly Finding[];
+  /** No round starts after this many simulated events. */
+  readonly events: number;
+  readonly onExhausted: () => void;
+}
 
 /** @param result what `checkStack` returned for the same files and settings */
 export async function fixStack(
   stacks: StackFile | readonly StackFile[],
   result: StackResult,
   settings: CheckSettings,
+  limits?: FixLimits,
 ): Promise<ResultWithFixes> {
   const files = [stacks].flat();
   const openStacks = files.map(openStack);
   const machines = settings.cluster ?? { managers: result.managers, workers: result.workers };
+  const wanted = occurrences(limits?.findings ?? result.findings);
+  const skipped = occurrences(result.findings).filter((each) => !wanted.includes(each));
+  const needsOneMachine = occurrences(result.findings).some(({ guesses }) =>
+    guesses.some(({ message }) => message.id === 'oneMachine'),
+  );
+  let events = 0;
+  const onResult: CheckSettings['onResult'] = (trial, setting) => {
+    events += trial.observed.events;
+    settings.onResult?.(trial, setting);
+  };
   const fixedOccurrences = await withFixes(result, {
-    candidates: (finding, current) => candidatesFor(finding, current, machines, openStacks),
+    isExhausted: () => {
+      if (limits === undefined || events < limits.events) return false;
+      limits.onExhausted();
+      return true;
+    },
+    candidates: (finding, current) =>
+      skipped.includes(finding) ? [] : candidatesFor(finding, current, machines, openStacks),
     recheck: (fixes, groups) => {
       const [edited, swarm] = withFixesApplied(files, settings, machines, fixes);
-      return checkStack(edited, { ...settings, ...swarm, ...(groups && { groups }) });
+      const alsoOnOneMachine = result.alsoOnOneMachine === true && (groups === undefined || needsOneMachine);
+      return checkStack(edited, {
+        ...settings,
+        ...swarm,
+        alsoOnOneMachine,
+        onResult,
+        ...(groups && { groups }),
+      });
     },
   });
   // Without a file, the fixes are docker commands.

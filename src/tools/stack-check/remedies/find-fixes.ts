@@ -14,6 +14,8 @@ import { adviceFor } from './remedies.ts';
 import { brokenRule } from './rules.ts';
 
 export interface FixSubject {
+  /** Whether to try no further candidate, and only confirm the chosen ones. */
+  isExhausted?(): boolean;
   /** @param current the result with the fixes that the service has so far */
   candidates(finding: Finding, current: StackResult): readonly Fix[];
   /**
@@ -51,7 +53,7 @@ export async function withFixes(
   const before = byService(result);
   const search = new Search(before, subject);
   for (let round = 1; round <= confirmations.max; round++) {
-    if (round <= confirmations.withRetry) while (await search.tryNext());
+    if (round <= confirmations.withRetry) while (!subject.isExhausted?.() && (await search.tryNext()));
     const after = await search.confirm();
     if (after !== undefined) return search.findings(after);
   }

@@ -6,6 +6,7 @@ import { canOverlap, type StackService } from '../../project/services/services.t
 import { type Message, msg } from '../catalogue/message.ts';
 import type { Finding } from '../finding.ts';
 import { containerNameAdvice, nameAdvice } from '../judge/names.ts';
+import { closedPort } from '../judge/ports.ts';
 import { dataAdvice, labelAdvice, pathAdvice, startAdvice, updateAdvice, volumeAdvice } from './advice.ts';
 import {
   configs,
@@ -62,7 +63,12 @@ const remedies: Readonly<Record<FindingName, Remedy>> = {
     fixes: (context) => proxyFixes('proxy-wrong-network', context),
     advice: () => msg('joinProxyNetwork'),
   },
-  'address-fails': { advice: ({ routing }) => msg('checkRoute', routing?.link?.labels !== undefined) },
+  'address-fails': {
+    advice: (service) =>
+      closedPort(service) === undefined
+        ? msg('checkRoute', service.routing?.link?.labels !== undefined)
+        : msg('useContainerPort'),
+  },
   'data-not-in-volume': { fixes: (context) => [persistence(context)], advice: volumeAdvice },
   'two-writers': {
     fixes: (context, cause) => [

@@ -4,6 +4,7 @@
 import { groupsOf } from '../../../lab/base/groups.ts';
 import type { Acceptance } from '../../project/load/settings.ts';
 import type { StackService } from '../../project/services/services.ts';
+import { ownServices } from '../../project/services/services.ts';
 import { printable } from '../../report/printable.ts';
 import { caveatTexts } from '../../sweep/caveat-text.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
@@ -50,7 +51,7 @@ export function findingsSummary(result: StackResult): string {
 /** Returns the phrases that qualify a pass, such as `with 2 warnings`. */
 export function limitsOf(result: StackResult, t: Catalogue): readonly string[] {
   const { findings, accepted, cells } = result;
-  const untested = result.services.filter(({ name }) =>
+  const untested = ownServices(result.services).filter(({ name }) =>
     cells.every((cell) => cell.service !== name || !wasJudged(cell)),
   );
   const excused = cells.filter((cell) => cell.verdict === 'not tested' && cell.accepted).length;
@@ -115,7 +116,7 @@ export function sections(result: StackResult, t: Catalogue = english): readonly 
     {
       title: t.section('roles'),
       isBackground: true,
-      lines: groupsOf(services, (service) => roleText(service, t)).map((same) =>
+      lines: groupsOf(ownServices(services), (service) => roleText(service, t)).map((same) =>
         t.about(t.commaSeparated(same.map(({ name }) => name)), roleText(same[0], t)),
       ),
     },

@@ -21,6 +21,8 @@ export interface ReportOptions {
   readonly args?: string;
   /** The flags of `swarmlab check` that the caller does not have, and that the report must not offer. */
   readonly lackingFlags?: readonly string[];
+  /** The most lines of the short level, at 100 columns. Default: 60. */
+  readonly maxLines?: number;
   /** One link for each finding. */
   readonly links?: readonly PlaygroundLink[];
 }
@@ -96,8 +98,19 @@ export function questionEntry(question: Question<FindingWithFix>, index: number,
     return { ...heading, rows: row(t.label('affects'), affected.length > 0 && t.list(affected, maxListed)) };
   }
   const [first] = findings;
-  const warning = row(t.label('if so'), t.about(nameOf(first, context), titleOf(first, context)));
-  const end = row(t.label('also'), namesText(others.flat(), context));
+  const labelOf = ({ guesses }: FindingWithFix): string =>
+    question.topic === 'machines' && context.result.alsoOnOneMachine
+      ? t.ifSize(guesses.some(({ message }) => message.id === 'oneMachine'))
+      : t.label('if so');
+  const warning = row(labelOf(first), t.about(nameOf(first, context), titleOf(first, context)));
+  const end = groupsOf(others.flat(), labelOf)
+    .toSorted(([a], [b]) => Number(labelOf(b) === labelOf(first)) - Number(labelOf(a) === labelOf(first)))
+    .flatMap((alike) =>
+      row(
+        labelOf(alike[0]) === labelOf(first) ? t.label('also') : labelOf(alike[0]),
+        namesText(alike, context),
+      ),
+    );
   const cause = [...warning, ...causeRows(findings, context)];
   return {
     ...heading,
@@ -111,6 +124,13 @@ export function questionEntry(question: Question<FindingWithFix>, index: number,
       [...warning, ...sameRows(findings, context), ...end],
     ],
   };
+}
+
+/** Only the fix, for findings that have been printed before the search: in full, and as a hint. */
+export function fixEntries(group: Group<FindingWithFix>, context: Context): readonly Entry[] {
+  const [first] = group;
+  const heading = { tag: { text: nameOf(first, context), tone: 'partial' }, title: first.breaks } as const;
+  return [fixRows(group, context), fixHint(first, context)].map((rows) => ({ ...heading, rows }));
 }
 
 /** Such as `error 2`, with the number that `--show` takes. */

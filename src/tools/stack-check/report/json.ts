@@ -2,6 +2,7 @@
 
 import { withKeysRenamed } from '../../io/json-keys.ts';
 import type { Place } from '../../project/load/locate.ts';
+import { ownServices } from '../../project/services/services.ts';
 import { servicesIn } from '../finding.ts';
 import type { FindingWithFix, ResultWithFixes } from '../remedies/fixed-result.ts';
 import { verdictOf } from '../result.ts';
@@ -25,7 +26,7 @@ export function reportJson({ madeMessages: _, ...result }: ResultWithFixes): str
     caveats: result.caveats.map(({ answer: _, alternatives: __, ...caveat }) => withoutMessage(caveat)),
     accepted: result.accepted.map(({ finding, reason }) => ({ weakness: findingJson(finding), reason })),
     findings: result.findings.map((finding) => ({ ...findingJson(finding), services: servicesIn(finding) })),
-    services: result.services.map(({ name, image, role, roleReason, replicas, probe }) => ({
+    services: ownServices(result.services).map(({ name, image, role, roleReason, replicas, probe }) => ({
       name,
       image,
       role,

@@ -4,6 +4,7 @@
 
 import { suiteText, type TestCase } from '../../io/junit.ts';
 import { placeText } from '../../project/load/locate.ts';
+import { ownServices } from '../../project/services/services.ts';
 import { english } from '../catalogue/english.ts';
 import { type Finding, servicesIn } from '../finding.ts';
 import { failsCheck, type StackResult, verdictOf, wasJudged } from '../result.ts';
@@ -25,7 +26,7 @@ export function reportJunit(result: StackResult, file: string): string {
       ...(failsCheck(severity, failOn) ? { failure: message } : { skipped: message }),
     };
   });
-  const others = services.flatMap(({ name }): readonly TestCase[] => {
+  const others = ownServices(services).flatMap(({ name }): readonly TestCase[] => {
     const own = cells.filter(({ service }) => service === name);
     const untested = own.filter((cell) => !wasJudged(cell));
     if (untested.length === own.length) return [{ name: `${stack}: ${name}`, skipped: own[0]?.reason ?? '' }];

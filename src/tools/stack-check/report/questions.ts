@@ -8,8 +8,8 @@ import type { Group } from '../../../lab/base/groups.ts';
 import type { Change } from '../../../lab/fixes/change.ts';
 import type { Size } from '../../project/cluster/machines.ts';
 import { isOneMachine } from '../../project/cluster/size.ts';
-import { findingRecords } from '../../project/load/finding-records.ts';
 import type { AddressAnswer } from '../../project/routes/answers.ts';
+import { ownServices } from '../../project/services/services.ts';
 import { isIn } from '../../project/services/storage.ts';
 import { atMost } from '../../report/report.ts';
 import { type Catalogue, english } from '../catalogue/english.ts';
@@ -82,12 +82,7 @@ export function questionsOf<F extends Finding>(
   return [...new Set([...wordings.keys(), ...mainKeys])].flatMap((key) => {
     const findings = warnings.filter((_, i) => mainKeys[i] === key);
     const caveats = result.caveats.filter(({ id, answer }) => id === key && answer !== undefined);
-    const allowsOneMachine = caveats.some(
-      ({ id, answer = [] }) => id === 'swarm-size' && isOneMachine(sizeWith(answer, result)),
-    );
-    const dependent = result.findings.filter(
-      (finding) => keysOf(finding).includes(key) || (allowsOneMachine && needsSecondMachine(finding)),
-    );
+    const dependent = result.findings.filter((finding) => keysOf(finding).includes(key));
     if (dependent.length === 0 && !caveats.some((each) => decidesVerdict(each, result))) return [];
     const guesses = occurrences<Finding>(dependent)
       .flatMap((finding) => finding.guesses)
@@ -125,16 +120,11 @@ function keysOf(finding: Finding): readonly string[] {
 
 /** A warning with several guesses is reported under the guess on which the most warnings depend. */
 function mainKeyOf({ guesses }: Finding, warnings: readonly Finding[]): string {
+  // On a swarm of another size, the other guesses do not matter.
+  if (guesses.some(({ message }) => message.id === 'severalMachines' || message.id === 'oneMachine'))
+    return 'swarm-size';
   const weight = (key: string): number => warnings.filter((each) => keysOf(each).includes(key)).length;
   return guesses.map(keyOf).sort((a, b) => weight(b) - weight(a))[0] ?? '';
-}
-
-/**
- * Whether a finding is an error about local files that stay behind when a task moves. That is an error
- * because a single stack is checked for any swarm, but it cannot happen on a swarm of one machine.
- */
-function needsSecondMachine({ name, severity }: Finding): boolean {
-  return severity === 'error' && findingRecords[name].cause === 'local files';
 }
 
 function sizeWith(changes: readonly Change[], { managers, workers }: Size): Size {
@@ -170,7 +160,9 @@ function decidesVerdict(
 /** The addresses that survive the loss of a manager only because the swarm is assumed to have several. */
 function needSecondManager(smallest: readonly Change[], result: Result<Finding>): readonly string[] {
   if (result.managers === 1 || sizeWith(smallest, result).managers > 1) return [];
-  const onManagers = result.services.filter(isOnManagers).map(({ name }) => name);
+  const onManagers = ownServices(result.services)
+    .filter(isOnManagers)
+    .map(({ name }) => name);
   const survivesManager = ({ faults, route }: AddressAnswer): boolean => {
     if (faults.state === 'broken' || faults.state === 'not tested') return false;
     const weak = faults.state === 'down' ? faults.at.map(({ hop }) => hop) : [];
@@ -210,7 +202,7 @@ function machinesQuestion(basis: Basis, t: Catalogue): Wording {
   const second = answer(isOneMachine(basis.result) ? several : asAssumed);
   const dependent = needSecondManager(smallest, basis.result);
   const text = t.sentences([
-    t.howManyMachines(t.machines(managers, workers)),
+    t[basis.result.alsoOnOneMachine ? 'oneOrSeveral' : 'howManyMachines'](t.machines(managers, workers)),
     ...(dependent.length === 0 ? [] : [t.downWithOnlyManager(t.list(dependent, 2))]),
   ]);
   return {

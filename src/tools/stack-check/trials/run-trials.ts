@@ -9,7 +9,7 @@ import type { SettledSwarm } from '../../project/deploy/settle.ts';
 import { eachSetting, type Settings } from '../../project/load/settings.ts';
 import { userProperties } from '../../project/properties.ts';
 import { addressesOf, isPlainPort } from '../../project/routes/addresses.ts';
-import { isLongRunning } from '../../project/services/services.ts';
+import { isLongRunning, ownServices } from '../../project/services/services.ts';
 import { notSimulatedIn, type WithNotSimulated } from '../../run/not-simulated.ts';
 import { judge } from '../../sweep/judge.ts';
 import { isFailure, type PropertyOutcome } from '../../sweep/outcome.ts';
@@ -53,7 +53,10 @@ export interface TrialSetting {
 /** The raw result: findings have no file and line yet, and `accept:` has not been applied. */
 export type Trials = Evaluation &
   WithNotSimulated &
-  Pick<StackResult, 'managers' | 'workers' | 'tried' | 'comesUp' | 'services' | 'facts' | 'addresses'>;
+  Pick<
+    StackResult,
+    'managers' | 'workers' | 'tried' | 'comesUp' | 'services' | 'facts' | 'addresses' | 'alsoOnOneMachine'
+  >;
 
 export async function runTrials(
   settled: SettledSwarm,
@@ -62,7 +65,7 @@ export async function runTrials(
 ): Promise<Trials> {
   const { services, failed, starved, took } = settled;
   const up = services.filter(({ name }) => !failed.has(name));
-  const observed = up.filter((service) => isLongRunning(service) && !starved.has(service.name));
+  const observed = ownServices(up).filter((service) => isLongRunning(service) && !starved.has(service.name));
   const {
     session,
     byMachine: suppliedPaths,

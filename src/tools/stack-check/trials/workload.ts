@@ -42,6 +42,8 @@ export interface TrialRecord {
   readonly leaderless: number;
   /** The duration of the trial, in seconds. */
   readonly took: number;
+  /** The number of simulated events, which measures its cost. */
+  readonly events: number;
   /** All commands since the world was created. */
   readonly plan: Plan;
 }
@@ -101,7 +103,7 @@ async function playSteps(
 ): Promise<TrialRecord> {
   const { swarm } = session;
   const { world } = swarm;
-  const began = world.now;
+  const { now: began, handled } = world;
   const names = swarm.machines.map(({ name }) => name);
   // Clients send from machines that the trial spares, if there are any.
   const spared = touched.length === names.length ? names : names.filter((name) => !touched.includes(name));
@@ -162,6 +164,7 @@ async function playSteps(
     detection: detection?.observed,
     leaderless: hadLeader ? quorumGauge.outages.total : Number.POSITIVE_INFINITY,
     took: (world.now - began) / second,
+    events: world.handled - handled,
     plan: session.plan,
   };
 }

@@ -126,7 +126,7 @@ describe.runIf(process.env.TEST_SITE)('the site', () => {
       ['zh', 'light'],
       ['docs/index', 'light'],
       ['docs/guides/campaigns', 'light'],
-      ['docs/guides/your-swarm', 'dark'],
+      ['docs/guides/projects', 'dark'],
       ['docs/reference/api/testing', 'light'],
     ] as const)('%s has no barrier and fits the screen, in the %s theme', async (name, colorScheme) => {
       const page = await open(`${name}.html`, { ...options, colorScheme });

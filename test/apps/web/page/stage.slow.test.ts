@@ -20,6 +20,12 @@ async function type(page: Page, line: string): Promise<void> {
   await page.keyboard.type(`${line}\n`);
 }
 
+/** With reduced motion, the button would only skip to the next event. */
+async function resume(page: Page): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+}
+
 /** Texts below 11 px, names and versions that are cut, and parts that are out of sight. */
 async function problemsOf(page: Page, name: string, parts: readonly string[]): Promise<string[]> {
   const hidden = await outOfSight(page, parts);
@@ -129,7 +135,7 @@ describePage('the stage', 'vite.web.config.ts', (open) => {
       'manager1 still thinks it leads, but cannot commit.',
     );
     expect(await problemsOf(page, 'two leaders', ['.ring .who', '.node'])).toEqual([]);
-    await type(page, 'sleep 5');
+    await resume(page);
     await page.getByText('steps down: it reaches no majority').first().waitFor();
     await headline(page, /now leads, in term 3/);
   });
@@ -156,7 +162,7 @@ describePage('the stage', 'vite.web.config.ts', (open) => {
       for (const name of entries) await page.getByRole('menuitem', { name }).click();
     };
     await page.locator('.labels').getByText('zone=a').waitFor();
-    await page.getByRole('button', { name: 'Play', exact: true }).click();
+    await resume(page);
     await choose('Add the label');
     await page.locator('.labels').getByText('disk=ssd').waitFor();
     await choose('Remove the label');

@@ -187,6 +187,11 @@ const examples: [seed: number, setup: string, steps: Step[]][] = [
     'true',
     [['lab isolate manager1; docker swarm join-token --rotate worker &'], ['lab heal'], ['true'], ['true']],
   ],
+  ...[0, 3, 6].map((wait): (typeof examples)[number] => [
+    1,
+    'true',
+    [[`sleep ${wait}; lab isolate manager1`]],
+  ]),
   // A manager that returns with a higher term deposes the leader.
   [876, shop, [['lab partition manager1,manager3 manager2,worker1,worker2'], ['lab mend']]],
   // A machine that is cut off still runs the containers of a removed service.

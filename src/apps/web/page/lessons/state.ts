@@ -2,6 +2,7 @@
 
 import { computed, effect, signal } from '@preact/signals';
 import { packText } from '../../../../lab/session/plan/link.ts';
+import { equalData } from '../../../../simulation/model/equal.ts';
 import { courseName, isNamedBy } from '../../../../tools/lessons/course.ts';
 import { drawTest, nextItem, resultOf, withResult } from '../../../../tools/lessons/final-test.ts';
 import { isExercise, type Position } from '../../../../tools/lessons/lesson.ts';
@@ -88,7 +89,7 @@ export function openLesson({ name, text }: UserFile, position: Position | 'test'
     position,
     seed,
     skipsWaits: prefersReducedMotion.value,
-    finishedWith: finished?.link === location.hash ? finished.answer : undefined,
+    finishedWith: finished && equalData(finished.position, position) ? finished.answer : undefined,
   });
 }
 
@@ -215,12 +216,12 @@ effect(() => {
 
 // A task starts again after a reload, because playing it would reveal its solution.
 effect(() => {
-  const [view, link] = [lessonView.value, fragment.value];
+  const view = lessonView.value;
   const isGuided =
     view !== undefined && !view.isTest && !view.isRepair && !isTask(view.lesson, view.state.position);
   forReload.finished =
-    isGuided && link && view.state.phase === 'done'
-      ? { link, answer: view.state.answer ?? 'skipped' }
+    isGuided && view.state.phase === 'done'
+      ? { position: view.state.position, answer: view.state.answer ?? 'skipped' }
       : undefined;
 });
 

@@ -1,14 +1,16 @@
 // What a reload must keep, and the stored world does not have yet. It is written when the page is left, to the
 // tab's own storage, because only that can be written at once.
 
-import type { ToWorker } from '../../protocol.ts';
+import type { LessonView, ToWorker } from '../../protocol.ts';
 
 export interface BeforeReload {
   isPaused?: boolean;
   /** The lines that were typed since the world was last stored. */
   unsaved: Extract<ToWorker, { readonly kind: 'line' }>[];
-  /** The link of a guided step that is finished, and the answer that it got. */
-  finished?: { readonly link: string; readonly answer: number | 'skipped' } | undefined;
+  /** A guided step that is finished, and the answer that it got. */
+  finished?:
+    | { readonly position: LessonView['state']['position']; readonly answer: number | 'skipped' }
+    | undefined;
 }
 
 const key = 'swarmlab.reload';
@@ -17,7 +19,9 @@ function take(): BeforeReload {
   try {
     const text = sessionStorage.getItem(key);
     sessionStorage.removeItem(key);
-    return { unsaved: [], ...JSON.parse(text ?? '{}') };
+    const { hash, ...kept } = JSON.parse(text ?? '{}');
+    // Another link in the same tab is no reload.
+    return { unsaved: [], ...(hash === location.hash && kept) };
   } catch {
     return { unsaved: [] };
   }
@@ -30,7 +34,7 @@ export const forReload: BeforeReload = { unsaved: [] };
 
 export function writeForReload(): void {
   try {
-    sessionStorage.setItem(key, JSON.stringify(forReload));
+    sessionStorage.setItem(key, JSON.stringify({ ...forReload, hash: location.hash }));
   } catch {
     // Without storage there is no stored world either.
   }

@@ -91,5 +91,6 @@ export const nodes = {
   restoreAddress: (host: string) => `Give ${host} its address back`,
   notAtAddress: (manager: string, recorded: string, actual: string) =>
     `Other nodes dial ${manager} at ${recorded}, but its address is ${actual}.`,
-  ruleRecordedAddress: () => 'A Raft member keeps the address with which it joined.',
+  ruleRecordedAddress: () =>
+    'A manager keeps the address that it joined with. For a new one, demote it and join again.',
 };

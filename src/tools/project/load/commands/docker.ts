@@ -5,6 +5,7 @@ import type { Fiber } from '../../../../simulation/engine/fiber.ts';
 import { attempt } from '../../../../simulation/model/failure.ts';
 import { ToolFailure } from '../../../../simulation/text/failure.ts';
 import { Options, optionTable, parseOptions } from '../../../../simulation/text/options.ts';
+import { untagged } from '../../services/images.ts';
 import { readValues } from '../env-beside.ts';
 import { withSameEnd } from '../folder.ts';
 import { scriptHost } from '../stack-file.ts';
@@ -28,6 +29,10 @@ export interface Recording {
   readonly labels: (readonly [node: string, label: string])[];
   /** The file of each config, by its name. */
   readonly configs: Map<string, string>;
+  /** The images that it builds, without their tags. */
+  readonly built: string[];
+  /** It saves an image, which other machines may load. */
+  sharesImages?: true;
   /** It has called `lab`, so it is a test of swarmlab, which deploys into a simulated swarm. */
   isTest?: true;
 }
@@ -62,7 +67,13 @@ const infoFields: readonly (readonly [RegExp, string])[] = [
 ];
 
 export class DockerRecorder {
-  readonly recording: Recording = { deploys: [], subnets: new Map(), labels: [], configs: new Map() };
+  readonly recording: Recording = {
+    deploys: [],
+    subnets: new Map(),
+    labels: [],
+    configs: new Map(),
+    built: [],
+  };
   /** The variables of the last program that has filled in a file, and the files if it has named them. */
   rendering: { readonly env: Call['env']; readonly paths?: readonly string[] } | undefined;
   readonly #copy: FolderCopy;
@@ -87,6 +98,10 @@ export class DockerRecorder {
     // A swarm for practice runs in containers: `docker exec manager docker stack deploy`.
     if (/^(?:container )?exec /.test(line) && words.includes('docker'))
       return yield* this.#docker(call, words.slice(words.indexOf('docker') + 1));
+    if (words.includes('save')) this.recording.sharesImages = true;
+    if (words.includes('build'))
+      for (const [, image = ''] of line.matchAll(/ (?:-t|--tag)[ =](\S+)/g))
+        this.recording.built.push(untagged(image));
     if (/^stack (?:deploy|up) /.test(line)) yield* this.#deploy(call, optionsOf(args, 'deploy'));
     else if (line.startsWith('stack config '))
       this.#render(call, optionsOf(args, 'deploy').values('c'), call.env);

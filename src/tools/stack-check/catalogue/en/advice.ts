@@ -84,4 +84,5 @@ export const advice = {
     `add a healthcheck that passes only when ${name} is ready (interval: 5s, start_period: 60s)`,
   noTestKnown: (advice: string, image: string) =>
     `${advice}. No test is proposed, because the programs of ${image} are not known`,
+  useContainerPort: () => 'give the label the port inside the container, not a published one',
 };

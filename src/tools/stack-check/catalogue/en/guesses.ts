@@ -44,4 +44,10 @@ export const guesses = {
   stopsServing: (name: string) => `${name} accepts no request after its stop signal`,
   uses: (name: string, store: string) => `${name} uses ${store}`,
   wholeRoute: () => 'the project shows the whole route',
+  severalMachines: () => 'there are several machines',
+  severalWorkers: () => 'the swarm has several workers',
+  oneMachine: () => 'there is only one machine',
+  onlyBuiltThere: (image: string) => `no other machine has the image ${image}`,
+  proxyAsAssumed: () => 'your proxy has the version and settings of the assumed one',
+  usualPorts: (image: string, ports: string) => `${image} listens only on port ${ports}`,
 };

@@ -60,4 +60,6 @@ export const proxies = {
   failsWithoutFault: (address: string) => `${address} fails without a fault`,
   silentPort: (entry: string, port: number) => `${entry} does not answer on port ${port}`,
   brokenHop: (hop: Hop) => hopText(hop),
+  nothingListens: (name: string, port: number) =>
+    `requests for ${name} go to port ${port}, on which nothing listens`,
 };

@@ -187,4 +187,8 @@ export const report = {
   caveatTotal: (caveats: readonly Caveat[]) => `${caveatCount(caveats)}.`,
   more: (flags: string) => `More: ${flags}`,
   checking: (file: string) => `Checking ${file} ...`,
+  oneOrSeveral: (several: string) => `How many machines are there? Tested: one, and ${several}.`,
+  ifSize: (isOne: boolean): string => (isOne ? 'if one' : 'if more'),
+  downOnOneMachine: () => 'on a single machine, everything is down with that machine',
+  searchStopped: () => 'the search for fixes has stopped at its limit: --diff searches on',
 };

@@ -72,4 +72,5 @@ export const advice: typeof english = {
   addHealthCheck: (name) =>
     zh`添加一个只在 ${name} 就绪后才通过的 healthcheck（interval: 5s, start_period: 60s）`,
   noTestKnown: (advice, image) => zh`${advice}。不知道 ${image} 中有哪些程序，所以没有给出检查命令`,
+  useContainerPort: () => '在标签中填写容器内部的端口，而不是发布的端口',
 };

@@ -43,4 +43,10 @@ export const guesses: typeof english = {
   stopsServing: (name) => zh`${name} 收到停止信号后不再接受请求`,
   uses: (name, store) => zh`${name} 使用 ${store}`,
   wholeRoute: () => '项目文件包含了完整的路由',
+  severalMachines: () => '有多台机器',
+  severalWorkers: () => '集群有多个工作节点',
+  oneMachine: () => '只有一台机器',
+  onlyBuiltThere: (image) => zh`其他机器都没有镜像 ${image}`,
+  proxyAsAssumed: () => '你的代理的版本和设置与假设的一样',
+  usualPorts: (image, ports) => zh`${image} 只监听端口 ${ports}`,
 };

@@ -63,4 +63,5 @@ export const proxies: typeof english = {
     from === undefined && problem === 'no answer'
       ? `${service} 没能处理请求`
       : hops[problem](from ?? '', service),
+  nothingListens: (name, port) => zh`发往 ${name} 的请求到达端口 ${port}，但没有程序监听它`,
 };

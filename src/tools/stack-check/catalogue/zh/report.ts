@@ -189,4 +189,8 @@ export const report: typeof english = {
   caveatTotal: (caveats) => `${caveats.length} 条保留事项。`,
   more: (flags) => zh`更多：${flags}`,
   checking: (file) => zh`正在检查 ${file}……`,
+  oneOrSeveral: (several) => zh`一共有多少台机器？已测试：一台，以及 ${several}。`,
+  ifSize: (isOne) => (isOne ? '若一台' : '若多台'),
+  downOnOneMachine: () => '如果只有一台机器，它下线时一切都会中断',
+  searchStopped: () => '修复的搜索已达到上限：--diff 会继续搜索',
 };

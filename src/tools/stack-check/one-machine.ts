@@ -1,0 +1,82 @@
+// Combines the trials on several machines with those on one, for a project that shows no number of machines. A finding
+// that only one of the two swarms has rests on the guess of that size.
+
+import type { Settings } from '../project/load/settings.ts';
+import type { AddressAnswer, Availability } from '../project/routes/answers.ts';
+import { inEnglish, msg } from './catalogue/message.ts';
+import { gradeOf, isAboutSize, oneMachineGuess, secondMachineGuesses } from './judge/guesses.ts';
+import { isSame } from './remedies/compare.ts';
+import type { Cell } from './result.ts';
+import type { Trials } from './trials/run-trials.ts';
+
+/** Whether a service does not come up on one machine alone. Its owner then has several. */
+export function needsSeveralMachines(several: Trials, single: Trials): boolean {
+  return single.findings.some(
+    (own) => own.name === 'never-comes-up' && !several.findings.some((other) => isSame(own, other)),
+  );
+}
+
+export function withOneMachine(several: Trials, single: Trials, settings: Settings): Trials {
+  const graded = several.findings.map((finding) => {
+    const twin = single.findings.find((other) => isSame(finding, other));
+    if (finding.guesses.some(isAboutSize)) return twin ?? finding;
+    const losesDataAnyway =
+      finding.concern === 'data' &&
+      single.findings.some(
+        ({ service, concern, severity }) =>
+          service === finding.service && concern === 'data' && severity === 'error',
+      );
+    // The user's own properties are checked only on several machines.
+    if (finding.service === '' || twin?.severity === 'error' || losesDataAnyway) return finding;
+    if (twin !== undefined) return finding.severity === 'error' ? twin : finding;
+    return {
+      ...finding,
+      ...gradeOf([...finding.guesses, ...secondMachineGuesses(several.services, settings)]),
+    };
+  });
+  const added = single.findings
+    .filter((finding) => !several.findings.some((other) => isSame(finding, other)))
+    .map((finding) => ({ ...finding, ...gradeOf([...oneMachineGuess(settings), ...finding.guesses]) }));
+  const merged = (cell: Cell): Cell => {
+    const other = single.cells.find(({ service, group }) => service === cell.service && group === cell.group);
+    const names = other?.findings.filter((name) =>
+      added.some((each) => each.name === name && each.service === cell.service),
+    );
+    return other && names?.length ? { ...other, findings: [...cell.findings, ...names] } : cell;
+  };
+  return {
+    ...several,
+    alsoOnOneMachine: true,
+    findings: [...graded, ...added],
+    cells: several.cells.map(merged),
+    addresses: several.addresses.map((answer) =>
+      withWorseDeploy(
+        answer,
+        single.addresses.find(({ address }) => address === answer.address),
+      ),
+    ),
+  };
+}
+
+function withWorseDeploy(
+  answer: Trials['addresses'][number],
+  single?: AddressAnswer,
+): Trials['addresses'][number] {
+  const { deploy } = single ?? {};
+  if (deploy === undefined || deploy.state === 'broken') return answer;
+  if (answer.otherwise) return { ...answer, otherwise: { ...answer.otherwise, deploy } };
+  if (answer.deploy?.state !== 'up' || harmOf(deploy) <= harmOf(answer.deploy)) return answer;
+  const message = msg('oneMachine');
+  const others = answer.conditions?.filter(({ column }) => column !== 'deploy') ?? [];
+  return {
+    ...answer,
+    deploy,
+    conditions: [...others, { column: 'deploy', message, text: inEnglish(message) }],
+  };
+}
+
+/** Outages that differ only in their length rank alike. */
+function harmOf(deploy: Availability): number {
+  if (deploy.state !== 'up') return deploy.state === 'down' ? 3 : 0;
+  return deploy.neverEnds ? 2 : Math.sign(deploy.failsFor);
+}
