@@ -41,9 +41,15 @@ interface Settings extends CaveatOptions {
   readonly seed?: Seed;
   /** The machines have not joined a swarm. Default: false. */
   readonly fresh?: boolean;
-  /** Virtual seconds per real second, or `max`. Default: 0, manual time: it passes only for requests, `run` and `sleep`. */
+  /**
+   * Virtual seconds per real second, or `max`. Default: 0, manual time: it passes only for requests, `run`
+   * and `sleep`.
+   */
   readonly speed?: number | 'max';
-  /** In manual time, a request does not wait for the leader's follow-up writes, so conflicts are common. Default: false. */
+  /**
+   * In manual time, a request does not wait for the leader's follow-up writes, so conflicts are common.
+   * Default: false.
+   */
   readonly backToBack?: boolean;
   /** Properties such as `web.running >= 2 within 30s`. They apply from the start, and again after each reset. */
   readonly properties?: readonly string[];

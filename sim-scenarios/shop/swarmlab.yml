@@ -1,4 +1,4 @@
-# The project of docs/guides/sites.md. It has three mistakes.
+# The project of docs/guides/checking.md. It has three mistakes.
 stacks:
   proxy: proxy.yml
   data: data.yml

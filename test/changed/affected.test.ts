@@ -48,7 +48,7 @@ test('in this checkout, a source file selects only some tests, and a page select
   // Joined, or this test would count as a reader of these files.
   const changed = [
     ['src', 'apps', 'testing', 'holds.ts'],
-    ['docs', 'guides', 'sites.md'],
+    ['docs', 'guides', 'checking.md'],
   ].map((names) => names.join('/'));
   const { tests } = affectedTests(changed, { files, read: (file) => readFileSync(file, 'utf8') });
   const names = tests.map((path) => path.split('/').slice(1).join(' '));

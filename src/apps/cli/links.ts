@@ -11,7 +11,7 @@ import { second } from '../../simulation/model/duration.ts';
 import { type SeenValues, watchValues, withoutValues } from '../../tools/report/hidden-values.ts';
 import type { PlaygroundLink } from '../../tools/report/playground-link.ts';
 import { underSchedule } from '../../tools/report/rerun.ts';
-import type { Subject } from '../../tools/run/check-test.ts';
+import type { TestDefinition } from '../../tools/run/check-test.ts';
 import { stepErrorText } from '../../tools/run/optional-step.ts';
 import { planToVerdict } from '../../tools/run/plan.ts';
 import { causesOf } from '../../tools/tolerance/cause-groups.ts';
@@ -29,7 +29,7 @@ interface LinkOptions {
  */
 export async function linkToRun(
   address: string,
-  subject: Subject | undefined,
+  subject: TestDefinition | undefined,
   { seed, faults }: { readonly seed: string; readonly faults: string },
 ): Promise<PlaygroundLink> {
   if (subject === undefined) return { missing: 'the file that was tested could not be run here' };
@@ -95,7 +95,7 @@ const maxCauseLinks = 24;
 export async function causeLinks(
   address: string | undefined,
   { files }: ToleranceReport,
-  subjects: readonly Subject[],
+  subjects: readonly TestDefinition[],
 ): Promise<ReadonlyMap<Counterexample, PlaygroundLink>> {
   const links = new Map<Counterexample, PlaygroundLink>();
   if (address === undefined) return links;

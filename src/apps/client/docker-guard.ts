@@ -11,7 +11,10 @@ export interface GuardOptions {
   readonly refusal: string;
 }
 
-/** Unless `DOCKER_HOST` alone decides, the real client is asked which engine it would use, for which it sends no request. */
+/**
+ * Unless `DOCKER_HOST` alone decides, the real client is asked which engine it would use, for which it sends
+ * no request.
+ */
 export function guardScript({ docker, hosts, refusal }: GuardOptions): string {
   const patterns = hosts
     .flatMap((host) => [host, host.replace('127.0.0.1', 'localhost')])

@@ -26,7 +26,10 @@ const reaper = `
   kill -s KILL -- "-$1"
   [ -n "$line" ] || rm -rf -- "$2"`;
 
-/** How long output is still read after the end, in milliseconds. A process that has left the session may keep the pipes open. */
+/**
+ * How long output is still read after the end, in milliseconds. A process that has left the session may keep
+ * the pipes open.
+ */
 const drainTime = 500;
 
 export interface Surroundings {

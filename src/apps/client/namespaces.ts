@@ -20,7 +20,10 @@ export interface Namespaces {
 
 const defaultSocket = '/var/run/docker.sock';
 
-/** Gets pairs of an address and the server's port for it. Sends its process ID, and then each connection with its port. */
+/**
+ * Gets pairs of an address and the server's port for it. Sends its process ID, and then each connection with
+ * its port.
+ */
 const listener = `
   process.on('disconnect', () => process.exit());
   const listen = ([address, port]) => new Promise((resolve) =>
@@ -96,7 +99,10 @@ function mounts(sockets: readonly string[]): readonly string[] {
   ];
 }
 
-/** If a socket has just vanished, bubblewrap creates an empty, read-only file to mount over. That would keep its server from binding again. */
+/**
+ * If a socket has just vanished, bubblewrap creates an empty, read-only file to mount over. That would keep
+ * its server from binding again.
+ */
 function removeMountPoint(socket: string): void {
   try {
     const file = lstatSync(socket);
@@ -107,7 +113,10 @@ function removeMountPoint(socket: string): void {
   }
 }
 
-/** Those that processes of this network have bound, those that are mounted into this container, and that of `DOCKER_HOST`. */
+/**
+ * Those that processes of this network have bound, those that are mounted into this container, and that of
+ * `DOCKER_HOST`.
+ */
 function knownSockets(): readonly string[] {
   const paths = [
     ...readFileSync('/proc/net/unix', 'utf8').matchAll(/ (\/.*)/g),

@@ -23,7 +23,10 @@ const defaultTimeout = '2m';
 /** The defaults of a service's restart policy, in virtual time, and of its stop grace period, in real milliseconds. */
 const restartDelay = 5 * second;
 const stopGracePeriod = 10_000;
-/** A restarted program gets its whole duration again. After exits that no fault explains, only this often: it may never stay up. */
+/**
+ * A restarted program gets its whole duration again. After exits that no fault explains, only this often: it
+ * may never stay up.
+ */
 const maxLateRestarts = 3;
 /** A fault is over only when the swarm has a leader again, or this much virtual time has passed without one. */
 const maxElectionTime = 3 * minute;

@@ -5,7 +5,7 @@ import { type FaultSource, fromSchedule } from '../../lab/session/faults/injecto
 import type { RequestPlace } from '../../lab/session/faults/request-place.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
 import { Streams } from '../../simulation/sim/random.ts';
-import { type CheckedRun, checkSubject, type Subject } from '../../tools/run/check-test.ts';
+import { type CheckedRun, checkDefinition, type TestDefinition } from '../../tools/run/check-test.ts';
 import type { FaultOptions } from '../../tools/search/fault-options.ts';
 import { type Round, randomRounds } from '../../tools/search/random/rounds.ts';
 import { runUnderFaults } from '../../tools/search/random/run.ts';
@@ -14,7 +14,7 @@ import { isWrite, nameOf, placesAmong } from './places.ts';
 import { requireTestable } from './untestable.ts';
 
 export interface ClientTest {
-  readonly subject: Subject;
+  readonly subject: TestDefinition;
   readonly seed: string;
   readonly faults: FaultOptions;
   /** Whether time follows the wall clock, so that no two runs are quite the same. */
@@ -38,7 +38,7 @@ async function runRounds(
 ): Promise<CheckedRun> {
   const random = new Streams(seed, () => {}).stream('request');
   if (random.draw(2) === 0) return await runUnderFaults(subject, seed, options, fixedRounds);
-  const baseline = await checkSubject(subject, { seed, faults: fromSchedule(emptySchedule) });
+  const baseline = await checkDefinition(subject, { seed, faults: fromSchedule(emptySchedule) });
   if (baseline.broken !== undefined) return baseline;
   const { chosen } = placesAmong(baseline.run.session.faults.requests.seen);
   const writes = chosen.filter(isWrite);
@@ -61,5 +61,5 @@ async function runRounds(
     yield* injector.requests.waitFor(place);
     yield* fromRounds(rounds, options, { length: 0, commands: [injector.elapsed] })(injector, session);
   };
-  return await checkSubject(subject, { seed, faults });
+  return await checkDefinition(subject, { seed, faults });
 }

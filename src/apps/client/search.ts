@@ -8,7 +8,7 @@ import { emptySchedule, type FaultSchedule, scheduleText } from '../../lab/sessi
 import { layoutOf } from '../../lab/setup/layout.ts';
 import { usualName } from '../../simulation/faults/kinds.ts';
 import { assert } from '../../simulation/sim/assert.ts';
-import { type CheckedRun, checkSubject } from '../../tools/run/check-test.ts';
+import { type CheckedRun, checkDefinition } from '../../tools/run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../../tools/run/failed-commands.ts';
 import { checkTargets } from '../../tools/search/fault-targets.ts';
 import type { Gap } from '../../tools/sweep/gaps.ts';
@@ -173,7 +173,7 @@ export class ClientSearch implements Strategy<ClientOutcome> {
     if (schedule === undefined) return await runClientUnderFaults({ ...this.#test, seed });
     const { subject } = this.#test;
     const faults = fromSchedule(schedule, { mayMiss: request !== undefined });
-    const checked = requireTestable(await checkSubject(subject, { seed, faults }));
+    const checked = requireTestable(await checkDefinition(subject, { seed, faults }));
     // The run without faults has shown already that the setup works.
     if (request !== undefined) return checked;
     const command = await firstUnexplained({ workload: subject.workload, seed, faults }, checked.failed);

@@ -51,7 +51,10 @@ export interface ClientRun extends Pick<Execution, 'output' | 'remarks' | 'verif
   open?(server: SwarmServer): Promise<void>;
   /** Resolves when the client has ended. */
   run(server: SwarmServer): Promise<WorkloadFailure | undefined>;
-  /** Called on every way out, while the ports are open. Another swarm might get them, and with them the client's retries. */
+  /**
+   * Called on every way out, while the ports are open. Another swarm might get them, and with them the
+   * client's retries.
+   */
   stop(): Promise<void>;
   /** Called when `run` has found no failure, and the ports are closed. */
   check?(): WorkloadFailure | undefined;

@@ -120,7 +120,8 @@ export function createEngineServer(
         respond(request, socket, output, response, clockwork),
       );
     };
-    // Node.js 26 reads the body as that of any request. Earlier versions report an empty one, and leave it on the socket.
+    // Node.js 26 reads the body as that of any request. Earlier versions report an empty one, and leave it on
+    // the socket.
     readBody(request, (body) => {
       if (body === undefined) endWithStatus(socket, 413);
       else if (body !== '') serve(body);

@@ -19,7 +19,10 @@ import { caveatsMember, type WithCaveats } from '../../tools/sweep/caveats.ts';
 import { reviewSession } from '../../tools/sweep/judge-session.ts';
 import { printCaveats } from './review-text.ts';
 
-/** A scenario's `cluster`, and the settings of the run. Without `managers`, there are 3 managers and by default 3 workers. */
+/**
+ * A scenario's `cluster`, and the settings of the run. Without `managers`, there are 3 managers and by
+ * default 3 workers.
+ */
 export interface LabOptions extends Partial<ClusterRequest>, Pick<Scenario, 'limits'> {
   /** The same seed and the same calls give the same run. Default: 1. */
   readonly seed?: Seed;

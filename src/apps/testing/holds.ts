@@ -23,7 +23,7 @@ import type { Assumption } from '../../tools/project/assumptions.ts';
 import { stackOptionsIn } from '../../tools/project/system.ts';
 import type { Deployments } from '../../tools/project/workload.ts';
 import { caveatLines } from '../../tools/report/caveats.ts';
-import { checkSubject } from '../../tools/run/check-test.ts';
+import { checkDefinition } from '../../tools/run/check-test.ts';
 import { type FaultCounts, faultCountsText, noFaults } from '../../tools/run/fault-counts.ts';
 import { boundText } from '../../tools/search/bound.ts';
 import { faultEvidence } from '../../tools/search/evidence.ts';
@@ -304,7 +304,7 @@ class PlanTests {
     if (this.#replayed.has(setup)) return undefined;
     for (const [plan, saved] of savedPlans(withFaultsBeside(given))) {
       const subject = await subjectOf(plan, expectations);
-      const checked = await checkSubject(subject, { seed: saved.seed, faults: fromSaved(saved) });
+      const checked = await checkDefinition(subject, { seed: saved.seed, faults: fromSaved(saved) });
       if (checked.broken !== undefined) return verdictOf(plan, subject, checked);
       this.#staleGaps.push(...staleCounterexamples([savedOutcome(saved, checked)]));
     }

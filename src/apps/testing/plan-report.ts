@@ -10,7 +10,7 @@ import { diagnose } from '../../tools/diagnosis/diagnose.ts';
 import { failureLine } from '../../tools/report/failure-entry.ts';
 import { codeRow, lastOf, listRows, row } from '../../tools/report/report.ts';
 import { type Run, underSchedule } from '../../tools/report/rerun.ts';
-import { checkSubject } from '../../tools/run/check-test.ts';
+import { checkDefinition } from '../../tools/run/check-test.ts';
 import { stepErrorText } from '../../tools/run/optional-step.ts';
 import type { Review } from '../../tools/sweep/review.ts';
 import { clientReport } from '../client/report.ts';
@@ -31,7 +31,7 @@ export async function planError(counterexample: PlanCounterexample): Promise<Err
   const hasOnlyLines = !checked.run.session.faults.hasSource;
   const replay = hasOnlyLines ? replayOfLines(counterexample) : replayText(plan, faults, isFlaky);
   const run: Run = hasOnlyLines
-    ? (options) => checkSubject(subject, { seed }, options)
+    ? (options) => checkDefinition(subject, { seed }, options)
     : underSchedule(subject, seed, faults);
   await subject.expectations.progress.step('looking for a fix');
   const diagnosed = isPaced(plan)

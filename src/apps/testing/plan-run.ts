@@ -3,7 +3,7 @@
 
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
-import { type CheckedRun, checkSubject, type Subject } from '../../tools/run/check-test.ts';
+import { type CheckedRun, checkDefinition, type TestDefinition } from '../../tools/run/check-test.ts';
 import type { Workload } from '../../tools/run/workload.ts';
 import { runUnderFaults } from '../../tools/search/random/run.ts';
 import { type ClientTest, runClientUnderFaults } from '../client/random-run.ts';
@@ -12,18 +12,18 @@ import { hasClient } from './plan-subject.ts';
 
 export function runPlanOnce(
   plan: TestPlan,
-  subject: Subject,
+  subject: TestDefinition,
   onDeployed?: (fork: Workload) => void,
 ): Promise<CheckedRun> {
   const { seed, schedule, faults } = plan;
   if (schedule !== undefined)
-    return checkSubject(subject, { seed, faults: fromSchedule(parseSchedule('schedule', schedule)) });
+    return checkDefinition(subject, { seed, faults: fromSchedule(parseSchedule('schedule', schedule)) });
   if (hasClient(plan)) return runClientUnderFaults(clientTestOf(plan, subject), faults?.rounds);
   if (faults !== undefined) return runUnderFaults(subject, seed, faults.options, faults.rounds, onDeployed);
-  return checkSubject(subject, { seed });
+  return checkDefinition(subject, { seed });
 }
 
-export function clientTestOf(plan: TestPlan, subject: Subject): ClientTest {
+export function clientTestOf(plan: TestPlan, subject: TestDefinition): ClientTest {
   return { subject, seed: plan.seed, faults: plan.faults?.options ?? {}, isPaced: isPaced(plan) };
 }
 

@@ -9,7 +9,7 @@ import { inUserCode } from '../../tools/io/source-location.ts';
 import type { Source } from '../../tools/project/source.ts';
 import { stackOptionsIn } from '../../tools/project/system.ts';
 import type { Deployments } from '../../tools/project/workload.ts';
-import type { Subject } from '../../tools/run/check-test.ts';
+import type { TestDefinition } from '../../tools/run/check-test.ts';
 import { planWorkload } from '../../tools/run/plan-workload.ts';
 import { scenarioWorkload } from '../../tools/run/scenario-workload.ts';
 import type { Workload } from '../../tools/run/workload.ts';
@@ -29,7 +29,7 @@ export interface Expectations {
   readonly invariants: boolean;
 }
 
-export interface PlanSubject extends Subject {
+export interface PlanSubject extends TestDefinition {
   readonly expectations: Expectations;
   /** The files of the current folder, which the plan's lines can read. */
   readonly files: WorkloadFiles;

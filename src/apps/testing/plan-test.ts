@@ -6,7 +6,7 @@ import { count } from '../../lab/base/wording.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
 import { underSchedule } from '../../tools/report/rerun.ts';
-import type { CheckedRun, Subject } from '../../tools/run/check-test.ts';
+import type { CheckedRun, TestDefinition } from '../../tools/run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../../tools/run/failed-commands.ts';
 import type { Workload } from '../../tools/run/workload.ts';
 import { Sweep } from '../../tools/sweep/sweep.ts';
@@ -62,7 +62,7 @@ export function verdictOf(plan: TestPlan, subject: PlanSubject, checked: Checked
 
 async function whyNotTested(
   { seed, file, machines }: TestPlan,
-  { workload }: Subject,
+  { workload }: TestDefinition,
   { run: { session }, failed }: CheckedRun,
 ): Promise<string | undefined> {
   if (machines !== undefined && !hasMachines(session, machines))

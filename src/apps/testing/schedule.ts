@@ -12,7 +12,10 @@ import { choices } from '../../tools/search/fault-options.ts';
 /** One fault of a schedule. Its time counts from the end of the script, or from `lab.faults.begin()`. */
 export interface FaultEntry {
   readonly kind: FaultName;
-  /** Machine names, `leader`, `managers`, `workers`, or labels as `KEY=VALUE`. Optional for `kill`; none for `registry`. */
+  /**
+   * Machine names, `leader`, `managers`, `workers`, or labels as `KEY=VALUE`. Optional for `kill`; none for
+   * `registry`.
+   */
   readonly targets?: readonly string[];
   /** The service of a `kill`. */
   readonly service?: string;

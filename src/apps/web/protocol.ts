@@ -44,7 +44,10 @@ export type ToWorker =
   | { readonly kind: 'seek'; readonly to: number }
   /** Plays a chapter of the shown scenario, and pauses at its end. `back` and `skipsWaits` go there at once. */
   | { readonly kind: 'chapter'; readonly to: number | 'next' | 'back'; readonly skipsWaits: boolean }
-  /** Moves to the next or previous event, to the next one that the timeline marks, or until a Raft message is sent or arrives. */
+  /**
+   * Moves to the next or previous event, to the next one that the timeline marks, or until a Raft message is
+   * sent or arrives.
+   */
   | { readonly kind: 'step'; readonly by: 'event' | 'event-back' | 'timelineEvent' | 'message' }
   /** Shows a branch, at its end. */
   | { readonly kind: 'branch'; readonly branch: number }
@@ -131,7 +134,7 @@ export interface LessonView {
   /** The goal of a task, line by line. Absent in other steps. */
   readonly checklist?: readonly { readonly text: readonly Inline[]; readonly isMet: boolean }[];
   /** What the repair of an exercise has given up. */
-  readonly prices: readonly (readonly Inline[])[];
+  readonly tradeOffs: readonly (readonly Inline[])[];
   readonly unmet?: UnmetText;
   /** What `lab explain` knows about `unmet`. */
   readonly reason?: string;
@@ -153,7 +156,10 @@ export type WorldSource =
 
 export type Question =
   | { readonly about: 'completion'; readonly machine: string; readonly line: string }
-  /** A task's ID, a service, a machine, `leader`, a message: whatever the lab explains. In the branch and at the moment that are shown, if it says nothing else. */
+  /**
+   * A task's ID, a service, a machine, `leader`, a message: whatever the lab explains. In the branch and at
+   * the moment that are shown, if it says nothing else.
+   */
   | { readonly about: 'why'; readonly subject: string; readonly branch?: number; readonly at?: number }
   | { readonly about: 'compare'; readonly a: number; readonly b: number }
   /** Computes a variation of the shown branch up to the shown moment, as a new branch. */

@@ -1,7 +1,7 @@
 // The subjects of a replay at one moment, and what has become of its service's data.
 
 import type { MachineViewModel, ServiceViewModel } from '../../lab/observe/view-model/view-model.ts';
-import type { Subject } from '../../tools/lessons/subject.ts';
+import type { DiagramSubject } from '../../tools/lessons/subject.ts';
 import type { DataLoss, TrialFocus } from './trial-focus.ts';
 
 export interface ReplayMoment {
@@ -16,12 +16,12 @@ export interface ReplayMoment {
 export function replaySubjects(
   { service, route = [], about, loss }: TrialFocus,
   moment: ReplayMoment,
-): readonly Subject[] {
+): readonly DiagramSubject[] {
   if (service === '') return [{ kind: 'quorum', name: '' }];
   if (loss !== undefined) return dataSubjects(service, loss, moment);
   const lacksTasks = (name: string): number => Number(isShort(name, moment));
   const names = [service, ...route].sort((a, b) => lacksTasks(b) - lacksTasks(a));
-  const services = names.map((name): Subject => ({ kind: 'service', name }));
+  const services = names.map((name): DiagramSubject => ({ kind: 'service', name }));
   return about === 'update' ? [...services, { kind: 'update', name: service }] : services;
 }
 
@@ -34,12 +34,15 @@ function dataSubjects(
   service: string,
   { sources }: DataLoss,
   { machines, hasHistory }: ReplayMoment,
-): readonly Subject[] {
+): readonly DiagramSubject[] {
   if (sources.length === 0 && hasHistory) return [{ kind: 'task', name: service }];
   const existing = sources.filter((source) =>
     machines.some(({ volumes }) => volumes?.some(({ name }) => name === source)),
   );
-  return [...existing.map((name): Subject => ({ kind: 'volume', name })), { kind: 'service', name: service }];
+  return [
+    ...existing.map((name): DiagramSubject => ({ kind: 'volume', name })),
+    { kind: 'service', name: service },
+  ];
 }
 
 export interface DataState {

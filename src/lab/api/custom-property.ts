@@ -23,7 +23,8 @@ export interface LabProperty {
   /** `in the end` is an alias of `eventually`. */
   readonly when: 'always' | 'never' | 'eventually' | 'in the end' | 'sometimes';
   /**
-   * How long the condition may be false (for `never`: true), such as `30s`. Default: `5m` for `eventually`, otherwise `0s`.
+   * How long the condition may be false (for `never`: true), such as `30s`. Default: `5m` for `eventually`,
+   * otherwise `0s`.
    */
   readonly within?: string;
   /** The condition. It is called after every event, must return a boolean, and may only read from `lab`. */

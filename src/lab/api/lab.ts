@@ -290,7 +290,10 @@ export class Lab extends LabAssertions {
     return statusOf(this.#session);
   }
 
-  /** Explains why a task or service is not on a node, `lab.whyNot('worker2', 'web')`, or on any: `lab.whyNot('web')`. */
+  /**
+   * Explains why a task or service is not on a node, `lab.whyNot('worker2', 'web')`, or on any:
+   * `lab.whyNot('web')`.
+   */
   whyNot(nodeOrSubject: string, subject?: string): Explanation {
     return this.explain(whyNotSubject(this.#session, nodeOrSubject, subject));
   }

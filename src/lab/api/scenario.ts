@@ -44,6 +44,8 @@ export interface Outcome {
   readonly events: number;
   readonly digest: string;
   /** The number of assertions that passed. */
+  readonly assertions: number;
+  /** @deprecated Use `assertions`. */
   readonly promises: number;
   /** How many `lab wait` commands failed without a test of their exit status. Absent if none did. */
   readonly timedOutWaits?: number;

@@ -26,7 +26,10 @@ export function withWatchedStates(
 
 const listingCommands = ['service', 'stack', 'node', 'inspect'];
 
-/** For a docker command whose output a script reads. Only the latest listing of a service counts, as a loop ends with it. */
+/**
+ * For a docker command whose output a script reads. Only the latest listing of a service counts, as a loop
+ * ends with it.
+ */
 export function noteCapturedListing(
   { swarm, inspector, properties }: Session,
   args: readonly string[],

@@ -1,4 +1,5 @@
-// Assignments: `x=1`, `x+=2`, `a=(1 2 [5]=6)`. A value may refer to its variable, so it is expanded before anything changes.
+// Assignments: `x=1`, `x+=2`, `a=(1 2 [5]=6)`. A value may refer to its variable, so it is expanded before
+// anything changes.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { ShellError } from './errors.ts';

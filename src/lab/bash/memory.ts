@@ -1,5 +1,5 @@
-// The limit of what shells hold: their variables, and the arguments of their running functions. Counting all of it takes
-// time, so it is counted again only after enough new text has been produced.
+// The limit of what shells hold: their variables, and the arguments of their running functions. Counting all
+// of it takes time, so it is counted again only after enough new text has been produced.
 
 import { LimitExceeded } from './errors.ts';
 import { sizeOfText, type Variables } from './variables.ts';

@@ -294,7 +294,10 @@ export class Shell {
     if (text !== '' && stream instanceof Output) yield* stream.write(text);
   }
 
-  /** The file of the code that is running: the script, a sourced file, or the file that defined the current function. */
+  /**
+   * The file of the code that is running: the script, a sourced file, or the file that defined the current
+   * function.
+   */
   get source(): string {
     return this.frames[0]?.source ?? this.name;
   }

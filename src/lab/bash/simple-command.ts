@@ -103,7 +103,10 @@ function aliasOf(shell: Shell, { text = '' }: WordNode): string | undefined {
     : undefined;
 }
 
-/** Parses the command again with the text of its alias. After one that ends with a blank, the next word may be one too. */
+/**
+ * Parses the command again with the text of its alias. After one that ends with a blank, the next word may be
+ * one too.
+ */
 function* runAlias(shell: Shell, command: SimpleCommand, words: readonly WordNode[]): Fiber<number> {
   const { activeAliases, lineOffset } = shell;
   const count = words.findIndex((word) => !aliasOf(shell, word)?.endsWith(' ')) + 1 || words.length;

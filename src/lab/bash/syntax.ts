@@ -33,7 +33,10 @@ export function parseScript(text: string): ScriptNode {
   return script;
 }
 
-/** The delimiter of a here-document that the text leaves open; undefined if there is none, or if the text does not parse. */
+/**
+ * The delimiter of a here-document that the text leaves open; undefined if there is none, or if the text does
+ * not parse.
+ */
 export function openHeredoc(text: string): string | undefined {
   return text.includes('<<') ? openHeredocIn(parseScript(text).statements) : undefined;
 }

@@ -22,7 +22,7 @@ import type {
   ServiceCause,
   ServiceCount,
   Shortfall,
-  Slip,
+  Typo,
   WaitingCommand,
 } from '../observe/cause/cause.ts';
 import type { NoRollback } from '../observe/cause/no-rollback.ts';
@@ -132,7 +132,7 @@ function serviceParts(cause: ServiceCause): Parts {
         : [msg('startsBeforeStop', cause.name)];
     case 'too few wanted':
       if (spec.mode.kind !== 'global') return [msg('isScaledTo', cause.wanted)];
-      if (cause.slip !== undefined) return slipParts(cause.slip);
+      if (cause.typo !== undefined) return typoParts(cause.typo);
       return [
         cause.outages.length > 0 ? outagesClause(cause.outages) : msg('noFurtherNode'),
         msg('ruleGlobalService'),
@@ -264,11 +264,11 @@ function crowdingDetails({ tasks, loss, obstacle, wanted }: Shortfall & ServiceC
 }
 
 function noNodeParts(
-  { error, allowed, outages, slip, isBesideOldTask }: NoNode,
+  { error, allowed, outages, typo, isBesideOldTask }: NoNode,
   waits: Message,
   spec: ServiceSpec,
 ): Parts {
-  if (slip !== undefined) return slipParts(slip);
+  if (typo !== undefined) return typoParts(typo);
   const { constraints } = spec.task.placement;
   // If a machine that meets the constraints is available, it must lack room for the task.
   const hasAvailableMachine = outages.flatMap(({ machines }) => machines).length < allowed.length;
@@ -302,8 +302,8 @@ function demandsOf({ task: { placement, reservations }, endpoint }: ServiceSpec)
   ];
 }
 
-/** Describes a constraint that no node meets (a `Slip`), with its correction if it looks like a typo. */
-function slipParts({ written, meant, host = '' }: Slip): Parts {
+/** Describes a constraint that no node meets (a `Typo`), with its correction if it looks like a typo. */
+function typoParts({ written, meant, host = '' }: Typo): Parts {
   const clause = msg('noNodeMeets', written);
   return meant === undefined ? [clause] : [clause, msg('constraintNearlyMet', written, host, meant)];
 }

@@ -14,7 +14,10 @@ export class BusyContainerWatch {
   /** By container ID, in how many checks in a row it was throttled. */
   #checks = new Map<string, number>();
 
-  /** The name of a standalone container, or one with an exec, that has been busy for long. Ask at least once a minute. */
+  /**
+   * The name of a standalone container, or one with an exec, that has been busy for long. Ask at least once a
+   * minute.
+   */
   find(swarm: Swarm): string | undefined {
     const { now } = swarm.world;
     if (Math.abs(now - this.#checkedAt) < checkInterval) return undefined;

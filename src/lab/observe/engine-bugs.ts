@@ -47,7 +47,10 @@ function hasAliases({ aliases, networkId }: Balancer, { networks }: Task): boole
   return wanted.length === aliases.length && wanted.every((alias) => aliases.includes(alias));
 }
 
-/** Whether a starting container would have had a health check by now, had its start interval ended with its start period. */
+/**
+ * Whether a starting container would have had a health check by now, had its start interval ended with its
+ * start period.
+ */
 export function hasLateHealthCheck(
   { phase, healthCheck, probes, startedAt }: Container,
   now: number,

@@ -46,7 +46,10 @@ export function hasFirstTask(swarm: Swarm, serviceId: string): boolean {
   return [...(firstTasks.get(swarm)?.values() ?? [])].some(({ task }) => task.serviceId === serviceId);
 }
 
-/** For a global service that has moved: the first tasks on machines that it has left, if all that run now came after them. */
+/**
+ * For a global service that has moved: the first tasks on machines that it has left, if all that run now came
+ * after them.
+ */
 export function tasksBeforeMove(
   swarm: Swarm,
   service: string,

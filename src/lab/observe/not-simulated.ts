@@ -59,7 +59,10 @@ export class NotSimulatedList {
     return () => this.#listeners.delete(listener);
   }
 
-  /** @param original the list of the world that `swarm` is a copy of. Its entries, and what may lead to one, carry over */
+  /**
+   * @param original the list of the world that `swarm` is a copy of. Its entries, and what may lead to one,
+   * carry over
+   */
   watch(swarm: Swarm, original?: NotSimulatedList): void {
     for (const entry of original?.entries ?? []) this.add(entry);
     this.#simplifications = new SimplificationWatcher(

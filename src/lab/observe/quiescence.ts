@@ -14,7 +14,10 @@ import { countReachedMembers, reachesManager } from './blockers.ts';
 import { hasStarted, servicePrograms } from './programs.ts';
 import { ContainerTracker } from './running.ts';
 
-/** Longer than the managers need to notice a silent node (three heartbeats of 5 s), and than an agent's longest backoff. */
+/**
+ * Longer than the managers need to notice a silent node (three heartbeats of 5 s), and than an agent's
+ * longest backoff.
+ */
 export const quietPeriod = 30 * second;
 
 /** A command that sleeps longer than this, such as `sleep 1d`, only keeps its container alive. */

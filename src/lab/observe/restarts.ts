@@ -44,7 +44,10 @@ export function restartUnder(swarm: Swarm, service: string | undefined): Pending
   return () => restart() ?? stop();
 }
 
-/** Whether its node has lost a label, and the leader has yet to reject it (R-O117). A changed service is the updater's. */
+/**
+ * Whether its node has lost a label, and the leader has yet to reject it (R-O117). A changed service is the
+ * updater's.
+ */
 function isBeingEvicted(swarm: Swarm, task: Task): boolean {
   const state = swarm.state();
   const [service, node] = [state?.get('service', task.serviceId), state?.get('node', task.nodeId)];

@@ -197,7 +197,10 @@ export class RequestSender {
     );
   }
 
-  /** A client keeps the machine that its DNS server has named: a load balancer, or the first that takes requests now. */
+  /**
+   * A client keeps the machine that its DNS server has named: a load balancer, or the first that takes
+   * requests now.
+   */
   #originOfAddress(from: string | undefined, to: string): { readonly host: string; readonly target: Target } {
     const [swarm, address, path] = [this.#swarm, webAddress(to), { service: to }];
     if (!swarm.world.hostNames().includes(clientName)) swarm.addClient(clientName);

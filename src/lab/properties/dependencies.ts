@@ -70,7 +70,10 @@ export function managersOf(swarm: Swarm): ReadonlySet<string> {
   );
 }
 
-/** The machines that run one of its tasks, or should: that of a task that has none is any that its constraints allow. */
+/**
+ * The machines that run one of its tasks, or should: that of a task that has none is any that its constraints
+ * allow.
+ */
 function hostsOfService(name: string, swarm: Swarm, waitedFor: number): readonly string[] | undefined {
   const { world } = swarm;
   const running = swarm.machines.flatMap((machine) =>

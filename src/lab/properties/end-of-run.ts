@@ -1,4 +1,5 @@
-// What happens after the last command of a run, so that every property gets a verdict (docs/reference/properties.md, "The end of a run").
+// What happens after the last command of a run, so that every property gets a verdict
+// (docs/reference/properties.md, "The end of a run").
 
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { clearFaults, hasFaults } from '../../simulation/faults/repair.ts';

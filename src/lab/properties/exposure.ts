@@ -119,7 +119,10 @@ export class Exposures {
     return now > this.#seen.at + second;
   }
 
-  /** The end of a run follows each outage before it repairs anything, so a machine that is still off is lost for good. */
+  /**
+   * The end of a run follows each outage before it repairs anything, so a machine that is still off is lost
+   * for good.
+   */
   finish(): void {
     this.#obligations.check(true);
   }

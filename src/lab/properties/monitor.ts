@@ -234,7 +234,10 @@ export class Monitor {
     for (const caveat of caveats) addCaveat(this.result, caveat);
   }
 
-  /** Evaluates the condition if it may have changed. Call it after every event, and as soon as the deadline has passed. */
+  /**
+   * Evaluates the condition if it may have changed. Call it after every event, and as soon as the deadline
+   * has passed.
+   */
   sample(): void {
     if (!this.#isUnchanged() && this.isActive) this.#evaluate();
   }

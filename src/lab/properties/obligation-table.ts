@@ -31,7 +31,7 @@ export interface Target {
 }
 
 /** A long-running service that a property depends on, or the job that it waits for. */
-interface Subject {
+interface NeededService {
   readonly swarm: Swarm;
   readonly result: PropertyResult;
   readonly bounds: Bounds;
@@ -43,7 +43,7 @@ interface Subject {
   readonly base: Obligation;
 }
 
-const serviceRows: readonly ((subject: Subject) => Target | readonly Target[] | undefined)[] = [
+const serviceRows: readonly ((subject: NeededService) => Target | readonly Target[] | undefined)[] = [
   isolation,
   startFirstUpdate,
   lossOfAllEligible,
@@ -81,7 +81,7 @@ export function targetsOf(
   ];
 }
 
-function subjectOf(swarm: Swarm, result: PropertyResult, dependency: Dependency): Subject | undefined {
+function subjectOf(swarm: Swarm, result: PropertyResult, dependency: Dependency): NeededService | undefined {
   const state = swarm.state();
   const service = state?.findByName('service', dependency.service ?? '');
   if (state === undefined || service === undefined) return undefined;
@@ -160,33 +160,33 @@ function lossOfMajority(swarm: Swarm, { condition }: PropertyResult): readonly T
 }
 
 /** Swarm replaces the tasks of a machine that is cut off, while their containers keep running. */
-function isolation({ result, bounds, base, hosts }: Subject): Target | undefined {
+function isolation({ result, bounds, base, hosts }: NeededService): Target | undefined {
   if (!bounds.hasUpperBound || !limitsOutages(result)) return undefined;
   return { obligation: { ...base, kind: 'isolation' }, hosts };
 }
 
-function startFirstUpdate({ result, bounds, base, service: { spec } }: Subject): Target | undefined {
+function startFirstUpdate({ result, bounds, base, service: { spec } }: NeededService): Target | undefined {
   if (!bounds.hasUpperBound || !limitsOutages(result)) return undefined;
   if (result.condition === undefined) return undefined;
   if (spec.update?.order !== 'start-first' && spec.rollback?.order !== 'start-first') return undefined;
   return { obligation: { ...base, kind: 'update' }, hosts: [] };
 }
 
-function lossOfAllEligible(subject: Subject): Target | undefined {
+function lossOfAllEligible(subject: NeededService): Target | undefined {
   const machines = fatalSetOf(subject, false);
   if (machines.length < 2) return undefined;
   return { obligation: { ...subject.base, kind: 'together', machines }, hosts: machines };
 }
 
 /** Where other services leave room changes with each move, so the obligation names no machine. */
-function lossOfFreeRoom(subject: Subject): Target | undefined {
+function lossOfFreeRoom(subject: NeededService): Target | undefined {
   const hosts = fatalSetOf(subject, true);
   if (hosts.length < 2 || hosts.length >= fatalSetOf(subject, false).length) return undefined;
   return { obligation: { ...subject.base, kind: 'together' }, hosts };
 }
 
 function fatalSetOf(
-  { swarm, result, bounds, service, replicas }: Subject,
+  { swarm, result, bounds, service, replicas }: NeededService,
   countsRivals: boolean,
 ): readonly string[] {
   if (bounds.atLeast === 0 || !limitsOutages(result)) return [];
@@ -195,7 +195,7 @@ function fatalSetOf(
 }
 
 /** The loss of a machine stands for that of any other only if its tasks fare alike wherever they go. */
-function moves({ swarm, bounds, base, hosts, service: { spec } }: Subject): readonly Target[] {
+function moves({ swarm, bounds, base, hosts, service: { spec } }: NeededService): readonly Target[] {
   if (bounds.atLeast === 0 || spec.mode.kind !== 'replicated') return [];
   const eligible = eligibleMachines(swarm, spec.name).toSorted(compareNames);
   const groups = groupsOf(eligible, (machine) => hiddenTraits(swarm, machine, spec));
@@ -208,7 +208,14 @@ function moves({ swarm, bounds, base, hosts, service: { spec } }: Subject): read
 }
 
 /** One failure more than the limit, in each slot. The condition `none` allows no attempt at all. */
-function restartAttempts({ result, bounds, base, hosts, service, replicas }: Subject): Target | undefined {
+function restartAttempts({
+  result,
+  bounds,
+  base,
+  hosts,
+  service,
+  replicas,
+}: NeededService): Target | undefined {
   const { condition, maxAttempts = 0 } = service.spec.task.restart ?? {};
   // Data that no container reads again counts as lost.
   if (bounds.atLeast === 0 && result.condition?.kind !== 'keeps its data') return undefined;
@@ -224,7 +231,14 @@ export function canRunOutOfAttempts({ task }: ServiceSpec): boolean {
 }
 
 /** An engine that shuts down ends its tasks on overlays as if they had finished, which is no failure (R-N24). */
-function engineRestarts({ swarm, bounds, base, hosts, service, replicas }: Subject): Target | undefined {
+function engineRestarts({
+  swarm,
+  bounds,
+  base,
+  hosts,
+  service,
+  replicas,
+}: NeededService): Target | undefined {
   if (service.spec.task.restart?.condition !== 'on-failure') return undefined;
   if (bounds.hasUpperBound && bounds.atLeast === 0) return undefined;
   const tasks = swarm.state()?.tasksOfService(service.id) ?? [];

@@ -145,7 +145,7 @@ function timeToOutlast(swarm: Swarm, result: PropertyResult, { kind, service = '
 }
 
 /** Whether a fault on its hosts would show more. */
-export function isOpen({ obligation, isVacant }: Target): boolean {
+function isOpen({ obligation, isVacant }: Target): boolean {
   return isVacant ? !obligation.isMet && !obligation.wasVacant : needsFault(obligation);
 }
 
@@ -164,7 +164,10 @@ function runsCutOff(swarm: Swarm, host: string): boolean {
   return world.isUp(host) && !world.isPaused(host) && reached.length < majority(managers.length);
 }
 
-/** Whether the service has had its start-first update or its move since a virtual time, or Swarm has given up all its tasks. */
+/**
+ * Whether the service has had its start-first update or its move since a virtual time, or Swarm has given up
+ * all its tasks.
+ */
 function hasComeAbout(
   swarm: Swarm,
   { kind, service: name = '', machines }: Obligation,

@@ -119,7 +119,10 @@ export class Properties {
   readonly assertions: AssertionLog;
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
   keepsGoing = false;
-  /** For how long an outage may exceed its limit, in microseconds. Only for a run that measures outages and gives no verdict. */
+  /**
+   * For how long an outage may exceed its limit, in microseconds. Only for a run that measures outages and
+   * gives no verdict.
+   */
   grace = 0;
   /** Chooses properties by their text, for a run that asks only about some of them. Default: all. */
   isMonitored: ((text: string) => boolean) | undefined;
@@ -144,7 +147,10 @@ export class Properties {
     return this.#failures;
   }
 
-  /** What was observed of each property, in the order of statement. A persistent property has one entry for all worlds. */
+  /**
+   * What was observed of each property, in the order of statement. A persistent property has one entry for
+   * all worlds.
+   */
   get results(): readonly Readonly<PropertyResult>[] {
     return [...this.#results];
   }

@@ -176,7 +176,10 @@ export class ServiceHistory {
     });
   }
 
-  /** A service whose tasks have never found a node cannot fail or send a request, and `all converged` skips a one-off program. */
+  /**
+   * A service whose tasks have never found a node cannot fail or send a request, and `all converged` skips a
+   * one-off program.
+   */
   noteUnplacedServices(): void {
     const state = this.#swarm.state();
     if (state === undefined) return;

@@ -52,7 +52,10 @@ export interface ImageScript {
   readonly start?: string;
   /** Starting the container fails with this message. */
   readonly startError?: string;
-  /** The exit code of a program of `docker run --rm` that is not simulated, on all machines. Alone, it keeps the image's other settings. */
+  /**
+   * The exit code of a program of `docker run --rm` that is not simulated, on all machines. Alone, it keeps
+   * the image's other settings.
+   */
   readonly oneOffExit?: number;
   /** The program exits by itself, or is killed for running out of memory. */
   readonly exits?:

@@ -1,4 +1,5 @@
-// Runs an exported script with the timing of a terminal: each command line starts after all events of the current microsecond.
+// Runs an exported script with the timing of a terminal: each command line starts after all events of the
+// current microsecond.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { LineBuffer } from '../bash/interact.ts';

@@ -1,5 +1,5 @@
-// The commands with which a script selects its world. If one fails, the script stops. Otherwise it would continue in the
-// default swarm, and could pass there.
+// The commands with which a script selects its world. If one fails, the script stops. Otherwise it would
+// continue in the default swarm, and could pass there.
 
 import { Exit, LimitExceeded } from '../bash/errors.ts';
 import type { Shell, ShellProgram } from '../bash/shell.ts';
@@ -9,7 +9,8 @@ const setupCommands: ReadonlySet<string> = new Set(['cluster', 'seed', 'load-wor
 
 /**
  * As with `set -e`, a failure that the script tests (`if`, `||`, `!`) is left to the script.
- * @param main the script's top-level shell, which exits with the command's status; a failure in any other shell ends the run with 1
+ * @param main the script's top-level shell, which exits with the command's status; a failure in any other
+ * shell ends the run with 1
  */
 export function stopOnFailedSetup(system: LabSystem, main: Shell): void {
   const guarded = (lab: ShellProgram): ShellProgram =>

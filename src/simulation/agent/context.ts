@@ -123,9 +123,9 @@ export type AgentEvent =
 
 /**
  * The agent's durable state, one record per key: the assigned tasks with their last status (`task/<id>`),
- * their containers' logs (`log/<task ID>`) and files (`layer/<task ID>`), and the last known managers (`managers`, first written on joining
- * a swarm). Secrets and configs are not persisted (R-R190). Standalone containers have their keys under
- * `container/`.
+ * their containers' logs (`log/<task ID>`) and files (`layer/<task ID>`), and the last known managers
+ * (`managers`, first written on joining a swarm). Secrets and configs are not persisted (R-R190). Standalone
+ * containers have their keys under `container/`.
  */
 export type AgentRecord =
   | ContainerRecord

@@ -1,5 +1,6 @@
 // Simulates the program in a container: start, health checks, log output, signals and exit. Each comes from the
-// image's profile (model/images/image-behaviour.ts), else from the command (commands/), else from the defaults. task.ts decides what an exit means for the task.
+// image's profile (model/images/image-behaviour.ts), else from the command (commands/), else from the
+// defaults. task.ts decides what an exit means for the task.
 
 import { removeSession } from '../container/scheduler.ts';
 import { millisecond, second } from '../model/duration.ts';

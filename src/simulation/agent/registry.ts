@@ -149,7 +149,10 @@ function platformError(behaviour: ImageBehaviour, pull: PullMessage): string {
   return '';
 }
 
-/** Whether the repository (`denied`) or only the tag (`unknown`) of an image is missing, unless a script declares it. */
+/**
+ * Whether the repository (`denied`) or only the tag (`unknown`) of an image is missing, unless a script
+ * declares it.
+ */
 function absenceOf(state: RegistryState, image: string): 'denied' | 'unknown' | undefined {
   if (findPushed(state, image) !== undefined) return undefined;
   const name = imageName(image);

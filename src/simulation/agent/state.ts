@@ -15,7 +15,7 @@ export interface PendingCall {
   readonly timer: number;
 }
 
-export type Session =
+type Session =
   /** Backing off after a failure (R-R185). */
   | { readonly phase: 'waiting'; readonly timer: number }
   | {

@@ -124,7 +124,7 @@ export interface Certificate extends Identity {
 }
 
 /** A request for a new certificate: before expiry (R-R236), or for the node's new role (R-R128, R-R134). */
-export interface Renewal {
+interface Renewal {
   readonly wanted: NodeRole;
   /** How many requests were sent. */
   attempt: number;
@@ -135,7 +135,7 @@ export interface Renewal {
 }
 
 /** A call that awaits the swarm's reply. `limit` is its timeout timer. */
-export interface WaitingCall {
+interface WaitingCall {
   readonly purpose: 'command' | 'leave';
   readonly command: number;
   readonly limit: number;
@@ -227,7 +227,7 @@ export interface KeptNode {
 }
 
 /** An agent's timer, tagged with the generation of the agent that set it. */
-export type NodeAgentTimer = AgentTimer & { readonly life: number };
+type NodeAgentTimer = AgentTimer & { readonly life: number };
 
 /** An operator's command to a node. `command` is an ID chosen by the operator, which the answer repeats. */
 export type NodeCommand =
@@ -339,12 +339,12 @@ export type ContainerCommand =
   | { readonly kind: 'node.hang'; readonly taskId: string };
 
 /** Everything that a machine can receive from outside the world. */
-export type SwarmCommand = NodeCommand | RequestsCommand;
+type SwarmCommand = NodeCommand | RequestsCommand;
 
 /** A call before its sender assigns it an ID. */
 export type WithoutId<C extends { readonly id: number }> = C extends unknown ? Omit<C, 'id'> : never;
 
-export type NodeTimer =
+type NodeTimer =
   | { readonly kind: 'node.saved' }
   | { readonly kind: 'node.call-limit'; readonly call: number }
   | { readonly kind: 'node.logs-limit'; readonly call: number }
@@ -381,7 +381,7 @@ export type NodeAnswer =
   | { readonly kind: 'answer'; readonly command: number; readonly error: CallError };
 
 /** Lines for the command that opened a stream of logs. */
-export interface LinesNote {
+interface LinesNote {
   readonly kind: 'lines';
   readonly command: number;
   readonly logs: readonly TaskLog[];

@@ -30,7 +30,7 @@ export interface Attributes {
 }
 
 /** A secret or a config, which is read-only. */
-export interface FixedFile extends Attributes {
+interface FixedFile extends Attributes {
   readonly path: string;
   readonly content: string;
 }
@@ -73,7 +73,10 @@ export const maxTextLength = 16 * 1024 * 1024;
 const folder: Entry = { kind: 'folder', mode: 0o755, uid: 0, gid: 0 };
 const publicFolder = /^\/(?:tmp|var\/tmp|dev\/shm)(?:\/|$)/;
 
-/** All paths are absolute and normalized. Every method may throw `NotSimulated`, for a path whose content is unknown. */
+/**
+ * All paths are absolute and normalized. Every method may throw `NotSimulated`, for a path whose content is
+ * unknown.
+ */
 export class FileSystem {
   readonly layout: Layout;
   readonly #root: Mount;

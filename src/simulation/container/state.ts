@@ -134,7 +134,7 @@ export type Reply =
   | { readonly kind: 'refused' | 'closed' };
 
 /** A request of a process. */
-export interface Request {
+interface Request {
   readonly id: number;
   readonly sentAt: number;
   reply: Reply | undefined;

@@ -22,7 +22,10 @@ export interface Stream {
   readonly next: () => Fiber<Uint8Array | undefined>;
   /** Called when the client disconnects. */
   readonly close: () => void;
-  /** Whether it only waits for what others do, so that a server in manual time lets none pass for it. Default: false. */
+  /**
+   * Whether it only waits for what others do, so that a server in manual time lets none pass for it. Default:
+   * false.
+   */
   readonly isPassive?: () => boolean;
   /** The other direction of a hijacked connection (exec and attach). */
   readonly stdin?: Stdin;

@@ -10,7 +10,10 @@ import type { Fiber } from './fiber.ts';
 import { type Engine, instantOf, sendCommand, volatileStateOf, waitFor } from './node.ts';
 import { toMapOrNull } from './wire/common.ts';
 
-/** The local images, newest first, then by first reference. Docker leaves the order of equally old images unspecified. */
+/**
+ * The local images, newest first, then by first reference. Docker leaves the order of equally old images
+ * unspecified.
+ */
 export function listLocalImages(engine: Engine): readonly LocalImage[] {
   const first = ({ references, digest }: LocalImage): string => references[0] ?? digest;
   return [...volatileStateOf(engine).images.values()].sort(

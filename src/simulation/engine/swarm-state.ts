@@ -4,7 +4,7 @@ import { hasFailedToStart, ownCertificateError } from '../cluster/membership/cer
 import type { NodeMemory } from '../cluster/types.ts';
 import type { View } from './view.ts';
 
-export type LocalNodeState = 'inactive' | 'pending' | 'active' | 'error' | 'locked';
+type LocalNodeState = 'inactive' | 'pending' | 'active' | 'error' | 'locked';
 
 export interface SwarmState {
   readonly state: LocalNodeState;

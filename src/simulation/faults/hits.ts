@@ -13,8 +13,9 @@ export const hitKinds = [...countKeys, 'drain', 'container', 'registry'] as cons
 
 /**
  * `crash` includes the generators' `restart`, which is a crash that is repaired at once. `shutdown` is the
- * orderly end of a machine or an engine, `link` a slow or lossy link, `port` a closed port, `disk` a slow or wiped disk, `container` a container that is killed,
- * stopped or hung, and `registry` an outage of the registry.
+ * orderly end of a machine or an engine, `link` a slow or lossy link, `port` a closed port, `disk` a slow or
+ * wiped disk, `container` a container that is killed, stopped or hung, and `registry` an outage of the
+ * registry.
  */
 export type HitKind = (typeof hitKinds)[number];
 

@@ -11,7 +11,10 @@ interface WithCallId {
   readonly id: number;
 }
 
-/** A node's call for a standalone container. `target` is a network's ID or name, and `address` one that the user asked for. */
+/**
+ * A node's call for a standalone container. `target` is a network's ID or name, and `address` one that the
+ * user asked for.
+ */
 export type ResourceCall = WithCallId & { readonly nodeId: string } & (
     | {
         readonly method: 'network.attach';

@@ -1,5 +1,5 @@
-// The size limits of a simulated swarm, listed in docs/reference/limits.md. A real swarm grows until its managers run out
-// of memory; here that would end the whole process.
+// The size limits of a simulated swarm, listed in docs/reference/limits.md. A real swarm grows until its
+// managers run out of memory; here that would end the whole process.
 
 export const sizeLimits = {
   /** Every node tracks every manager, and every manager has its own store. */

@@ -49,7 +49,7 @@ export interface CallError {
 }
 
 /** The fields common to all calls of an agent. */
-export interface AgentCall {
+interface AgentCall {
   /** Chosen by the agent; the reply repeats it. */
   readonly id: number;
   readonly nodeId: string;

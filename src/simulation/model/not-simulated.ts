@@ -35,7 +35,10 @@ export interface NotSimulatedEntry extends Omission, Partial<Pick<Simplification
   readonly locations?: readonly string[];
 }
 
-/** A program of the world adds a `simplification` to the list with `context.note`. Notes do not change a run or its digest. */
+/**
+ * A program of the world adds a `simplification` to the list with `context.note`. Notes do not change a run
+ * or its digest.
+ */
 export interface NotSimulatedNote extends Simplification {
   readonly kind: 'not-simulated';
 }

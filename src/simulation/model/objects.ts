@@ -54,7 +54,7 @@ export interface NodeStatus {
   readonly addr: string;
 }
 
-export interface ManagerStatus {
+interface ManagerStatus {
   readonly raftId: number;
   /** `ip:2377`. */
   readonly addr: string;
@@ -86,7 +86,7 @@ export interface Endpoint {
   readonly virtualIps: ReadonlyArray<{ readonly networkId: string; readonly addr: string }>;
 }
 
-export interface JobStatus {
+interface JobStatus {
   readonly iteration: number;
   readonly lastExecution: number;
 }

@@ -72,7 +72,7 @@ export interface HealthCheck {
 }
 
 /** How a container sees a directory of the machine. This is stored and shown, but has no effect here. */
-export interface BindOptions {
+interface BindOptions {
   /** `rprivate private rshared shared rslave slave`. */
   readonly propagation: string;
   readonly nonRecursive?: boolean;
@@ -82,7 +82,7 @@ export interface BindOptions {
 }
 
 /** Settings of a volume besides its driver. They are stored and shown, but have no effect here. */
-export interface VolumeOptions {
+interface VolumeOptions {
   readonly noCopy?: boolean;
   readonly labels?: Labels;
   readonly subpath?: string;
@@ -90,7 +90,7 @@ export interface VolumeOptions {
   readonly driver?: boolean;
 }
 
-export interface TmpfsOptions {
+interface TmpfsOptions {
   /** 0 = no limit. */
   readonly sizeBytes: number;
   /** Permissions; 0 = the engine's default. */
@@ -327,7 +327,7 @@ export interface ClusterSpec extends Annotations {
 }
 
 /** This is stored and shown. Nothing here signs certificates. */
-export interface ExternalCa {
+interface ExternalCa {
   readonly url: string;
   readonly options: Labels;
   readonly certificate: string;

@@ -24,7 +24,7 @@ export interface ReadRequest {
 }
 
 /** A read that waits until a quorum has echoed a heartbeat. */
-export interface PendingRead extends ReadRequest {
+interface PendingRead extends ReadRequest {
   /** The commit index at the time of the request. */
   readonly index: number;
   readonly acknowledgedBy: number[];

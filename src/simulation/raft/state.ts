@@ -67,7 +67,7 @@ export interface HardState {
 }
 
 /** The state that the last round reported, so that the next one reports only changes (R-R220). */
-export interface HandedOut {
+interface HandedOut {
   leader: number;
   role: Role;
   term: number;
@@ -76,7 +76,7 @@ export interface HandedOut {
 }
 
 /** The round that was taken and is not reported done yet (R-R225). */
-export interface Outstanding<D, S> {
+interface Outstanding<D, S> {
   active: boolean;
   /** The node's own responses, which count only once the round is saved (R-R106). */
   ownResponses: Message<D, S>[];
@@ -87,7 +87,7 @@ export interface Outstanding<D, S> {
 }
 
 /** A vote as it came in; only the first of each voter counts (R-R65). */
-export interface Vote {
+interface Vote {
   readonly from: number;
   readonly granted: boolean;
 }

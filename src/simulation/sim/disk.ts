@@ -4,7 +4,7 @@
 
 import { assert } from './assert.ts';
 
-export type DiskWrite<R> =
+type DiskWrite<R> =
   | { readonly kind: 'append'; readonly file: string; readonly record: R }
   /**
    * Replaces the whole file atomically: a new file is renamed over the old one. Without records, the file is

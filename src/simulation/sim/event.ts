@@ -60,14 +60,14 @@ export interface AddHost<T extends WorldTypes> {
  * Changes a machine's config, such as its available images or its labels, whether the machine is up or not.
  * Its program sees the new config from then on.
  */
-export interface Configure<T extends WorldTypes> {
+interface Configure<T extends WorldTypes> {
   readonly kind: 'configure';
   readonly host: string;
   readonly config: T['config'];
 }
 
 /** Replaces files on the disk of a machine whose program is not running. A file without records is removed. */
-export interface WriteFiles<T extends WorldTypes> {
+interface WriteFiles<T extends WorldTypes> {
   readonly kind: 'write-files';
   readonly host: string;
   readonly files: DiskContent<T['record']>;

@@ -59,7 +59,10 @@ export class Link {
     this.#isForProbes = isForProbes;
   }
 
-  /** The same link with streams of its own, on which a message holds up no other. While it is steady, it draws nothing. */
+  /**
+   * The same link with streams of its own, on which a message holds up no other. While it is steady, it draws
+   * nothing.
+   */
   get forProbes(): Link {
     this.#forProbes ??= new Link(this.state, this.#streams, true);
     return this.#forProbes;

@@ -21,7 +21,7 @@ export interface WorldParts<T extends WorldTypes>
   readonly agenda: PendingEventsState<T>;
 }
 
-export interface WorldData<T extends WorldTypes> {
+interface WorldData<T extends WorldTypes> {
   readonly lasting: LastingWorld<T>;
   readonly memory: WorldMemory<T>;
 }
@@ -29,7 +29,7 @@ export interface WorldData<T extends WorldTypes> {
 /** A saved world as JSON data. */
 export type SavedWorld<T extends WorldTypes> = EncodedGraph<WorldData<T>>;
 
-export interface LastingWorld<T extends WorldTypes> {
+interface LastingWorld<T extends WorldTypes> {
   readonly seed: string;
   readonly now: number;
   readonly handled: number;
@@ -51,7 +51,7 @@ export type LastingHost<T extends WorldTypes> = Omit<Host<T>, 'state' | 'backlog
   readonly kept: T['kept'] | undefined;
 };
 
-export interface WorldMemory<T extends WorldTypes> {
+interface WorldMemory<T extends WorldTypes> {
   /** In the same order as the hosts. */
   readonly programs: readonly ProgramMemory<T>[];
   readonly queue: readonly SimEvent<T>[];

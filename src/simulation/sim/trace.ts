@@ -5,7 +5,7 @@ import type { SimEvent, WorldTypes } from './event.ts';
 import type { Watcher } from './world.ts';
 
 /** One line of a trace, with its fields in this order. */
-export interface TraceLine {
+interface TraceLine {
   /** Virtual time, integer microseconds. */
   readonly at: number;
   /** The number of the event; 0 for a note. */

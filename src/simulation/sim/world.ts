@@ -142,7 +142,10 @@ export class World<T extends WorldTypes> extends WorldView<T> {
     return this.#shared;
   }
 
-  /** The messages in flight whose bodies pass a test, in the order of their arrival, except those that are already lost. */
+  /**
+   * The messages in flight whose bodies pass a test, in the order of their arrival, except those that are
+   * already lost.
+   */
   messagesInFlight(test: (body: T['body']) => boolean): readonly Readonly<Delivery<T>>[] {
     return this.#pendingEvents.messages(test).filter((message) => {
       const site = this.hostEntry(message.to);

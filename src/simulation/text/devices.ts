@@ -11,8 +11,9 @@ export function sourceOf(path: string): DeviceSource | undefined {
 const minLength = 4_096;
 
 /**
- * The next bytes, one character each (model/encoding/bytes.ts). Reads grow with the position, so that a short one is cheap and a
- * reader that keeps searching for a newline needs linear time. Every power of two is the end of a read.
+ * The next bytes, one character each (model/encoding/bytes.ts). Reads grow with the position, so that a short
+ * one is cheap and a reader that keeps searching for a newline needs linear time. Every power of two is the
+ * end of a read.
  * @param position how many bytes were read before
  * @param random a uniform integer in [0, bound); called once
  */

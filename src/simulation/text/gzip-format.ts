@@ -17,7 +17,10 @@ export function isGzip(bytes: string): boolean {
   return bytes.startsWith(header.slice(0, 3));
 }
 
-/** The data does not shrink: these bytes may become a config, so they must not depend on the version of a compressor. */
+/**
+ * The data does not shrink: these bytes may become a config, so they must not depend on the version of a
+ * compressor.
+ */
 export function gzip(bytes: string): string {
   return header + textOfCodes(gzipSync(arrayOfBytes(bytes), { level: 0, mtime: 0 }).subarray(header.length));
 }

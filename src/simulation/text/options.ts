@@ -11,8 +11,8 @@ interface Declaration {
 export type OptionTable = ReadonlyMap<string, Declaration>;
 
 /**
- * Reads a table such as `q,quiet,silent n,lines= color=?`. Commas separate the spellings of one option, and the first is its name. `=` marks
- * a required value; `=?` marks an optional one, which must be attached.
+ * Reads a table such as `q,quiet,silent n,lines= color=?`. Commas separate the spellings of one option, and
+ * the first is its name. `=` marks a required value; `=?` marks an optional one, which must be attached.
  */
 export function optionTable(text: string): OptionTable {
   const table = new Map<string, Declaration>();

@@ -1,4 +1,5 @@
-// Perl-style regular expressions, for `grep -P` and jq, translated to those of JavaScript. What JavaScript lacks fails to compile.
+// Perl-style regular expressions, for `grep -P` and jq, translated to those of JavaScript. What JavaScript
+// lacks fails to compile.
 
 import { unsupported } from './failure.ts';
 import { characterClasses, literalSource } from './regex.ts';

@@ -87,7 +87,10 @@ function monthNumber(text: string): number {
     .indexOf(text.trim().slice(0, 3).toUpperCase());
 }
 
-/** Debian's version order: runs of digits are numbers, letters sort before other characters, and `~` before everything. */
+/**
+ * Debian's version order: runs of digits are numbers, letters sort before other characters, and `~` before
+ * everything.
+ */
 function compareVersionParts(a: string, b: string): number {
   const weight = (character = ''): number =>
     character === '~'

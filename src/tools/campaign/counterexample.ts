@@ -7,7 +7,7 @@ import { type FaultSchedule, parseSchedule } from '../../lab/session/faults/sche
 import type { Session } from '../../lab/session/session.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import type { CheckedRun } from '../run/check-test.ts';
-import { checkSubject, type Subject } from '../run/check-test.ts';
+import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
 import type { SeedOutcome } from './outcome.ts';
 import { noteHits, type SavedCounterexample } from './saved.ts';
@@ -53,7 +53,7 @@ export interface ShrunkCounterexample extends Counterexample {
  * @returns undefined if the run does not fail in the same way again, as after its files have changed
  */
 export async function counterexampleOf(
-  subject: Subject,
+  subject: TestDefinition,
   original: FailedRun,
   mayContinue: MayContinue,
 ): Promise<ShrunkCounterexample | undefined> {
@@ -66,7 +66,11 @@ export async function counterexampleOf(
     };
     const fails = async (schedule: FaultSchedule): Promise<boolean> => {
       const faults = fromSchedule(schedule);
-      const checked = await checkSubject(subject, { seed: original.seed, faults }, { ...limit, onSession });
+      const checked = await checkDefinition(
+        subject,
+        { seed: original.seed, faults },
+        { ...limit, onSession },
+      );
       events += checked.run.session.swarm.world.handled;
       limit ??= eventLimitOf(checked);
       const isSame = isSameFailure(checked.broken, original.failure);
@@ -83,7 +87,7 @@ export async function counterexampleOf(
 
 /** Repeats a run with all properties. Undefined if it does not fail in the same way. */
 export async function confirm(
-  subject: Subject,
+  subject: TestDefinition,
   { seed, schedule, failure }: FailedRun,
 ): Promise<Counterexample | undefined> {
   let beforeRepair: SwarmWorld | undefined;
@@ -93,7 +97,7 @@ export async function confirm(
         beforeRepair = session.swarm.world.fork();
     };
   };
-  const checked = await checkSubject(subject, { seed, faults: fromSchedule(schedule) }, { onSession });
+  const checked = await checkDefinition(subject, { seed, faults: fromSchedule(schedule) }, { onSession });
   const { broken, run } = checked;
   if (broken === undefined || !isSameFailure(broken, failure)) return undefined;
   // Keep `beforeRepair` only if it was copied during the outage that led to the violation.
@@ -108,13 +112,13 @@ export async function confirm(
 
 /** Runs a counterexample once more, and records in `hit` which service ran on each target machine. */
 export async function withMeaning(
-  subject: Subject,
+  subject: TestDefinition,
   saved: SavedCounterexample,
 ): Promise<SavedCounterexample> {
   const hit = new Map<string, string>();
   const faults = fromSchedule(parseSchedule('a counterexample', saved.faults));
   const onSession = (session: Session): void => noteHits(session, saved.property, hit);
-  await checkSubject(subject, { seed: saved.seed, faults }, { onSession });
+  await checkDefinition(subject, { seed: saved.seed, faults }, { onSession });
   return hit.size === 0 ? saved : { ...saved, hit: Object.fromEntries(hit) };
 }
 

@@ -103,7 +103,10 @@ function hitAt(faults: readonly ScheduledFault[], time: number): ReadonlySet<str
 
 const maxListed = 12;
 
-/** One line for each thing, besides its caveats, that the campaign could not have found, with the option that adds it. */
+/**
+ * One line for each thing, besides its caveats, that the campaign could not have found, with the option that
+ * adds it.
+ */
 export function gapLines(gaps: Gaps, { machines }: Inventory): readonly string[] {
   const { neverHit, neverLostForLong, kindsNotTried, mostAtOnce, hitQuorum } = gaps;
   const more = [

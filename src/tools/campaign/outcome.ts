@@ -41,7 +41,10 @@ export function isSaved(outcome: SeedOutcome): boolean {
   return outcome.run !== outcome.seed && outcome.case === undefined;
 }
 
-/** A seed passes only if its cases pass too. If its random run has passed, this returns its first failed case instead. */
+/**
+ * A seed passes only if its cases pass too. If its random run has passed, this returns its first failed case
+ * instead.
+ */
 export function withFailedCase(outcome: SeedOutcome, cases: readonly SeedOutcome[]): SeedOutcome {
   const failed = cases.find(({ seed, passed }) => seed === outcome.run && !passed);
   return outcome.passed && failed !== undefined ? { ...failed, run: outcome.run } : outcome;

@@ -14,7 +14,7 @@ import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { type FaultSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { TargetedFault } from '../../simulation/faults/inject.ts';
-import { checkSubject, type Subject } from '../run/check-test.ts';
+import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { eventLimitOf } from '../run/event-limit.ts';
 import {
   type Counterexample,
@@ -58,7 +58,7 @@ interface Rerun {
  * the confirmation does not fail in the same way, the result keeps 42s.
  */
 export async function mostReliable(
-  subject: Subject,
+  subject: TestDefinition,
   smallest: ShrunkCounterexample,
   mayContinue: MayContinue,
 ): Promise<ReliableCounterexample> {
@@ -109,13 +109,13 @@ function cacheKey(schedule: FaultSchedule, seed: string): string {
 
 /** Runs the test of a counterexample with other schedules and seeds, and caches the results. */
 class Reruns {
-  readonly #subject: Subject;
+  readonly #subject: TestDefinition;
   readonly #counterexample: ShrunkCounterexample;
   readonly #cache = new Map<string, Rerun>();
   /** The number of events that all reruns have simulated so far, for `mayContinue`. */
   events = 0;
 
-  constructor(subject: Subject, counterexample: ShrunkCounterexample) {
+  constructor(subject: TestDefinition, counterexample: ShrunkCounterexample) {
     // Keep going after a failure of the workload, which could otherwise hide the counterexample's failure.
     this.#subject = { ...subject, keepsGoing: true };
     this.#counterexample = counterexample;
@@ -143,7 +143,7 @@ class Reruns {
         leader ??= fault.targets.find((name) => name === session.swarm.leader());
       };
     };
-    const { run, workloadFailure } = await checkSubject(
+    const { run, workloadFailure } = await checkDefinition(
       this.#subject,
       { seed, faults: fromSchedule(schedule, { mayMiss: true }) },
       { ...eventLimitOf(checked), onSession },

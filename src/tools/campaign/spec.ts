@@ -4,7 +4,7 @@
 
 import { type Job, latestOf, type QueueResults, runEach } from '../jobs/job.ts';
 import { openSource, type SourceSpec } from '../project/source.ts';
-import type { Subject } from '../run/check-test.ts';
+import type { TestDefinition } from '../run/check-test.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
 import { excusesOwnMachine, type FaultOptions } from '../search/fault-options.ts';
 import { readOutcomes } from './json-lines.ts';
@@ -34,7 +34,10 @@ export function seedRunner(spec: CampaignSpec, files: WorkloadFiles): SeedRunner
 }
 
 /** Returns what all runs of the campaign share: the test without a seed and without faults. */
-export function subjectOf(spec: SourceSpec & Omit<CampaignOptions, 'saved'>, files: WorkloadFiles): Subject {
+export function subjectOf(
+  spec: SourceSpec & Omit<CampaignOptions, 'saved'>,
+  files: WorkloadFiles,
+): TestDefinition {
   const { properties, invariants, faults } = spec;
   return {
     ...openSource(spec, files, /* watchdog */ true).subject(properties),

@@ -4,7 +4,7 @@
 // 2. Cases: runs whose faults a systematic search has chosen (search/case.ts), such as a crash of the leader.
 // 3. One run with random faults for each seed.
 
-import { checkSubject, type Subject } from '../run/check-test.ts';
+import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import type { Case } from '../search/case.ts';
 import { faultEvidence } from '../search/evidence.ts';
 import type { FaultOptions } from '../search/fault-options.ts';
@@ -24,7 +24,7 @@ import { fromSaved, type SavedCounterexample, savedOutcome } from './saved.ts';
 export type SeedRunner = (run: string, searchCase?: Case) => Promise<SeedOutcome>;
 
 export function runnerOf(
-  subject: Subject,
+  subject: TestDefinition,
   options: FaultOptions,
   saved: readonly SavedCounterexample[] = [],
 ): SeedRunner {
@@ -33,7 +33,10 @@ export function runnerOf(
     const counterexample = saved.find((each) => runName(each) === run);
     if (counterexample !== undefined) {
       const faults = fromSaved(counterexample);
-      return savedOutcome(counterexample, await checkSubject(subject, { seed: counterexample.seed, faults }));
+      return savedOutcome(
+        counterexample,
+        await checkDefinition(subject, { seed: counterexample.seed, faults }),
+      );
     }
     const checked = await (searchCase ? caseRunner.run(searchCase) : runUnderFaults(subject, run, options));
     return {

@@ -18,7 +18,7 @@ export interface Picture {
   readonly services: readonly ServiceRow[];
 }
 
-export interface ServiceRow {
+interface ServiceRow {
   readonly name: string;
   /** For each machine, the image of each container that really runs there. */
   readonly images: readonly (readonly string[])[];

@@ -32,7 +32,7 @@ type Candidates = readonly (Candidate | false)[];
 
 /**
  * A `shortfall` is a lack of serving tasks. In a cause, `loss` says why the previous task ended, `obstacle`
- * says why the next task does not serve yet, and `slip` is a constraint that no node meets.
+ * says why the next task does not serve yet, and `typo` is a constraint that no node meets.
  */
 function serviceChanges(cause: ServiceCause, session: Session): Candidates {
   const edit = serviceCandidates(cause.service.spec, session);
@@ -57,7 +57,7 @@ function serviceChanges(cause: ServiceCause, session: Session): Candidates {
     case 'surplus':
       return [cause.why === 'given up' ? edit.pin(cause.machine) : edit.stopFirst];
     case 'too few wanted':
-      return [edit.correction(cause.slip), cause.outages.length > 0 && oneMoreWorker(swarm)];
+      return [edit.correction(cause.typo), cause.outages.length > 0 && oneMoreWorker(swarm)];
     case 'updating':
       return [!cause.hasHealthCheck && edit.healthCheck, edit.startFirst, edit.noUpdateDelay];
     case 'update stopped':
@@ -89,20 +89,20 @@ function shortfallChanges({ obstacle, loss }: Shortfall, edit: ServiceCandidates
 }
 
 function placementChanges(
-  { slip, isBesideOldTask }: NoNode,
+  { typo, isBesideOldTask }: NoNode,
   edit: ServiceCandidates,
   swarm: Swarm,
 ): Candidates {
   const nodes = swarm.state()?.list('node') ?? [];
   return [
-    edit.correction(slip),
+    edit.correction(typo),
     isBesideOldTask && edit.stopFirst,
     edit.morePerNode,
     edit.ingress,
     edit.label(
       swarm.machines.flatMap(({ name }) => nodes.filter((node) => node.description?.hostname === name)),
     ),
-    slip === undefined && edit.unpin,
+    typo === undefined && edit.unpin,
     oneMoreWorker(swarm),
   ];
 }

@@ -5,7 +5,7 @@ import { groupsOf } from '../../lab/base/groups.ts';
 import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
-import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
+import { type CheckedRun, checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import type { CommandError } from '../run/workload.ts';
 
 /** Each suspect costs one more run. */
@@ -13,7 +13,7 @@ const maxSuspects = 12;
 
 /** A command that failed only under the faults and so caused `failure`; undefined if there is none. */
 export async function findCulprit(
-  subject: Subject,
+  subject: TestDefinition,
   { run, errorsUnderFaults }: CheckedRun,
   failure: PropertyFailure,
 ): Promise<CommandError | undefined> {
@@ -24,7 +24,7 @@ export async function findCulprit(
   if (errors.length === 0 || failure.verdict === 'not tested') return undefined;
   const { beginning, swarm } = run.session;
   const failsWith = async (failing: readonly CommandError[]): Promise<boolean> => {
-    const again = await checkSubject(
+    const again = await checkDefinition(
       { ...subject, keepsGoing: true },
       { seed: beginning.seed, faults: fromSchedule(emptySchedule) },
       { failsCommand: onceEach(failing), maxEvents: 4 * swarm.world.handled + 100_000 },

@@ -5,7 +5,7 @@ import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong } from '../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
-import type { CheckedRun, Subject } from '../run/check-test.ts';
+import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
 import { optionalStep, type StepErrors } from '../run/optional-step.ts';
 import type { CommandError } from '../run/workload.ts';
 import type { FaultOptions } from '../search/fault-options.ts';
@@ -34,7 +34,7 @@ export const fixSearch = { isEnabled: true };
 
 /** @param search the search that found the failure. A fix must also pass its runs with similar faults */
 export async function diagnose(
-  subject: Subject,
+  subject: TestDefinition,
   checked: CheckedRun,
   failure: PropertyFailure,
   search?: Search,

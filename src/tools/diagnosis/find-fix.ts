@@ -15,7 +15,7 @@ import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { type FaultSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { ServiceAmendment } from '../../lab/session/session.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
-import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
+import { type CheckedRun, checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
 import { type Workload, withCluster } from '../run/workload.ts';
 import { planCases } from '../search/plan.ts';
@@ -40,7 +40,7 @@ interface Attempt {
 
 /** @returns the fix as a sentence; undefined if no change that was tried makes the test pass */
 export async function findFix(
-  subject: Subject,
+  subject: TestDefinition,
   first: CheckedRun,
   failure: PropertyFailure,
   options?: Search,
@@ -94,7 +94,7 @@ interface AttemptFailure {
 
 /** Runs the test with the changes of each attempt, until `eventBudget` is used up. */
 class AttemptRunner {
-  readonly #subject: Subject;
+  readonly #subject: TestDefinition;
   readonly #seed: string;
   readonly #options: Search | undefined;
   /** All properties except the one being fixed. A change need not fix them, but must not break them. */
@@ -107,7 +107,12 @@ class AttemptRunner {
   readonly #maxEventsOfRun: number;
   #events = 0;
 
-  constructor(subject: Subject, first: CheckedRun, failure: PropertyFailure, options: Search | undefined) {
+  constructor(
+    subject: TestDefinition,
+    first: CheckedRun,
+    failure: PropertyFailure,
+    options: Search | undefined,
+  ) {
     const { beginning, faults, properties } = first.run.session;
     const used = new Set(['crash', ...faults.schedule.faults.map(({ kind }) => kind)]);
     const kinds = options && kindsOf(options).filter((kind) => used.has(kind));
@@ -172,17 +177,17 @@ class AttemptRunner {
     return violatedIn(checked).some((property) => !this.#alreadyFailing?.includes(property));
   }
 
-  #replay(subject: Subject, schedule: FaultSchedule | undefined): Promise<CheckedRun> {
+  #replay(subject: TestDefinition, schedule: FaultSchedule | undefined): Promise<CheckedRun> {
     // A fault may miss: a change may have moved a task off the machine on which it was to be killed.
     const faults = schedule?.faults.length ? fromSchedule(schedule, { mayMiss: true }) : undefined;
-    return checkSubject(subject, { seed: this.#seed, faults }, this.#limit());
+    return checkDefinition(subject, { seed: this.#seed, faults }, this.#limit());
   }
 
   #limit(): EventLimit {
     return { maxEvents: Math.min(this.#maxEventsOfRun, eventBudget - this.#events) };
   }
 
-  async *#runs(subject: Subject, schedules: readonly FaultSchedule[]): AsyncGenerator<CheckedRun> {
+  async *#runs(subject: TestDefinition, schedules: readonly FaultSchedule[]): AsyncGenerator<CheckedRun> {
     const [seed, options] = [this.#seed, this.#options];
     for (const schedule of schedules) yield await this.#replay(subject, schedule);
     if (options === undefined) return;

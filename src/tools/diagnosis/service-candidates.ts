@@ -3,7 +3,7 @@
 
 import { edits, type SpecEdit } from '../../lab/fixes/catalogue.ts';
 import { createFlags, fileChanges, fileKeys, typedOptions, updateCommand } from '../../lab/fixes/forms.ts';
-import type { Slip } from '../../lab/observe/cause/cause.ts';
+import type { Typo } from '../../lab/observe/cause/cause.ts';
 import type { SettingKey } from '../../lab/observe/service-settings.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { type ClusterRequest, namesOf, withMachines } from '../../lab/setup/cluster.ts';
@@ -108,9 +108,9 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
       `publish the ports of ${name} through the routing mesh`,
       edits.ports((port) => ({ ...port, publishMode: 'ingress' })),
     ),
-    correction: (slip: Slip | undefined) =>
-      slip?.meant !== undefined &&
-      offer(`correct the constraint of ${name}`, edits.correctConstraint(slip.written, slip.meant)),
+    correction: (typo: Typo | undefined) =>
+      typo?.meant !== undefined &&
+      offer(`correct the constraint of ${name}`, edits.correctConstraint(typo.written, typo.meant)),
     pin: (machine: string) =>
       machine !== '' &&
       replicas === 1 &&

@@ -24,7 +24,10 @@ export function withRealCrashes(schedule: FaultSchedule): FaultSchedule {
   });
 }
 
-/** After its own `lab crash`, its `lab restart` or `lab repair` waits for the rest of a boot. runner/workload.sh does the same. */
+/**
+ * After its own `lab crash`, its `lab restart` or `lab repair` waits for the rest of a boot.
+ * runner/workload.sh does the same.
+ */
 export function waitingForBoots(workload: Workload): Workload {
   return {
     ...workload,

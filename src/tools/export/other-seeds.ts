@@ -1,4 +1,5 @@
-// A real swarm is one more seed, so an export gives the range of the outages, and says how often other seeds give another verdict.
+// A real swarm is one more seed, so an export gives the range of the outages, and says how often other seeds
+// give another verdict.
 
 import { outcomeOf, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
 import { followOutages, type Outages, type ScheduledTest } from './outages.ts';
@@ -19,7 +20,10 @@ export interface OtherRun extends RunOutcome {
   readonly outages: Outages;
 }
 
-/** @param hitsOf says what the faults of a run hit. The script looks for such targets, so only runs that had them count */
+/**
+ * @param hitsOf says what the faults of a run hit. The script looks for such targets, so only runs that had
+ * them count
+ */
 export async function runsOfOtherSeeds(
   variation: Variation,
   first: Prediction,

@@ -86,7 +86,10 @@ function changesOn(
   ]);
 }
 
-/** Equal for two runs whose faults hit as many managers, leaders and containers. A real fault can miss its step of an update. */
+/**
+ * Equal for two runs whose faults hit as many managers, leaders and containers. A real fault can miss its
+ * step of an update.
+ */
 export function hitsOf(
   faults: readonly ScheduledFault[],
   placementAt: (start: number) => Placement,

@@ -30,11 +30,11 @@ export function outcomeText(name: string, outcome: Outcome, wall: number, paint:
     // A run that never started has no digest.
     ...(outcome.digest === '' ? [] : [`digest ${outcome.digest}`]),
   ];
-  const promises = `${outcome.promises} ${outcome.promises === 1 ? 'check' : 'checks'} held`;
+  const held = `${outcome.assertions} ${outcome.assertions === 1 ? 'check' : 'checks'} held`;
   const unchecked = outcome.unchecked === undefined ? '' : `; not checked: ${outcome.unchecked}`;
   const { timedOutWaits: count } = outcome;
   const waits = count === undefined ? '' : `, ${count} ${count === 1 ? 'wait' : 'waits'} timed out`;
-  return `${name}: ${verdict}, ${promises}${waits} (${facts.join(', ')})${unchecked}`;
+  return `${name}: ${verdict}, ${held}${waits} (${facts.join(', ')})${unchecked}`;
 }
 
 /** Writes the output of a script to the real streams, byte for byte. */

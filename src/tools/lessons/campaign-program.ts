@@ -28,7 +28,7 @@ import { Deployments } from '../project/workload.ts';
 import { failureEntry } from '../report/failure-entry.ts';
 import { verdictTags } from '../report/report.ts';
 import { reportText } from '../report/text.ts';
-import type { Subject } from '../run/check-test.ts';
+import type { TestDefinition } from '../run/check-test.ts';
 import { checkTest } from '../run/check-test.ts';
 import { planToVerdict } from '../run/plan.ts';
 import { scriptWorkload } from '../run/script-workload.ts';
@@ -215,7 +215,7 @@ async function* runCampaign(
 
 async function failureText(
   { file, isVerbose, columns }: Request,
-  subject: Subject,
+  subject: TestDefinition,
   found: Counterexample,
 ): Promise<string> {
   const { checked, failure } = found;

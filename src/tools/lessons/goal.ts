@@ -65,7 +65,10 @@ export class Goal {
     return this.#failureNow() ?? damageFailure ?? this.#failureLater() ?? this.#failureOfFinalChecks(first);
   }
 
-  /** Like `failure`, but fills an empty `found` with the input of a silent `grep -q` or `test` that the learner sees. */
+  /**
+   * Like `failure`, but fills an empty `found` with the input of a silent `grep -q` or `test` that the
+   * learner sees.
+   */
   describedFailure(): FailedCondition | undefined {
     const failure = this.failure();
     if (failure === undefined || failure.found !== '' || failure.expected.comment !== undefined)

@@ -8,7 +8,10 @@ import { commandBlocks, type Lesson } from './lesson.ts';
 export interface LessonHost {
   readonly session: Session;
   readonly terminals: Terminals;
-  /** Types a command of the lesson at the terminal of the first machine. A hidden one is not shown, nor is its output. */
+  /**
+   * Types a command of the lesson at the terminal of the first machine. A hidden one is not shown, nor is its
+   * output.
+   */
   readonly type: (command: string, isHidden?: boolean) => void;
   /** Called after a hidden setup. From then on, nothing shows what happened before. */
   readonly concealPast: () => void;

@@ -6,7 +6,7 @@
 // the swarm, and the learner repairs it. The checker is the tool that plays a lesson to test it.
 
 import type { Language } from '../../lab/base/language.ts';
-import type { Subject } from './subject.ts';
+import type { DiagramSubject } from './subject.ts';
 import type { ViewName } from './views.ts';
 
 export type { Language };
@@ -64,7 +64,7 @@ export interface Question {
   readonly choices: readonly Choice[];
 }
 
-export interface ProseBlock {
+interface ProseBlock {
   readonly kind: 'prose';
   readonly line: number;
   readonly prose: Prose;
@@ -79,7 +79,7 @@ export interface Section {
   /** What the playground shows during it. */
   readonly view: ViewName;
   /** The main subject, then the subjects drawn beside it. If empty, `view` selects the scene. */
-  readonly subjects: readonly Subject[];
+  readonly subjects: readonly DiagramSubject[];
   /** Shown from the start. */
   readonly before: readonly Block[];
   /** The section ends when all of these succeed. Without any, it ends when its commands have run. */

@@ -20,7 +20,7 @@ import {
   type WrongAttempt,
 } from './lesson.ts';
 import { inlineOf, isBuiltIn, proseOf } from './markdown.ts';
-import { parseSubject, type Subject, viewOf } from './subject.ts';
+import { type DiagramSubject, parseSubject, viewOf } from './subject.ts';
 import { viewNamed, viewNames } from './views.ts';
 
 /** A malformed lesson. The message is `FILE:LINE: problem`. */
@@ -280,7 +280,7 @@ class Parser {
   }
 
   #subjects(section: Draft, text: string, line: number): void {
-    const subjects = text.split('\n').flatMap((each, i): Subject[] => {
+    const subjects = text.split('\n').flatMap((each, i): DiagramSubject[] => {
       if (each.trim() === '') return [];
       const subject = parseSubject(each);
       return 'problem' in subject ? this.fail(line + 1 + i, subject.problem) : [subject];

@@ -34,17 +34,17 @@ import {
   sectionAt,
   solutionOf,
 } from './lesson.ts';
-import { type Price, pricesOf, type Survey, surveyOf } from './price.ts';
 import { Safeguard } from './safeguard.ts';
 import { Sandbox } from './sandbox.ts';
 import { isRepair } from './task.ts';
+import { type Survey, surveyOf, type TradeOff, tradeOffsOf } from './trade-offs.ts';
 import { variantOf } from './variant.ts';
 
 /**
  * `working` until the step's goal is reached, `showing` while the commands of `after` run, then `done`. A
  * question ends as `differs` if the learner's commands gave another outcome than the suggested ones.
  */
-export type Phase = 'working' | 'showing' | 'done' | 'differs';
+type Phase = 'working' | 'showing' | 'done' | 'differs';
 
 /** The progress within the current section, as plain data. */
 export interface PlayerState {
@@ -62,7 +62,7 @@ export interface PlayerState {
   /** The right answer to the question, and whether the learner chose it. Set when the goal is reached. */
   readonly grade?: Grade;
   /** The trade-offs of the learner's solution to an exercise. Set when the repair ends. */
-  readonly prices?: readonly Price[];
+  readonly tradeOffs?: readonly TradeOff[];
 }
 
 /** Why a step is not done. In a step without a goal, `expected` is the next command to run. */
@@ -470,7 +470,7 @@ export class LessonPlayer {
     if (this.#beforeRepair !== undefined)
       this.#state = {
         ...this.#state,
-        prices: pricesOf(this.#beforeRepair, surveyOf(this.#host.session.swarm)),
+        tradeOffs: tradeOffsOf(this.#beforeRepair, surveyOf(this.#host.session.swarm)),
       };
     this.#running = undefined;
     this.#lockExplanations();

@@ -28,7 +28,7 @@ import {
 } from './lesson.ts';
 import { type Problem, unverifiedNumbers } from './lint.ts';
 import { LessonPlayer, stepTimeout, type Unmet } from './player.ts';
-import { type Subject, subjectLine } from './subject.ts';
+import { type DiagramSubject, subjectLine } from './subject.ts';
 import { stateOf } from './subject-state.ts';
 import { subjectWorldOf } from './subject-world.ts';
 import { unmetText } from './unmet-text.ts';
@@ -179,7 +179,7 @@ export class Playthrough {
   }
 
   /** The things that a section's picture shows, such as a service, that do not exist now. */
-  #missingSubjects(subjects: readonly Subject[]): readonly Subject[] {
+  #missingSubjects(subjects: readonly DiagramSubject[]): readonly DiagramSubject[] {
     if (subjects.length === 0) return [];
     const world = subjectWorldOf(this.#host, this.#player.state.startedAt);
     return subjects.filter((subject) => stateOf(subject, world).kind === 'missing');

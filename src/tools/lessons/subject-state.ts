@@ -12,7 +12,7 @@ import type {
   ViewModel,
   VolumeViewModel,
 } from '../../lab/observe/view-model/view-model.ts';
-import type { Subject, SubjectKind } from './subject.ts';
+import type { DiagramSubject, SubjectKind } from './subject.ts';
 import { type NetworkState, networkState, type RequestState, requestState } from './subject-network.ts';
 import { type EntryState, entryState, type RaftEvent, type VoteState, voteState } from './subject-raft.ts';
 import { type SettingsState, settingsState } from './subject-settings.ts';
@@ -33,11 +33,11 @@ export interface Placement {
   readonly containers: number;
 }
 
-export type VolumeCopy = VolumeViewModel & { readonly machine: string };
+type VolumeCopy = VolumeViewModel & { readonly machine: string };
 
 export type SubjectState =
   /** The world has nothing of that name. A service can still have containers. */
-  | { readonly kind: 'missing'; readonly subject: Subject; readonly placements: readonly Placement[] }
+  | { readonly kind: 'missing'; readonly subject: DiagramSubject; readonly placements: readonly Placement[] }
   | {
       readonly kind: 'service';
       readonly service: ServiceViewModel;
@@ -133,7 +133,7 @@ const finders: Readonly<Record<SubjectKind, Finder>> = {
   packet: (_name, { requests }) => requestState('packet', requests),
 };
 
-export function stateOf(subject: Subject, world: SubjectWorld): SubjectState {
+export function stateOf(subject: DiagramSubject, world: SubjectWorld): SubjectState {
   const { kind, name } = subject;
   const state = finders[kind](name, world);
   if (state !== undefined) return state;

@@ -45,7 +45,7 @@ const kinds = {
 
 export type SubjectKind = keyof typeof kinds;
 
-export interface Subject {
+export interface DiagramSubject {
   readonly kind: SubjectKind;
   /** Empty if it has none. */
   readonly name: string;
@@ -56,7 +56,7 @@ function isKind(word: string): word is SubjectKind {
 }
 
 /** Reads a line of a `subject` block, such as `volume data`. */
-export function parseSubject(line: string): Subject | { readonly problem: string } {
+export function parseSubject(line: string): DiagramSubject | { readonly problem: string } {
   const [kind = '', name = '', ...rest] = line.trim().split(/\s+/);
   if (!isKind(kind))
     return { problem: `unknown subject \`${kind}\`; write one of: ${Object.keys(kinds).join(', ')}` };
@@ -66,11 +66,11 @@ export function parseSubject(line: string): Subject | { readonly problem: string
   return { problem: `write this subject as \`${subjectLine({ kind, name: wanted })}\`` };
 }
 
-export function subjectLine({ kind, name }: Subject): string {
+export function subjectLine({ kind, name }: DiagramSubject): string {
   return `${kind} ${name}`.trim();
 }
 
 /** The view that has most in common with the picture of a subject. */
-export function viewOf({ kind }: Subject): ViewName {
+export function viewOf({ kind }: DiagramSubject): ViewName {
   return kinds[kind].view;
 }

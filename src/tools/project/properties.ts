@@ -23,7 +23,10 @@ export function runningProperty(service: string, count = 1): string {
   return `${service}.running >= ${count} within ${timeText(replacementLimit)}`;
 }
 
-/** The managers have a quorum, each address and service comes back, and a service has its data unless the user accepts the loss. */
+/**
+ * The managers have a quorum, each address and service comes back, and a service has its data unless the user
+ * accepts the loss.
+ */
 export function projectProperties(
   services: readonly StackService[],
   { accept }: Settings,

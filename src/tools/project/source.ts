@@ -4,7 +4,7 @@
 import { asUsageError, UsageError } from '../../lab/base/failure.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
 import { readFolder } from '../io/folder.ts';
-import type { Subject } from '../run/check-test.ts';
+import type { TestDefinition } from '../run/check-test.ts';
 import { parseStandIn } from '../run/stand-ins.ts';
 import { onEngine, type Workload } from '../run/workload.ts';
 import { filesBeside, readWorkload, type WorkloadSpec, withFiles, workloadOf } from '../run/workload-file.ts';
@@ -36,7 +36,7 @@ export function optionsOf(spec: {
 
 export interface Source {
   /** The test with these properties besides the file's own. */
-  subject(properties: readonly (string | CustomProperty)[]): Subject;
+  subject(properties: readonly (string | CustomProperty)[]): TestDefinition;
   /** Deploys the project, once for each seed. Absent without a project. */
   readonly deployments?: Deployments;
 }

@@ -108,7 +108,10 @@ export class Deployments {
     return userProperties(lines, deployed.services, mayGrow);
   }
 
-  /** For a workload that deploys the stacks itself: gives their services their programs, and states the properties of `swarmlab.yml`. */
+  /**
+   * For a workload that deploys the stacks itself: gives their services their programs, and states the
+   * properties of `swarmlab.yml`.
+   */
   async prepare(session: Session): Promise<void> {
     const services = await this.services();
     definePrograms(session, services);

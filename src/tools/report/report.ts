@@ -92,7 +92,7 @@ export type Section = { readonly heading: string } & (
   | Grid
 );
 
-export interface VerdictRow {
+interface VerdictRow {
   readonly property: string;
   readonly verdict: Verdict;
   readonly observed: string;

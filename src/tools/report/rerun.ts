@@ -4,7 +4,12 @@
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
-import { type CheckedRun, type CheckOptions, checkSubject, type Subject } from '../run/check-test.ts';
+import {
+  type CheckedRun,
+  type CheckOptions,
+  checkDefinition,
+  type TestDefinition,
+} from '../run/check-test.ts';
 
 export type Run = (options: Pick<CheckOptions, 'onSession'>) => Promise<CheckedRun>;
 
@@ -18,7 +23,7 @@ export interface FailedRun {
 }
 
 /** @param schedule in the syntax of `swarmlab run --faults` */
-export function underSchedule(subject: Subject, seed: string, schedule: string): Run {
+export function underSchedule(subject: TestDefinition, seed: string, schedule: string): Run {
   return (options) =>
-    checkSubject(subject, { seed, faults: fromSchedule(parseSchedule('schedule', schedule)) }, options);
+    checkDefinition(subject, { seed, faults: fromSchedule(parseSchedule('schedule', schedule)) }, options);
 }

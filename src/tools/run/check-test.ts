@@ -57,7 +57,7 @@ export interface CheckedRun extends RunResult {
 }
 
 /** A test without its seed and its faults: what a series of runs (a *sweep*) has in common. */
-export interface Subject
+export interface TestDefinition
   extends Pick<Test, 'workload' | 'properties'>,
     Pick<
       CheckOptions,
@@ -65,8 +65,8 @@ export interface Subject
     > {}
 
 /** Makes one run of a sweep. An unmet `sometimes` property is no failure, as another run may satisfy it. */
-export function checkSubject(
-  { workload, properties, ...settings }: Subject,
+export function checkDefinition(
+  { workload, properties, ...settings }: TestDefinition,
   run: Pick<Test, 'seed' | 'faults'>,
   options: CheckOptions = {},
 ): Promise<CheckedRun> {

@@ -24,9 +24,15 @@ export interface HostProgram {
   readonly duration?: string;
   /** With `duration`: starts it again 5 virtual seconds after each exit, as Swarm would. Default: false. */
   readonly restart?: boolean;
-  /** Runs it again after the repair, if a fault has made it fail or has killed it. It must then succeed. Default: false. */
+  /**
+   * Runs it again after the repair, if a fault has made it fail or has killed it. It must then succeed.
+   * Default: false.
+   */
   readonly rerun?: boolean;
-  /** On Linux: runs it in namespaces in which the simulator is the only engine, also at `/var/run/docker.sock`. Default: false. */
+  /**
+   * On Linux: runs it in namespaces in which the simulator is the only engine, also at
+   * `/var/run/docker.sock`. Default: false.
+   */
   readonly confine?: boolean;
 }
 
@@ -34,7 +40,10 @@ export interface HostProgram {
 export interface ClientOptions {
   /** Virtual seconds per real second. Default: 1 for a program, and 0 for a function, which is manual time. */
   readonly speed?: number | 'max';
-  /** The real time that it may take in one run. Default: `1m` for a function; `2m` after the last fault for a program. */
+  /**
+   * The real time that it may take in one run. Default: `1m` for a function; `2m` after the last fault for a
+   * program.
+   */
   readonly timeout?: string;
   /** In manual time, a request does not wait for the leader's follow-up writes. Default: false. */
   readonly backToBack?: boolean;

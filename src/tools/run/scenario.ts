@@ -99,6 +99,7 @@ function runScenarioIn(folder: string, scenario: Scenario, given: Partial<RunOpt
       stack: stackOf(error),
       seed,
       ...end,
+      assertions: 0,
       promises: 0,
     };
   } finally {

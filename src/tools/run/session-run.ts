@@ -76,6 +76,7 @@ export function scriptOutcome(run: TestRun): ScriptOutcome {
     exitCode,
     seed: beginning.seed,
     ...properties.endOfRun,
+    assertions: heldCount + properties.heldBesideFailure,
     promises: heldCount + properties.heldBesideFailure,
     ...(timedOutWaits > 0 && { timedOutWaits }),
     ...(unchecked !== undefined && { unchecked }),

@@ -68,7 +68,10 @@ export class ViolationCauses {
   /** One sentence for each error that `attempt` has caught. */
   readonly errors = new Set<string>();
 
-  /** Calls code that explains a failure. Returns undefined if it throws, because its error must not replace the failure. */
+  /**
+   * Calls code that explains a failure. Returns undefined if it throws, because its error must not replace
+   * the failure.
+   */
   attempt<Result>(explain: () => Result): Result | undefined {
     try {
       return explain();

@@ -2,7 +2,7 @@
 // run that continues from a fork is the same, event by event, as a run that starts from scratch.
 
 import { Session } from '../../lab/session/session.ts';
-import type { Subject } from '../run/check-test.ts';
+import type { TestDefinition } from '../run/check-test.ts';
 import type { Workload } from '../run/workload.ts';
 
 const empty = { cluster: { managers: 1 }, fresh: true } as const;
@@ -35,7 +35,7 @@ export function forkOf(session: Session, faultFibers = 1): Workload | undefined 
 export type Deployed = ReadonlyMap<string, Workload>;
 
 /** The subject of a run that continues from a fork. It adds no properties, because the fork has their monitors. */
-export function fromFork(subject: Subject, workload: Workload | undefined): Subject {
+export function fromFork(subject: TestDefinition, workload: Workload | undefined): TestDefinition {
   return workload === undefined ? subject : { ...subject, workload, properties: [], needsProperty: false };
 }
 

@@ -34,7 +34,7 @@ export const maxNearMissRuns = 200;
  * @param budget the most runs of all looks together
  * @returns for each look, a function that chooses the look's cases from the outcomes so far
  */
-export function closerLooks<C extends Case>(
+export function nearMissPasses<C extends Case>(
   seeds: readonly string[],
   budget: number,
 ): readonly ((candidates: readonly Candidate<C>[], outcomes: readonly RunOutcome[]) => readonly C[])[] {

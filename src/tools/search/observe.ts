@@ -2,7 +2,7 @@
 
 import type { FaultSource } from '../../lab/session/faults/injector.ts';
 import { sleepUntil } from '../../simulation/engine/fiber.ts';
-import { checkSubject, type Subject } from '../run/check-test.ts';
+import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { type Arrangement, arrangementOf } from './arrangement.ts';
 import { recordTimeline, type Timeline } from './cases/timeline.ts';
 import type { FaultOptions } from './fault-options.ts';
@@ -25,7 +25,7 @@ class Observed extends Error {}
  * @returns undefined if the run fails before the swarm is quiet
  */
 export async function observeRun(
-  subject: Subject,
+  subject: TestDefinition,
   seed: string,
   options: FaultOptions,
   variesLeader?: boolean,
@@ -46,7 +46,7 @@ export async function observeRun(
     const [, other] = arrangement.leaders;
     if (other !== undefined) yield* playStep(session, `lead ${other}`);
   };
-  const { broken } = await checkSubject(subject, { seed, faults });
+  const { broken } = await checkDefinition(subject, { seed, faults });
   if (observed === undefined || (variesLeader ?? broken === undefined)) return observed;
   // A change of leader alone breaks a property. That is no fault, so all cases keep the first leader.
   const { leaders } = observed.arrangement;

@@ -2,7 +2,8 @@
 // derives the cases from those runs. A case (case.ts) is one run with chosen faults. The search has seven
 // levels (docs/reference/campaigns.md), of which this file plans the first five:
 //
-// 1 and 2: crashes of single machines, and of sets of machines (cases/losses.ts), in each placement (cases/placements.ts)
+// 1 and 2: crashes of single machines, and of sets of machines (cases/losses.ts), in each placement
+// (cases/placements.ts)
 // 3: other kinds of fault (cases/kinds.ts)
 // 4: what else must be tried before a property counts as held (cases/obligations.ts)
 // 5: faults while the workload runs (cases/workload.ts)
@@ -15,7 +16,7 @@
 import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
-import type { Subject } from '../run/check-test.ts';
+import type { TestDefinition } from '../run/check-test.ts';
 import { type Arrangement, tasksOn } from './arrangement.ts';
 import type { Bound } from './bound.ts';
 import { type Case, caseOfSteps, type Step, timedCase } from './case.ts';
@@ -77,7 +78,7 @@ const harmfulSeeds = 4;
 
 /** @param seeds most cases have the first seed. The others vary the placement and the timing */
 export async function planCases(
-  subject: Subject,
+  subject: TestDefinition,
   [seed = '1', ...others]: readonly string[],
   options: FaultOptions,
   { deployed, goesOn }: PlanningOptions = {},

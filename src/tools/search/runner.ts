@@ -7,7 +7,12 @@ import { type FaultSource, fromSchedule } from '../../lab/session/faults/injecto
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { type CheckedRun, type CheckOptions, checkSubject, type Subject } from '../run/check-test.ts';
+import {
+  type CheckedRun,
+  type CheckOptions,
+  checkDefinition,
+  type TestDefinition,
+} from '../run/check-test.ts';
 import type { Workload } from '../run/workload.ts';
 import { arrangementOf, openTargets } from './arrangement.ts';
 import type { Case, Step } from './case.ts';
@@ -21,13 +26,13 @@ import { listSimplifications } from './random/source.ts';
 import { playStep, settle } from './steps.ts';
 
 export class CaseRunner {
-  readonly #subject: Subject;
+  readonly #subject: TestDefinition;
   readonly #faultOptions: FaultOptions | undefined;
   readonly #forks = new Forks();
   readonly #deployed: Deployed | undefined;
 
   /** @param options absent if the user names every set of machines, as in a tolerance search */
-  constructor(subject: Subject, options?: FaultOptions, deployed?: Deployed) {
+  constructor(subject: TestDefinition, options?: FaultOptions, deployed?: Deployed) {
     this.#deployed = deployed;
     this.#subject = subject;
     this.#faultOptions = options;
@@ -48,7 +53,7 @@ export class CaseRunner {
     if (schedule === undefined) return await this.#runSteps(seed, steps, ignored, options);
     // A fault may miss: at some moments the workload itself has the machine off, which is as good as a loss.
     const faults = fromSchedule(parseSchedule('the faults of a run', schedule), { mayMiss: true });
-    const checked = await checkSubject(this.#subject, { seed, faults }, options);
+    const checked = await checkDefinition(this.#subject, { seed, faults }, options);
     return usualLength === undefined ? checked : withWaitForRepair(checked, usualLength);
   }
 
@@ -77,7 +82,7 @@ export class CaseRunner {
         yield* play(session, step);
       }
     };
-    return checkSubject(fromFork(this.#subject, workload), { seed, faults }, options);
+    return checkDefinition(fromFork(this.#subject, workload), { seed, faults }, options);
   }
 
   *#play(session: Session, step: Step): Fiber<void> {

@@ -7,7 +7,7 @@
 import { isFailure, type RunOutcome } from '../sweep/outcome.ts';
 import { type Shard, wholeSweep } from '../sweep/shard.ts';
 import { type Case, caseOfSteps, timedCase } from './case.ts';
-import { type Candidate, closerLooks, hasNearMiss, maxNearMissRuns } from './near-misses.ts';
+import { type Candidate, hasNearMiss, maxNearMissRuns, nearMissPasses } from './near-misses.ts';
 import type { CasePlan, PlannedCase } from './plan.ts';
 
 /** Returns the names of the next runs. The list `outcomes` grows as outcomes arrive. */
@@ -43,7 +43,7 @@ export class CaseSearch {
           (outcomes) =>
             hasNearMiss(this.#candidates(outcomes), outcomes) ? this.#handOut(stage, outcomes) : [],
       ),
-      ...closerLooks(plan.furtherSeeds, repeats).map(
+      ...nearMissPasses(plan.furtherSeeds, repeats).map(
         (look): Phase =>
           (outcomes) =>
             this.#handOut(look(this.#candidates(outcomes), outcomes), outcomes),

@@ -28,8 +28,8 @@ export function localizeFinding(finding: FindingWithFix, catalogue: Catalogue): 
 }
 
 function localizeFix(fix: Fix, catalogue: Catalogue): Fix {
-  const parts = fix.priceMessages?.map((part) => render(part, catalogue));
-  return parts ? { ...fix, price: catalogue.semicolonSeparated(parts) } : fix;
+  const parts = fix.tradeOffMessages?.map((part) => render(part, catalogue));
+  return parts ? { ...fix, tradeOff: catalogue.semicolonSeparated(parts) } : fix;
 }
 
 export function localizeCell(cell: Cell, catalogue: Catalogue): Cell {

@@ -41,7 +41,7 @@ export type TrialGroup =
   /** What `--survive` asks for. */
   | 'asked for';
 
-export interface AcceptedFinding {
+interface AcceptedFinding {
   readonly finding: Finding;
   readonly reason: string;
 }

@@ -25,7 +25,10 @@ export interface Review<C extends Caveat = Caveat> {
   readonly warnings: readonly string[];
 }
 
-/** @param hasPassed false if the result fails anyway. Its runs may have ended early, so its caveats are not all known */
+/**
+ * @param hasPassed false if the result fails anyway. Its runs may have ended early, so its caveats are not
+ * all known
+ */
 export function review<C extends Caveat>(
   given: readonly C[],
   { failOn, accept = [] }: CaveatOptions,

@@ -17,7 +17,10 @@ export type SeedSet = { readonly first: number; readonly last: number } | readon
 export interface ShardRecord {
   /** A hash of the release, the files and the options: the same for all shards of a sweep. */
   readonly campaign: string;
-  /** The seeds of all shards together. Absent with `--for`, which runs the seeds 1, 2, 3 and so on. Empty if the runs are not named by seeds. */
+  /**
+   * The seeds of all shards together. Absent with `--for`, which runs the seeds 1, 2, 3 and so on. Empty if
+   * the runs are not named by seeds.
+   */
   readonly requested?: SeedSet;
   readonly shard: Shard;
   /** The runs that it makes besides its seeds. */

@@ -1,6 +1,6 @@
 // Builds the answer of a tolerance search for a file: how many failures its weakest property tolerates, and
 // what was tried. A "set" is a set of machines or zones that fail. A near miss is a run whose recovery came
-// close to the time limit. It gets a "closer" look: the same faults are run again with `closerSeeds`.
+// close to the time limit. The same faults are then run again with further seeds.
 
 import { groupsOf } from '../../lab/base/groups.ts';
 import { compareNames } from '../../lab/base/name-order.ts';
@@ -41,21 +41,25 @@ export function answerOf(
   const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
   const withOutcome = (run: PlannedRun) => ({ ...run, outcome: byName.get(run.name) });
   // Recognize the runs for near misses by their seeds, because which of them were made depends on the outcomes.
-  const closerSeeds = new Set(plan.closerSeeds);
-  const closerRuns = [...byName.values()]
+  const nearMissSeeds = new Set(plan.closerSeeds);
+  const nearMissRuns = [...byName.values()]
     .map((outcome) => ({ ...readRunName(outcome.run), outcome }))
-    .filter(({ seed }) => closerSeeds.has(seed));
-  const closerByFaults = new Map(
-    groupsOf(closerRuns, ({ faults }) => faults).map((alike) => [alike[0].faults, alike]),
+    .filter(({ seed }) => nearMissSeeds.has(seed));
+  const nearMissesByFaults = new Map(
+    groupsOf(nearMissRuns, ({ faults }) => faults).map((alike) => [alike[0].faults, alike]),
   );
   const allSets = Array.from(setsIn(plan), (set) => {
     const runs = withSlowSide(runsOf(plan, set), byName).map(withOutcome);
-    const closer = groupsOf(runs, ({ faults }) => faults)
+    const nearMisses = groupsOf(runs, ({ faults }) => faults)
       .flatMap(([run]) =>
-        (closerByFaults.get(run.faults) ?? []).map((each) => ({ ...run, ...each, name: each.outcome.run })),
+        (nearMissesByFaults.get(run.faults) ?? []).map((each) => ({
+          ...run,
+          ...each,
+          name: each.outcome.run,
+        })),
       )
       .filter(({ name }) => runs.every((run) => run.name !== name));
-    return { set, runs, closer };
+    return { set, runs, nearMisses };
   });
   const answers = propertiesOf(plan, outcomes).map((property) => propertyAnswer(plan, property, allSets));
   const uncapped = answers.map(({ answer }) => ({
@@ -72,8 +76,11 @@ export function answerOf(
   const neededSets = allSets.filter(({ set }) =>
     properties.some((each) => !isSkipped(set, each.minimalFailures)),
   );
-  const closerSets = answers.flatMap((each) => each.closer);
-  const runs = [...neededSets.flatMap((each) => each.runs), ...closerSets.flatMap((each) => each.closer)];
+  const nearMissSets = answers.flatMap((each) => each.nearMisses);
+  const runs = [
+    ...neededSets.flatMap((each) => each.runs),
+    ...nearMissSets.flatMap((each) => each.nearMisses),
+  ];
   const made = judgeRuns(runs, [], true).outcomes;
   const evidence = answers.flatMap((each) => each.evidence);
   const gaps = [
@@ -108,10 +115,10 @@ export function answerOf(
       ...(momentSeeds.length > 0 && { moments: { count: countMoments(plan), seeds: momentSeeds } }),
       runs: made.length,
       ...(placementSeeds.length > 0 && { placementSeeds }),
-      ...(closerSets.length > 0 && {
+      ...(nearMissSets.length > 0 && {
         closerLook: {
-          sets: new Set(closerSets.map(({ set }) => set)).size,
-          seeds: closerSets.reduce((most, each) => Math.max(most, each.closer.length), 0),
+          sets: new Set(nearMissSets.map(({ set }) => set)).size,
+          seeds: nearMissSets.reduce((most, each) => Math.max(most, each.nearMisses.length), 0),
         },
       }),
       hasDefaultProperties,

@@ -6,7 +6,7 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { PropertyResult } from '../../lab/properties/result.ts';
 import type { FaultSource } from '../../lab/session/faults/injector.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { type CheckedRun, checkSubject, type Subject } from '../run/check-test.ts';
+import { type CheckedRun, checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
 import type { Workload } from '../run/workload.ts';
 import { type Placement, placementOf } from '../search/arrangement.ts';
@@ -29,7 +29,7 @@ export interface Baseline {
 }
 
 /** A snapshot of the swarm, taken at a time when other runs will inject their faults. */
-export interface Sight extends Placement {
+interface Sight extends Placement {
   /** That time, in microseconds since faults could begin. */
   readonly start: number;
   /** The properties that are no longer monitored by then. */
@@ -37,7 +37,7 @@ export interface Sight extends Placement {
 }
 
 /** @throws ScenarioFailure if the workload itself fails */
-export async function runBaseline(subject: Subject, seed: string): Promise<Baseline> {
+export async function runBaseline(subject: TestDefinition, seed: string): Promise<Baseline> {
   let first: Sight | undefined;
   let settled: Sight | undefined;
   let fork: Workload | undefined;
@@ -48,7 +48,7 @@ export async function runBaseline(subject: Subject, seed: string): Promise<Basel
     yield* settle(session);
     [settled, fork] = [snapshotOf(session), forkOf(session)];
   };
-  const checked = await checkSubject(subject, { seed, faults });
+  const checked = await checkDefinition(subject, { seed, faults });
   const { session, error, failure } = checked.run;
   if (error instanceof ScenarioFailure) throw error;
   if (checked.workloadFailure !== undefined)

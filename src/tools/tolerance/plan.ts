@@ -20,7 +20,7 @@ export interface SearchPlan
   readonly file?: string;
   /** Set if machines that the user has not spared never fail, for lack of the label `by`. */
   readonly hasUnlabelled?: true;
-  /** Spare seeds for a closer look at near misses: runs whose recovery came close to the time limit. */
+  /** Spare seeds for runs whose recovery came close to the time limit. Saved shards have this key. */
   readonly closerSeeds?: readonly string[];
   readonly properties: readonly PropertyPlan[];
   readonly notes: readonly string[];

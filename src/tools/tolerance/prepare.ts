@@ -110,7 +110,7 @@ export async function planSearch(
     hasDefaultProperties,
     ...(deployments && { guesses: await deployments.guesses(), addresses: await deployments.addresses() }),
     seeds: baselines.map((each, i) => seedPlanOf(each.seed, each, hasMoments && i < momentSeeds)),
-    closerSeeds: isRecording ? [] : closerSeedsBeside(seeds),
+    closerSeeds: isRecording ? [] : nearMissSeedsBeside(seeds),
     properties: judged.map((text) =>
       propertyPlan(text, { ...scope, fault, spec, baselines, added, implied }),
     ),
@@ -188,7 +188,7 @@ function seedPlanner(scope: Scope, options: SearchOptions, variesLeader: boolean
 }
 
 /** Seeds for repeating runs that came near a time limit: the lowest numbers that are not in `seeds`. */
-function closerSeedsBeside(seeds: readonly string[]): readonly string[] {
+function nearMissSeedsBeside(seeds: readonly string[]): readonly string[] {
   const numbers = Array.from({ length: seeds.length + maxNearMissRuns }, (_, i) => String(i + 1));
   return numbers.filter((seed) => !seeds.includes(seed)).slice(0, maxNearMissRuns);
 }

@@ -36,8 +36,8 @@ export interface PropertyAnswer {
   /** Without the open obligations, which several properties may share. */
   readonly gaps: readonly Gap[];
   readonly notes: readonly string[];
-  /** The sets that got a closer look. */
-  readonly closer: readonly SetRuns[];
+  /** The sets that got further seeds after a near miss. */
+  readonly nearMisses: readonly SetRuns[];
 }
 
 /** Gives the command that repeats a run. */
@@ -92,7 +92,7 @@ export function propertyAnswer(
   };
   return {
     answer,
-    closer: judgements.map(({ setRuns }) => setRuns).filter(({ closer }) => closer.length > 0),
+    nearMisses: judgements.map(({ setRuns }) => setRuns).filter(({ nearMisses }) => nearMisses.length > 0),
     evidence: whole.properties.map((each) => (tolerates > 0 ? { ...each, verdict: 'held' } : each)),
     gaps,
     notes: [...[...problems, ...gaps].map(({ message }) => message), ...notesOnSets(text, judgements)],

@@ -8,7 +8,7 @@ import { minute } from '../../simulation/model/duration.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { type Job, latestOf, type QueueResults, runEach } from '../jobs/job.ts';
 import { openSource, type SourceSpec } from '../project/source.ts';
-import type { CheckedRun, CheckOptions, Subject } from '../run/check-test.ts';
+import type { CheckedRun, CheckOptions, TestDefinition } from '../run/check-test.ts';
 import type { Case } from '../search/case.ts';
 import { joinRaceOf } from '../search/cases/slow-side.ts';
 import { CaseRunner } from '../search/runner.ts';
@@ -24,11 +24,11 @@ export type SearchSpec = SourceSpec & {
 const patience = 10 * minute;
 
 export class Runner {
-  readonly subject: Subject;
+  readonly subject: TestDefinition;
   readonly #baselines = new Map<string, Promise<Baseline>>();
   readonly #cases: CaseRunner;
 
-  constructor(subject: Subject) {
+  constructor(subject: TestDefinition) {
     // Every property gets its verdict, and the end of a run repairs no fault.
     this.subject = { ...subject, keepsGoing: true, skipsRepair: true };
     this.#cases = new CaseRunner(this.subject);

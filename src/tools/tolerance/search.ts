@@ -7,7 +7,7 @@
 // 2. A run in which a node could have waited 30 s to join an overlay network is repeated with that delay
 //    forced. The repeat is called the run's slow side (search/cases/slow-side.ts).
 // 3. A near miss, a run whose recovery came close to the time limit, is repeated with the plan's
-//    `closerSeeds`, in the passes that `closerLooks` returns (search/near-misses.ts). Each block of sets
+//    `closerSeeds`, in the passes that `nearMissPasses` returns (search/near-misses.ts). Each block of sets
 //    (blocks.ts) has a budget for them.
 
 import { groupsOf } from '../../lab/base/groups.ts';
@@ -16,7 +16,7 @@ import { assert } from '../../simulation/sim/assert.ts';
 import { type Case, caseOf } from '../search/case.ts';
 import { type FailureSet, runsOf } from '../search/cases/named-sets.ts';
 import { withSlowSide } from '../search/cases/slow-side.ts';
-import { type Candidate, closerLooks, hasNearMiss, maxNearMissRuns } from '../search/near-misses.ts';
+import { type Candidate, hasNearMiss, maxNearMissRuns, nearMissPasses } from '../search/near-misses.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';
 import type { RunIdentity } from '../sweep/run-name.ts';
 import { wholeSweep } from '../sweep/shard.ts';
@@ -48,19 +48,19 @@ export class EverySet implements Strategy<RunOutcome> {
 
   constructor(prepared: Pick<PreparedSearch, 'plan' | 'runner'>, shard = wholeSweep) {
     const { plan } = prepared;
-    const { closerSeeds = [] } = plan;
+    const { closerSeeds: nearMissSeeds = [] } = plan;
     this.#prepared = prepared;
     this.#blocks = blocksOf(plan);
     const byBlock = shareOf(this.#blocks, shard);
     const shares = byBlock.filter((share) => share.includes(true));
     this.#isOwn = byBlock.flat();
     this.planned = this.#isOwn.filter(Boolean).length;
-    const hasLimits = closerSeeds.length > 0 && plan.properties.some(({ within }) => within > 0);
+    const hasLimits = nearMissSeeds.length > 0 && plan.properties.some(({ within }) => within > 0);
     const ofOtherShards = shares.flat().length - this.planned;
     this.budget = hasLimits ? shares.length * maxNearMissRuns + 2 * ofOtherShards : 0;
     this.size = 2 * this.planned + this.budget;
     const slowJoins = (outcomes: Outcomes): Iterable<string> => this.#slowJoinRepeats(outcomes);
-    const looks = this.#blocks.map(() => closerLooks<SetCase>(closerSeeds, maxNearMissRuns));
+    const looks = this.#blocks.map(() => nearMissPasses<SetCase>(nearMissSeeds, maxNearMissRuns));
     const repeats = (looks[0] ?? []).map(
       (_, look) => (outcomes: Outcomes) =>
         this.#handOut(

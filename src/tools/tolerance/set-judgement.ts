@@ -15,10 +15,10 @@ export interface SetRuns {
   readonly set: FailureSet;
   readonly runs: readonly RunWithOutcome[];
   /** The runs with extra seeds, made if a recovery came close to the time limit (a near miss). */
-  readonly closer: readonly RunWithOutcome[];
+  readonly nearMisses: readonly RunWithOutcome[];
 }
 
-export type HeldRun = PlannedRun & Extract<RunVerdict, { verdict: 'held' }>;
+type HeldRun = PlannedRun & Extract<RunVerdict, { verdict: 'held' }>;
 export type FailedRun = PlannedRun & Failure;
 
 export interface SetJudgement {
@@ -33,7 +33,7 @@ export interface SetJudgement {
 /** @param text the property */
 export function judgeSet(setRuns: SetRuns, text: string): SetJudgement {
   // Remove duplicates: a run for a near miss may have the same seed as a run for a further placement.
-  const byName = new Map([...setRuns.runs, ...setRuns.closer].map((run) => [run.name, run]));
+  const byName = new Map([...setRuns.runs, ...setRuns.nearMisses].map((run) => [run.name, run]));
   const runs = [...byName.values()];
   const held: HeldRun[] = [];
   const violated: FailedRun[] = [];

@@ -58,13 +58,13 @@ export function certaintyText(search: SearchScope): string {
         ]
       : []),
   ];
-  const closer =
+  const nearMisses =
     closerLook &&
     ` ${count(closerLook.sets, nounOf(search))} came near a limit, and got up to ${closerLook.seeds} more seeds.`;
   const further =
     placementSeeds && `, with ${count(placementSeeds.length, 'more seed')} for worse placements`;
   const last = enumerated.length > 1 ? `, and ${enumerated.pop()}` : '';
-  return `Enumerated: ${enumerated.join(', ')}${last}. Sampled: placement and message timing${further ?? ''}.${closer ?? ''}`;
+  return `Enumerated: ${enumerated.join(', ')}${last}. Sampled: placement and message timing${further ?? ''}.${nearMisses ?? ''}`;
 }
 
 /** Such as `tolerates any 2 machines`. */

@@ -349,7 +349,7 @@ test('passed assertions are counted and appear in the story', () => {
     lab.expect('the sky is up', true);
     lab.expectEqual('the list', [1, { a: 2 }], [1, { a: 2 }]);
   });
-  expect(outcome.promises).toBe(2);
+  expect(outcome).toMatchObject({ assertions: 2, promises: 2 });
   expect(texts).toEqual(['Now.', 'the sky is up', 'the list: [1, {"a": 2}]']);
 });
 

@@ -5,11 +5,11 @@ import { fromSchedule } from '../../../src/lab/session/faults/injector.ts';
 import { parseSchedule, scheduleText } from '../../../src/lab/session/faults/schedule.ts';
 import { assert } from '../../../src/simulation/sim/assert.ts';
 import { counterexampleOf } from '../../../src/tools/campaign/counterexample.ts';
-import { checkSubject, type Subject } from '../../../src/tools/run/check-test.ts';
+import { checkDefinition, type TestDefinition } from '../../../src/tools/run/check-test.ts';
 import { script } from '../../tools/campaign/harness.ts';
 
 /** Four services with one property each. */
-function sites(condition: string, end: string): Subject {
+function sites(condition: string, end: string): TestDefinition {
   return {
     workload: script(`lab cluster --managers 3 --workers 2
       for i in 1 2 3 4; do docker service create -q --name s$i --mode global -p 800$i:80 nginx; done
@@ -22,8 +22,8 @@ test.each([
   ['nothing changes', 'sleep 120', 1.25],
   ['a machine is lost and returns', 'sleep 5; lab crash worker1; sleep 60; lab repair; sleep 60', 1.7],
 ])('requests add few events while %s, and leave the swarm as it is', async (_, end, factor) => {
-  const polled = await checkSubject(sites(' responds', end), { seed: '1' });
-  const counted = await checkSubject(sites('.running >= 1', end), { seed: '1' });
+  const polled = await checkDefinition(sites(' responds', end), { seed: '1' });
+  const counted = await checkDefinition(sites('.running >= 1', end), { seed: '1' });
   expect([polled.broken, counted.broken]).toEqual([undefined, undefined]);
   expect(polled.events / counted.events).toBeLessThan(factor);
   expect(polled.run.session.swarm.state()?.list('task')).toEqual(
@@ -31,9 +31,9 @@ test.each([
   );
 });
 
-async function shrink(subject: Subject, faults: string, maxEvents: number) {
+async function shrink(subject: TestDefinition, faults: string, maxEvents: number) {
   const schedule = parseSchedule('faults', faults);
-  const { broken: failure, events } = await checkSubject(subject, {
+  const { broken: failure, events } = await checkDefinition(subject, {
     seed: '1',
     faults: fromSchedule(schedule),
   });

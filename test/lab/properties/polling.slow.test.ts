@@ -11,7 +11,7 @@ import type { Session } from '../../../src/lab/session/session.ts';
 import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { millisecond, second } from '../../../src/simulation/model/duration.ts';
 import { openSource, readSource } from '../../../src/tools/project/source.ts';
-import { checkSubject } from '../../../src/tools/run/check-test.ts';
+import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { caseCount, firstSeed } from '../../cases.ts';
 import { type PollingCase, pollingCases } from './polling-cases.ts';
 
@@ -33,7 +33,7 @@ async function observe(given: PollingCase, prepare: (swarm: Swarm) => void) {
     session.properties.onStated = () => prepare(session.swarm);
     session.properties.onFailure = ({ property }, probed) => blamed.set(property, probed?.probe.brokenAt?.());
   };
-  const { run, failed, workloadFailure } = await checkSubject(subjectOf(given), given, { onSession });
+  const { run, failed, workloadFailure } = await checkDefinition(subjectOf(given), given, { onSession });
   expect({ failed, workloadFailure }).toEqual({ failed: [], workloadFailure: undefined });
   const { properties, swarm, story } = run.session;
   return {

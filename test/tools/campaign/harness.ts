@@ -3,7 +3,7 @@
 import type { Plan } from '../../../src/lab/session/plan/plan.ts';
 import type { CampaignOptions } from '../../../src/tools/campaign/spec.ts';
 import { campaignStrategy, runnerOf } from '../../../src/tools/campaign/strategy.ts';
-import { checkTest, type Subject } from '../../../src/tools/run/check-test.ts';
+import { checkTest, type TestDefinition } from '../../../src/tools/run/check-test.ts';
 import { planWorkload } from '../../../src/tools/run/plan-workload.ts';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
 import type { FaultOptions } from '../../../src/tools/search/fault-options.ts';
@@ -25,7 +25,7 @@ export async function failedCommandsOf(plan: Plan) {
 }
 
 /** The outcomes of a search, without any random run. */
-export async function casesOf(subject: Subject, options: FaultOptions, seeds = ['1']) {
+export async function casesOf(subject: TestDefinition, options: FaultOptions, seeds = ['1']) {
   const search = new CaseSearch(await planCases(subject, seeds, options));
   return await new Sweep(campaignStrategy(runnerOf(subject, options), search, () => [])).runAll();
 }

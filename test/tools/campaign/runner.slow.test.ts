@@ -17,7 +17,7 @@ import {
 import { faultKinds } from '../../../src/simulation/faults/kinds.ts';
 import { counterexampleOf } from '../../../src/tools/campaign/counterexample.ts';
 import { smallerSchedules } from '../../../src/tools/campaign/shrink-schedule.ts';
-import { checkSubject } from '../../../src/tools/run/check-test.ts';
+import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { runAndPrint } from '../../../src/tools/run/session-run.ts';
 import { filesBeside, readWorkload, workloadOf } from '../../../src/tools/run/workload-file.ts';
 import { runUnderFaults } from '../../../src/tools/search/random/run.ts';
@@ -89,7 +89,7 @@ test('with an empty schedule, a campaign has the verdict and the digest of swarm
     fc.asyncProperty(scripts, seeds, async (text, seed) => {
       const { file, workload } = saved(text);
       const { passed, digest } = await runScript(file, { seed, ...quiet });
-      const checked = await checkSubject({ workload }, { seed, faults: fromSchedule(emptySchedule) });
+      const checked = await checkDefinition({ workload }, { seed, faults: fromSchedule(emptySchedule) });
       expect([checked.broken === undefined, checked.digest]).toEqual([passed, digest]);
       verdicts.add(passed);
     }),
@@ -108,7 +108,7 @@ test('the recorded schedule of a random run repeats it exactly', async () => {
         duration: '0s..30s',
       });
       const faults = fromSchedule(parseSchedule('', scheduleText(run.session.faults.schedule)));
-      const again = await checkSubject({ workload }, { seed, faults });
+      const again = await checkDefinition({ workload }, { seed, faults });
       expect([again.digest, again.broken]).toEqual([digest, broken]);
     }),
     { numRuns: caseCount(3, 16) },
@@ -143,7 +143,7 @@ test('every shrunk counterexample replays as the same violation, and needs each 
         const rest = { faults: found.schedule.faults.filter((other) => other !== fault) };
         expect(
           isSameFailure(
-            (await checkSubject({ workload }, { seed, faults: fromSchedule(rest) })).broken,
+            (await checkDefinition({ workload }, { seed, faults: fromSchedule(rest) })).broken,
             broken,
           ),
         ).toBe(false);
@@ -163,7 +163,7 @@ test('every shrunk counterexample replays as the same violation, and needs each 
 async function shrink(text: string, schedule: string) {
   const subject = { workload: saved(`lab cluster --managers 1 --workers 2\n${text}`).workload };
   const found = { seed: '1', schedule: parseSchedule('', schedule) };
-  const { broken } = await checkSubject(subject, { seed: '1', faults: fromSchedule(found.schedule) });
+  const { broken } = await checkDefinition(subject, { seed: '1', faults: fromSchedule(found.schedule) });
   const smallest = broken && (await counterexampleOf(subject, { ...found, failure: broken }, () => true));
   return smallest && scheduleText(smallest.schedule);
 }

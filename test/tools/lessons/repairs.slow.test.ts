@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { course, readLesson } from '../../../src/apps/cli/learn/lesson-files.ts';
 import { lessonTexts } from '../../../src/tools/lessons/catalogue/texts.ts';
 import { plainText } from '../../../src/tools/lessons/lesson.ts';
-import type { Price } from '../../../src/tools/lessons/price.ts';
+import type { TradeOff } from '../../../src/tools/lessons/trade-offs.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
 import { isFullRun } from '../../cases.ts';
 import { open } from './lessons.ts';
@@ -94,7 +94,7 @@ const shop2 = 'registry.example.com/shop:2';
 const onManager = '--constraint-rm node.role==worker --constraint-add node.hostname==manager1';
 const unlock = 'for n in 2 3; do ssh manager$n docker swarm unlock < /root/swarm-key.txt; done; lab wait 1m';
 
-type Repair = readonly [id: string, seed: string, commands: string, prices: readonly Price['kind'][]];
+type Repair = readonly [id: string, seed: string, commands: string, tradeOffs: readonly TradeOff['kind'][]];
 
 const someRepairs: readonly Repair[] = [
   ['e1', '2', `${update} --constraint-rm node.labels.disk==ssd shop`, ['constraint removed']],
@@ -188,12 +188,12 @@ const moreRepairs: readonly Repair[] = [
 ];
 
 test.each([...someRepairs, ...(isFullRun ? moreRepairs : [])])(
-  '%s with seed %s accepts `%s` at the prices %j',
+  '%s with seed %s accepts `%s` with the trade-offs %j',
   async (id, seed, commands, kinds) => {
     const player = await repaired(id, seed, commands, 'en');
     expect(await player.wait(), player.unmet()?.expected.text).toBe(true);
-    const { prices = [] } = player.state;
-    expect(prices.map(({ kind }) => kind)).toEqual(kinds);
-    for (const price of prices) expect(plainText(lessonTexts.zh.price(price))).toMatch(/。$/);
+    const { tradeOffs = [] } = player.state;
+    expect(tradeOffs.map(({ kind }) => kind)).toEqual(kinds);
+    for (const tradeOff of tradeOffs) expect(plainText(lessonTexts.zh.tradeOff(tradeOff))).toMatch(/。$/);
   },
 );

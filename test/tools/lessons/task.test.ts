@@ -28,7 +28,7 @@ test('the checklist follows the swarm', async () => {
   await type('docker service update -d --replicas 3 web');
   expect(await player.wait()).toBe(true);
   expect(player.checklist()).toEqual([true, true]);
-  expect(player.state.prices).toBeUndefined();
+  expect(player.state.tradeOffs).toBeUndefined();
 });
 
 test('a wrong solution is tried at its step, and only a guarded goal refuses another application', async () => {

@@ -15,7 +15,7 @@ import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { stackFilesOf } from '../../../src/tools/project/project.ts';
 import { mayStayStopped } from '../../../src/tools/project/services/behaviour.ts';
 import { openSource, readSource } from '../../../src/tools/project/source.ts';
-import { checkSubject } from '../../../src/tools/run/check-test.ts';
+import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { caseOf } from '../../../src/tools/search/case.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { outcomeOf, type RunOutcome } from '../../../src/tools/sweep/outcome.ts';
@@ -144,7 +144,7 @@ async function agreedHarm(
       'script',
       outcomeOf(
         run,
-        await checkSubject(
+        await checkDefinition(
           { ...openSource(script.spec, script.files, false).subject([]), keepsGoing: true },
           { seed },
         ),

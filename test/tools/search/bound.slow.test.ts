@@ -6,7 +6,7 @@ import { mergeCommand } from '../../../src/apps/cli/campaign/merge.ts';
 import { toleranceMergeCommand } from '../../../src/apps/cli/tolerance.ts';
 import { setsOf } from '../../../src/lab/base/subsets.ts';
 import { sleepUntil } from '../../../src/simulation/engine/fiber.ts';
-import { checkSubject } from '../../../src/tools/run/check-test.ts';
+import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { boundText } from '../../../src/tools/search/bound.ts';
 import { caseOfSteps } from '../../../src/tools/search/case.ts';
 import { planCases } from '../../../src/tools/search/plan.ts';
@@ -153,7 +153,7 @@ test("a script's own crash of the leader is not reported as injected", async () 
 });
 
 test('an error in a source of faults ends the run', async () => {
-  const { broken } = await checkSubject(
+  const { broken } = await checkDefinition(
     { workload: script('true') },
     {
       seed: '1',

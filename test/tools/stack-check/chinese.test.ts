@@ -21,7 +21,7 @@ const result = await checkAndFix(fileOf(text), {
   groups: new Set(['machine drained']),
 });
 
-test('a finding is Chinese, with its fix and its price, and keeps its name and commands', () => {
+test('a finding is Chinese, with its fix and its trade-off, and keeps its name and commands', () => {
   const finding = result.findings.find(({ service }) => service === 'db');
   expect(finding && localizeFinding(finding, chinese)).toMatchObject({
     name: 'data-left-behind',
@@ -29,7 +29,7 @@ test('a finding is Chinese, with its fix and its price, and keeps its name and c
     when: expect.stringMatching(/^\w+ 被排空$/),
     why: expect.stringMatching(/^卷 rows 留在 \w+ 上/),
     holds: '它能找回自己的数据',
-    fix: { price: expect.stringMatching(/^那台机器下线时，db 会中断/), commands: finding?.fix?.commands },
+    fix: { tradeOff: expect.stringMatching(/^那台机器下线时，db 会中断/), commands: finding?.fix?.commands },
   });
 });
 

@@ -225,10 +225,10 @@ services:
   door: { image: nginx, ports: [{ target: 80, published: 80, mode: host }], deploy: { ${startFirst} } }`),
       { managers: 1, workers: 0, groups: new Set(['new image']) },
     );
-    expect(findings.map(({ name, fix, advice }) => [name, fix?.price ?? advice])).toEqual([
+    expect(findings.map(({ name, fix, advice }) => [name, fix?.tradeOff ?? advice])).toEqual([
       [
         'two-writers',
-        expect.stringMatching(/price of protecting the data, .* new image \([\d.]+ s instead of 0 s\)/),
+        expect.stringMatching(/tradeOff of protecting the data, .* new image \([\d.]+ s instead of 0 s\)/),
       ],
       ['update-stuck', expect.stringContaining('stop-first, with which each replica is down')],
     ]);

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { fromSchedule } from '../../../src/lab/session/faults/injector.ts';
 import { parseSchedule } from '../../../src/lab/session/faults/schedule.ts';
 import { tolerance, toleranceText } from '../../../src/testing.ts';
-import { checkSubject } from '../../../src/tools/run/check-test.ts';
+import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { toleranceFaults } from '../../../src/tools/tolerance/result.ts';
 import { script } from '../campaign/harness.ts';
 import { temporaryFolder } from './files.ts';
@@ -16,7 +16,7 @@ const web = 'docker service create -q --name web';
 async function search(lines: readonly string[], options: Parameters<typeof tolerance>[1]) {
   const report = await tolerance(write('layout.sh', ...lines), options);
   for (const { seed, faults, at } of report.properties.flatMap(({ counterexamples }) => counterexamples)) {
-    const { run } = await checkSubject(
+    const { run } = await checkDefinition(
       { workload: script(lines.join('\n')) },
       { seed, faults: fromSchedule(parseSchedule('faults', faults)) },
     );

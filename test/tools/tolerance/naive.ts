@@ -2,14 +2,17 @@
 
 import { fromSchedule } from '../../../src/lab/session/faults/injector.ts';
 import { parseSchedule } from '../../../src/lab/session/faults/schedule.ts';
-import { type CheckedRun, checkSubject, type Subject } from '../../../src/tools/run/check-test.ts';
+import { type CheckedRun, checkDefinition, type TestDefinition } from '../../../src/tools/run/check-test.ts';
 import type { RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { readRunName } from '../../../src/tools/sweep/run-name.ts';
 
 export function fromScratch(
-  subject: Subject,
+  subject: TestDefinition,
   { run, schedule }: Pick<RunOutcome, 'run' | 'schedule'>,
 ): Promise<CheckedRun> {
   const { seed, faults } = readRunName(run);
-  return checkSubject(subject, { seed, faults: fromSchedule(parseSchedule('schedule', schedule ?? faults)) });
+  return checkDefinition(subject, {
+    seed,
+    faults: fromSchedule(parseSchedule('schedule', schedule ?? faults)),
+  });
 }

@@ -11,7 +11,7 @@ import { summaryOf } from '../../../tools/campaign/summary.ts';
 import { printError } from '../../../tools/io/output.ts';
 import { requireOwnScenario } from '../../../tools/jobs/job.ts';
 import { readSource } from '../../../tools/project/source.ts';
-import type { Subject } from '../../../tools/run/check-test.ts';
+import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { selfTestFacts } from '../../../tools/self-test/facts.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { type HtmlFlags, withHtmlFile } from '../html-file.ts';
@@ -67,7 +67,7 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
 }
 
 /** Opens the workload of the shards. Returns undefined if its file is missing, or has changed since they ran. */
-function openWorkload({ file, test }: RunRecord): Subject | undefined {
+function openWorkload({ file, test }: RunRecord): TestDefinition | undefined {
   if (file === undefined || test === undefined) return undefined;
   try {
     const { spec, files } = readSource(namedFile({ file, test }), test.stack ?? {});

@@ -15,7 +15,7 @@ import type { CampaignSummary } from '../../../tools/campaign/summary.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import type { OutputFile } from '../../../tools/io/output-file.ts';
 import { linkParagraphs, reportText } from '../../../tools/report/text.ts';
-import type { Subject } from '../../../tools/run/check-test.ts';
+import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { stepErrorText } from '../../../tools/run/optional-step.ts';
 import { type CaveatOptions, reviewed } from '../../../tools/sweep/review.ts';
 import type { HtmlFile } from '../html-file.ts';
@@ -36,7 +36,9 @@ interface ReportOptions extends ReportFlags {
   readonly junitFile: OutputFile | undefined;
   readonly replayer: Replayer;
   /** The file in which new counterexamples are saved, and their workload if it is available. */
-  readonly saving?: { readonly regressions: Regressions; readonly subject: Subject | undefined } | undefined;
+  readonly saving?:
+    | { readonly regressions: Regressions; readonly subject: TestDefinition | undefined }
+    | undefined;
   /** Further lines on what was tried. */
   readonly facts?: readonly string[];
 }
@@ -83,7 +85,7 @@ export async function printReport(result: SeedsResult, options: ReportOptions): 
  */
 async function unsaved(
   failed: readonly SeedOutcome[],
-  subject: Subject | undefined,
+  subject: TestDefinition | undefined,
 ): Promise<readonly SavedCounterexample[]> {
   const all: SavedCounterexample[] = [];
   for (const outcome of failed) {

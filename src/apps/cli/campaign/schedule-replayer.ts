@@ -9,13 +9,16 @@ import { scheduleReport, unshrunkReport } from '../../../tools/campaign/report/c
 import type { CampaignSummary } from '../../../tools/campaign/summary.ts';
 import { diagnose } from '../../../tools/diagnosis/diagnose.ts';
 import { underSchedule } from '../../../tools/report/rerun.ts';
-import type { Subject } from '../../../tools/run/check-test.ts';
+import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
 import { linkToRun } from '../links.ts';
 import type { Replayer } from './counterexamples.ts';
 
 /** @param subject the workload; undefined if its file is not available, as in a merge on another machine */
-export function scheduleReplayer({ run, outcomes }: CampaignSummary, subject: Subject | undefined): Replayer {
+export function scheduleReplayer(
+  { run, outcomes }: CampaignSummary,
+  subject: TestDefinition | undefined,
+): Replayer {
   const { file, test } = run ?? {};
   const fixSearch = { ...test?.faults, seeds: [...new Set(outcomes.map(({ seed }) => seed))] };
   const command = ({ seed, schedule: faults = 'none', lostOwnMachine }: SeedOutcome): string | undefined => {

@@ -12,7 +12,7 @@ import { campaignStrategy, type SeedRunner } from '../../../tools/campaign/strat
 import { summaryOf } from '../../../tools/campaign/summary.ts';
 import { printError, printReplayable } from '../../../tools/io/output.ts';
 import type { Job } from '../../../tools/jobs/job.ts';
-import type { Subject } from '../../../tools/run/check-test.ts';
+import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { emptyPlan, planCases } from '../../../tools/search/plan.ts';
 import { CaseSearch } from '../../../tools/search/search.ts';
 import { runName } from '../../../tools/sweep/run-name.ts';
@@ -27,7 +27,7 @@ interface SeedSource extends Pick<PreparedCampaign, 'files' | 'record'> {
   readonly spec: CampaignOptions & Job['spec'];
   readonly runner: SeedRunner;
   /** The workload for which the search chooses cases. Without it, only the seeds run. */
-  readonly subject?: Subject;
+  readonly subject?: TestDefinition;
   /** How many coverage points the runs can reach, for the progress line. */
   readonly coveragePoints?: number;
 }

@@ -9,7 +9,10 @@ import type { StackResult } from '../../../tools/stack-check/result.ts';
 
 type OnTrial = NonNullable<CheckSettings['onTrial']>;
 
-/** A log gets a line of progress after this many milliseconds. Some CI services end a job that is silent for twice as long. */
+/**
+ * A log gets a line of progress after this many milliseconds. Some CI services end a job that is silent for
+ * twice as long.
+ */
 const progressInterval = 300_000;
 /** A check counts as long if its estimated or its measured time reaches this many seconds. */
 const long = { estimated: 10, measured: 30 };

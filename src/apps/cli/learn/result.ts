@@ -50,7 +50,7 @@ export class StepResult {
     shell.highlights = [];
     await player.poll();
     this.#showSolution(player);
-    this.#showPrices(player);
+    this.#showTradeOffs(player);
   }
 
   showEvidence(): void {
@@ -100,9 +100,11 @@ export class StepResult {
     this.#print.commands(solution);
   }
 
-  #showPrices({ lesson, state: { prices = [] } }: LessonPlayer): void {
-    if (prices.length === 0) return;
-    this.#print.message(this.#words.price, 'yellow');
-    this.#print.labelled(prices.map((price) => ['- ', lessonTexts[lesson.language].price(price)]));
+  #showTradeOffs({ lesson, state: { tradeOffs = [] } }: LessonPlayer): void {
+    if (tradeOffs.length === 0) return;
+    this.#print.message(this.#words.tradeOff, 'yellow');
+    this.#print.labelled(
+      tradeOffs.map((tradeOff) => ['- ', lessonTexts[lesson.language].tradeOff(tradeOff)]),
+    );
   }
 }

@@ -90,6 +90,7 @@ function withoutSwarm({ file, seed, name }: RunRequest, failure: string): Progra
       time: 0,
       events: 0,
       digest: '',
+      assertions: 0,
       promises: 0,
     },
     problems: [`${file}: ${failure}`],

@@ -96,7 +96,7 @@ export async function runOnce(
   const finished = { request, outcome, review, result, report, wallMilliseconds };
   if (flags.isTour && result.passed)
     print(
-      `The tour passed: ${result.promises} checks held in ${Math.round(result.time / second)} s of simulated time. Try next:`,
+      `The tour passed: ${result.assertions} checks held in ${Math.round(result.time / second)} s of simulated time. Try next:`,
     );
   else printOutcome(finished, flags);
   onPage?.(await pageOf(finished, checked, chapters, flags));

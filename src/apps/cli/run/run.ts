@@ -1,4 +1,5 @@
-// `swarmlab run`: checks the flags, and runs a script, a plan, a stack or the scenarios of a file, with one seed or many.
+// `swarmlab run`: checks the flags, and runs a script, a plan, a stack or the scenarios of a file, with one
+// seed or many.
 
 import { basename } from 'node:path';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';

@@ -305,7 +305,7 @@ export class LessonRun {
       hasDetour: this.#hasDetour,
       outputs: [...this.#outputs],
       ...(isTask(lesson, state.position) && { checklist: this.#checklist() }),
-      prices: (state.prices ?? []).map((price) => lessonTexts[lesson.language].price(price)),
+      tradeOffs: (state.tradeOffs ?? []).map((tradeOff) => lessonTexts[lesson.language].tradeOff(tradeOff)),
       ...(unmet && { unmet }),
       ...(reason !== undefined && { reason }),
       ...(state.phase === 'differs' && {

@@ -61,7 +61,10 @@ function rangeOf([part, ...more]: readonly Part[]): Range | undefined {
   return { type: 'Range', start, end, step: Math.abs(Number(step)) || 1 };
 }
 
-/** One result of a brace expansion. Bash parses it afterwards, so `$v{a,b}` reads `$va` and `$vb`, and `{~,.}` has a tilde. */
+/**
+ * One result of a brace expansion. Bash parses it afterwards, so `$v{a,b}` reads `$va` and `$vb`, and `{~,.}`
+ * has a tilde.
+ */
 export function rejoined(given: readonly Part[]): WordNode {
   const parts: Part[] = [];
   for (const part of given) {

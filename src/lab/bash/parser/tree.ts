@@ -62,7 +62,7 @@ export interface Clause {
   readonly body: Statements;
 }
 
-export interface CaseItem {
+interface CaseItem {
   readonly patterns: readonly WordNode[];
   readonly body: Statements;
   /** `;;`, `;&` or `;;&`. */
@@ -95,7 +95,7 @@ export interface Redirection {
   readonly target: WordNode | HereDocument;
 }
 
-export interface HereDocument {
+interface HereDocument {
   readonly type: 'HereDoc';
   readonly delimiter: string;
   readonly quoted: boolean;

@@ -1,4 +1,5 @@
-// Small programs for files and text: `cat`, `tee`, `yes`, `touch`, `mktemp`, `realpath`, `which`, `envsubst`, `openssl rand`.
+// Small programs for files and text: `cat`, `tee`, `yes`, `touch`, `mktemp`, `realpath`, `which`, `envsubst`,
+// `openssl rand`.
 
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { encodeBase64 } from '../../../simulation/model/encoding/base64.ts';

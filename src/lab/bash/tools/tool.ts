@@ -86,7 +86,10 @@ export class ToolCall implements Call {
     return copy?.kind === 'file' ? new TextInput(copy.text) : openInput(this.shell, file);
   }
 
-  /** Opens each file in turn, or standard input if there is none. Files that cannot be opened are reported and skipped. */
+  /**
+   * Opens each file in turn, or standard input if there is none. Files that cannot be opened are reported and
+   * skipped.
+   */
   *inputs(files = this.operands): Generator<readonly [input: Input, file: string]> {
     for (const file of files.length === 0 ? ['-'] : files) {
       const input = this.attempt(file, () => this.open(file));

@@ -43,8 +43,8 @@ const tools: readonly Tool[] = [
 ];
 
 /**
- * A tool exits only when no other process can run, one tool at a time. This decides the order in which concurrent jobs reach the swarm
- * within one microsecond, so the digests of runs depend on it.
+ * A tool exits only when no other process can run, one tool at a time. This decides the order in which
+ * concurrent jobs reach the swarm within one microsecond, so the digests of runs depend on it.
  */
 export class Tools {
   /** The tools that have finished and are waiting to exit, oldest first. */

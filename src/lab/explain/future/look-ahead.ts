@@ -87,7 +87,10 @@ class MilestoneWatcher implements Watcher<SwarmTypes> {
     this.#before = container && { container, wasRunning: container.phase === 'running' };
   }
 
-  /** The managers may never learn that a container has exited. That a task runs is their word, after its health check. */
+  /**
+   * The managers may never learn that a container has exited. That a task runs is their word, after its
+   * health check.
+   */
   handled({ to: host }: Event): void {
     if (this.#before === undefined) return;
     const { container, wasRunning } = this.#before;

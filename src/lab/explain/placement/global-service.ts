@@ -44,8 +44,8 @@ export function explainGlobalService(record: RunRecord, service: Service): Diagn
     without.map(({ node, nodeStatus }) => msg('withDetail', record.nodeName(node.id), nodeStatus.reason)),
   );
   const created = record.changesOf('service').find(({ event }) => event.id === service.id);
-  const slip = missedConstraint(record, service);
-  const youCan = verifiedSteps(record, [slip?.correction], runsMoreSlots(record, service.id));
+  const typo = missedConstraint(record, service);
+  const youCan = verifiedSteps(record, [typo?.correction], runsMoreSlots(record, service.id));
   return {
     subject: name,
     line:
@@ -57,7 +57,7 @@ export function explainGlobalService(record: RunRecord, service: Service): Diagn
       ...without
         .slice(0, 4)
         .flatMap(({ node, nodeStatus }) => absenceLinks(record, service, node, nodeStatus)),
-      ...(slip ? [linkAt(record.last, 'scheduler', slip.sentence)] : []),
+      ...(typo ? [linkAt(record.last, 'scheduler', typo.sentence)] : []),
     ]),
     ...(youCan && { youCan }),
     nodes: statuses.map(({ row }) => row),

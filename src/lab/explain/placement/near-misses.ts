@@ -3,7 +3,7 @@
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { allEdits, edits } from '../../fixes/catalogue.ts';
-import { constraintSlips, intendedLabel } from '../../observe/cause/slips.ts';
+import { constraintTypos, intendedLabel } from '../../observe/cause/typos.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { type Advice, changeService } from '../future/advice.ts';
 import type { RunRecord } from '../record.ts';
@@ -23,7 +23,7 @@ export interface NearMiss {
 export function missedConstraint(record: RunRecord, service: Service): NearMiss | undefined {
   const nodes = record.state()?.list('node') ?? [];
   const { constraints } = service.spec.task.placement;
-  const unmet = constraintSlips(constraints, nodes);
+  const unmet = constraintTypos(constraints, nodes);
   const typos = unmet.flatMap(({ written, meant, host = '' }) =>
     meant === undefined ? [] : { written, meant, host },
   );

@@ -55,18 +55,18 @@ export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
     return { subject: name, chain: chainOf(links), nodes: rows, ...explainUnqueued(record, task) };
   const service = view.store.get('service', task.serviceId);
   const lost = lostNodeOf(record, task);
-  const slip = service && lost === undefined ? missedConstraint(record, service) : undefined;
+  const typo = service && lost === undefined ? missedConstraint(record, service) : undefined;
   const blockers = findBlockers(record, view, task, verdicts);
   const undo =
     lost && service
       ? [...bringBack(record, lost.node), labelNode(record, service, [lost.node])]
-      : [slip?.correction];
+      : [typo?.correction];
   // The user's rules are loosened only if the cause cannot be undone.
   const advice =
     verifiedSteps(record, undo, runsInSlot(record, task)) ??
     adviceFor(record, view, task, blockers, verdicts);
   const candidates = lost ? rows.filter(({ node }) => node === record.nodeName(lost.node.id)) : rows;
-  const ifOnly = slip === undefined ? smallestChange(record, task, candidates) : undefined;
+  const ifOnly = typo === undefined ? smallestChange(record, task, candidates) : undefined;
   const moment = last ?? { at: record.world.now, seq: record.last.seq };
   const line = msg('pending', name, task.status.err || msg('notScheduledYet'));
   const diagnosis: Diagnosis = {
@@ -75,7 +75,7 @@ export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
     chain: chainOf([
       ...links,
       ...blockers.slice(0, 3).flatMap((blocker) => blockerLinks(moment, blocker)),
-      ...(slip ? [linkAt(moment, 'scheduler', slip.sentence)] : []),
+      ...(typo ? [linkAt(moment, 'scheduler', typo.sentence)] : []),
     ]),
     nodes: rows,
     rule: { text: msg('rulePending'), tag: 'src', reference: 'R-S26' },

@@ -16,7 +16,7 @@ import { list, quantity } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
 
 /** The network on which the task's node is waiting for an address, if any. */
-export function awaitedNetwork(record: RunRecord, task: Task): Network | undefined {
+function awaitedNetwork(record: RunRecord, task: Task): Network | undefined {
   const state = record.world.stateOf(record.nodeName(task.nodeId));
   const agent = state?.role === 'node' ? state.agent : undefined;
   const local = agent?.tasks.get(task.id);

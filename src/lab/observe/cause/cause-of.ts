@@ -22,7 +22,6 @@ import { runningContainersOn } from '../running.ts';
 import type { Cause, Loss, Obstacle, ServiceCause, ServiceCount, Shortfall, Surplus } from './cause.ts';
 import { whyNoRollback } from './no-rollback.ts';
 import { machineOutage, outagesOf } from './outages.ts';
-import { constraintSlips } from './slips.ts';
 import {
   containerOf,
   gapOf,
@@ -36,6 +35,7 @@ import {
   type Slot,
   slotsOf,
 } from './slots.ts';
+import { constraintTypos } from './typos.ts';
 import { quorumCause } from './votes.ts';
 
 export interface Question {
@@ -302,9 +302,9 @@ function lastReplacement(scope: ServiceScope, slots: readonly Slot[]) {
 function whyTooFewNodes({ swarm, state, service: { spec } }: ServiceScope) {
   if (spec.mode.kind !== 'global') return { outages: [] };
   const { constraints } = spec.task.placement;
-  const [slip] = constraintSlips(constraints, state.list('node'));
+  const [typo] = constraintTypos(constraints, state.list('node'));
   const allowed = state.list('node').filter((node) => meetsConstraints(constraints, node));
-  return { outages: outagesOf(swarm, allowed), ...(slip && { slip }) };
+  return { outages: outagesOf(swarm, allowed), ...(typo && { typo }) };
 }
 
 function whyNotServing(scope: ServiceScope, running: readonly Task[]) {

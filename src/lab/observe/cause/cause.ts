@@ -32,7 +32,7 @@ export type ServiceCause = ServiceCount &
      * The service wants fewer tasks than `Question.atLeast`. For a global service, `outages` lists the
      * unavailable machines that would otherwise get a task.
      */
-    | { readonly kind: 'too few wanted'; readonly outages: readonly Outage[]; readonly slip?: Slip }
+    | { readonly kind: 'too few wanted'; readonly outages: readonly Outage[]; readonly typo?: Typo }
     /** `lost` is a new task for which the updater waits, although its machine is unavailable. */
     | {
         readonly kind: 'updating';
@@ -133,13 +133,13 @@ export interface NoNode {
   /** The machines that meet the constraints. `outages` lists the ones that cannot take a task. */
   readonly allowed: readonly string[];
   readonly outages: readonly Outage[];
-  readonly slip?: Slip;
+  readonly typo?: Typo;
   /** Set if a start-first update needs room for the new task while the old task still runs. */
   readonly isBesideOldTask: boolean;
 }
 
 /** A constraint that no node meets. For a likely typo, `meant` is the correction, which `host` meets. */
-export interface Slip {
+export interface Typo {
   readonly written: string;
   readonly meant?: string;
   readonly host?: string;

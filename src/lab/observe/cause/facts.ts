@@ -224,7 +224,7 @@ export function serviceAnswering(state: Reader | undefined, dnsName: string): Se
 }
 
 /** Why a node takes no task. Empty if it is available. */
-export function nodeFacts(swarm: SwarmState, node: Node): readonly Fact[] {
+function nodeFacts(swarm: SwarmState, node: Node): readonly Fact[] {
   const place = { nodeId: node.id, host: hostOf(swarm, node) };
   if (hasLeft(swarm, place.host, node.id)) return [{ kind: 'left', ...place }];
   const outage = place.host === '' ? undefined : machineOutage(swarm, place.host);

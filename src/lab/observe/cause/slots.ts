@@ -23,7 +23,7 @@ import { shouldRun } from '../converged.ts';
 import { hasStarted } from '../programs.ts';
 import type { Loss, NoAddress, NoNode, Obstacle } from './cause.ts';
 import { hasLeft, hostOf, outagesOf } from './outages.ts';
-import { constraintSlips } from './slips.ts';
+import { constraintTypos } from './typos.ts';
 
 /** The tasks of one slot, or of one node of a global service, newest first. */
 export type Slot = readonly [Task, ...Task[]];
@@ -156,7 +156,7 @@ function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot)
   const allowed = nodes.filter(
     (node) => meetsConstraints(constraints, node) && [node.id, ''].includes(task.nodeId),
   );
-  const [slip] = constraintSlips(constraints, nodes);
+  const [typo] = constraintTypos(constraints, nodes);
   const lacks = lackOf(task);
   return {
     kind: 'no node',
@@ -165,7 +165,7 @@ function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot)
     allowed: allowed.flatMap(({ description }) => description?.hostname ?? []).sort(compareStrings),
     outages: outagesOf(swarm, allowed),
     isBesideOldTask: service.spec.update?.order === 'start-first' && slot.filter(shouldRun).length > 1,
-    ...(slip && { slip }),
+    ...(typo && { typo }),
   };
 }
 

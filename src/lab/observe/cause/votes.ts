@@ -44,7 +44,8 @@ export function votesOf(swarm: SwarmState, members: readonly Member[]): Votes {
   const running = members.filter((member) => isAbleToVote(swarm, member));
   const isFirewalled = ({ host }: Member): boolean =>
     running.some((other) => other.host !== host && world.isClosed(host, managersPort, other.host));
-  // Among groups of equal size, prefer one that can be dialled, so that the closed port or the wrong address gets the blame.
+  // Among groups of equal size, prefer one that can be dialled, so that the closed port or the wrong address
+  // gets the blame.
   const [group = []] = running
     .toSorted(byDescending((member) => !isFirewalled(member) && isAtItsAddress(swarm, member)))
     .map((member) => running.filter((other) => areInTouch(swarm, member, other)))

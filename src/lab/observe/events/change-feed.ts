@@ -15,7 +15,7 @@ import type { Fault } from '../../../simulation/sim/fault.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 
-export interface Commit {
+interface Commit {
   /** The first manager to apply the entry, and its machine. */
   readonly manager: ManagerState;
   readonly host: string;

@@ -47,7 +47,10 @@ function commandOf(event: StoreEvent): string | undefined {
   }
 }
 
-/** What gave a service another spec; undefined if it has the same. Only an automatic rollback leaves no previous spec. */
+/**
+ * What gave a service another spec; undefined if it has the same. Only an automatic rollback leaves no
+ * previous spec.
+ */
 export function specChangeOf(
   before: Service,
   after: Service,
@@ -57,7 +60,7 @@ export function specChangeOf(
   return after.previousSpec === undefined ? 'automatic rollback' : 'manual rollback';
 }
 
-export function serviceUpdateText(before: ServiceSpec | undefined, spec: ServiceSpec): string {
+function serviceUpdateText(before: ServiceSpec | undefined, spec: ServiceSpec): string {
   const flags: string[] = [];
   const image = spec.task.container.image;
   if (before?.task.container.image !== image) flags.push(`--image ${shortImage(image)}`);
@@ -71,7 +74,7 @@ export function serviceUpdateText(before: ServiceSpec | undefined, spec: Service
   return ['docker service update', ...flags, spec.name].join(' ');
 }
 
-export function nodeUpdateText(before: Node['spec'] | undefined, spec: Node['spec'], name: string): string {
+function nodeUpdateText(before: Node['spec'] | undefined, spec: Node['spec'], name: string): string {
   const flags: string[] = [];
   if (before?.availability !== spec.availability) flags.push(`--availability ${spec.availability}`);
   const previous = new Map(before?.labels);

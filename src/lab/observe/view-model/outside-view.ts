@@ -55,7 +55,10 @@ export function registryView(world: SwarmWorld): RegistryViewModel | undefined {
   return isDown || images.length > 0 ? { isDown, images } : undefined;
 }
 
-/** Whether an image exists only because the registry has one for every name: it is not well known, built or scripted. */
+/**
+ * Whether an image exists only because the registry has one for every name: it is not well known, built or
+ * scripted.
+ */
 export function isMadeUp(world: SwarmWorld, image: string): boolean {
   const config = registryConfig(world);
   if (config === undefined || tryParseImage(image) === undefined || isImageId(image)) return false;

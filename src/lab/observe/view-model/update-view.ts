@@ -15,7 +15,10 @@ export interface UpdateViewModel {
   readonly to: number;
   /** Oldest first; there is at least one. */
   readonly transitions: readonly Transition[];
-  /** The settings and the failures of the latest updater of the update, and then of the rollback, once each has started. */
+  /**
+   * The settings and the failures of the latest updater of the update, and then of the rollback, once each
+   * has started.
+   */
   readonly passes: readonly (Settings & { readonly failed: number })[];
   readonly lanes: readonly SlotLane[];
   /** The number of slots that have no lane. */

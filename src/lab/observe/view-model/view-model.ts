@@ -53,7 +53,10 @@ export interface SwarmView {
   /** The candidates of the newest term and their votes; absent unless that vote is split. */
   readonly split?: SplitVote;
   readonly services: readonly ServiceViewModel[];
-  /** Tasks that are on no machine: not scheduled yet, or assigned to a node that has left. See `ServiceViewModel.unlisted`. */
+  /**
+   * Tasks that are on no machine: not scheduled yet, or assigned to a node that has left. See
+   * `ServiceViewModel.unlisted`.
+   */
   readonly waiting: readonly TaskViewModel[];
   /** Every task that the managers list, oldest first; absent in a large swarm, and without tasks. */
   readonly history?: readonly TaskRecord[];

@@ -1,10 +1,14 @@
-// Tells a service that keeps failing a share of its requests from one that has an outage, or is getting over a lost machine.
+// Tells a service that keeps failing a share of its requests from one that has an outage, or is getting over
+// a lost machine.
 
 import { second } from '../../../simulation/model/duration.ts';
 import type { Batch } from '../../observe/client.ts';
 import type { Spread } from './service-client.ts';
 
-/** A series is persistent once failures have come back this often, and for this long. Gossip drops a lost machine sooner. */
+/**
+ * A series is persistent once failures have come back this often, and for this long. Gossip drops a lost
+ * machine sooner.
+ */
 const persistence = { relapses: 4, time: 30 * second };
 /** The bounds of the number of consecutive successes that end a series. */
 const successesToEnd = { min: 30, max: 120 };

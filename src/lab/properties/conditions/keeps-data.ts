@@ -1,4 +1,5 @@
-// The probes of `SERVICE keeps its data`. Only local volumes are checked: the simulator does not hold the data of volume plugins.
+// The probes of `SERVICE keeps its data`. Only local volumes are checked: the simulator does not hold the
+// data of volume plugins.
 
 import { volumeEntries } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -55,7 +56,10 @@ export function describedData(program: ServiceProgram | undefined): readonly str
   return program === undefined ? [] : [...program.data, ...program.sharedData];
 }
 
-/** For a property: the first container of each slot writes a marker to its volumes, and every later one must find it. */
+/**
+ * For a property: the first container of each slot writes a marker to its volumes, and every later one must
+ * find it.
+ */
 export function dataMarkerProbe(service: string, swarm: Swarm, saved?: MarkerState): Probe {
   const tracker = ContainerTracker.of(swarm);
   const memory: MarkerState = saved ?? { kind: 'markers', markers: new Map(), unmounted: new Map() };
@@ -106,7 +110,10 @@ export function dataMarkerProbe(service: string, swarm: Swarm, saved?: MarkerSta
   };
 }
 
-/** A service that is scaled to 0 still needs its volumes. Removing one deletes its files only if they are on the disk. */
+/**
+ * A service that is scaled to 0 still needs its volumes. Removing one deletes its files only if they are on
+ * the disk.
+ */
 function lossByRemoval({ markers }: MarkerState, swarm: Swarm): string | undefined {
   for (const [key, { slot, volume, reader, isUnsynced }] of markers) {
     const info = firstTaskLike(swarm, reader.task)?.volumes.get(volume);
@@ -199,7 +206,10 @@ function writeMarker(key: string, { task, machine }: Reader, mount: Mount, swarm
   };
 }
 
-/** Whether a container that has ended leaves data behind that its service still needs. One that has done its work does not. */
+/**
+ * Whether a container that has ended leaves data behind that its service still needs. One that has done its
+ * work does not.
+ */
 function isMissed(
   { task, machine }: Reader,
   mode: ServiceMode | undefined,
@@ -213,8 +223,9 @@ function isMissed(
 }
 
 /**
- * For `lab wait` and `lab expect`, which have written no markers: a container has its data if the first task of its slot, and those in the
- * task history, used the same export of a file server, or the same named volume on the same node and that has not been created anew.
+ * For `lab wait` and `lab expect`, which have written no markers: a container has its data if the first task
+ * of its slot, and those in the task history, used the same export of a file server, or the same named volume
+ * on the same node and that has not been created anew.
  */
 export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
   const tracker = ContainerTracker.of(swarm);
@@ -339,7 +350,10 @@ function localVolumes({ container: { mounts, image, config } }: RunningContainer
   );
 }
 
-/** The data directory of a well-known server that ends with its container. A config or a bind mount may have settings that move it. */
+/**
+ * The data directory of a well-known server that ends with its container. A config or a bind mount may have
+ * settings that move it.
+ */
 function ownDataDirectory({ task, container: { mounts, config } }: RunningContainer): string | undefined {
   const { image, configs } = task.spec.container;
   if (configs.length > 0 || mounts.some(({ type }) => type === 'bind')) return undefined;

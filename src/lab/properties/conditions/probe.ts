@@ -77,7 +77,7 @@ export function inputsOf(source: ChangeSource): ProbeInputs {
   return { source, sleepsUntil: Number.POSITIVE_INFINITY };
 }
 
-export interface Measurement {
+interface Measurement {
   /** Why the requests so far are too few for a verdict. More time will supply them. */
   readonly incomplete: () => string | undefined;
   /** Whether the value shows the effect of the last fault, and no recent failure puts it in doubt. */

@@ -166,7 +166,10 @@ function isDigestOf(actual: string, wanted: string, { world }: Swarm): boolean {
   );
 }
 
-/** Guards a probe that reads the record of a service: it needs a manager and the service, and is stuck without a leader. */
+/**
+ * Guards a probe that reads the record of a service: it needs a manager and the service, and is stuck without
+ * a leader.
+ */
 export function serviceProbe(service: string, swarm: Swarm, probe: Probe): Probe {
   const unavailable = (): string | undefined => {
     const state = swarm.state();

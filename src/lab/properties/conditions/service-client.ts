@@ -42,7 +42,7 @@ export interface Pace {
 const repeatTime = 15 * second;
 
 /** What a client remembers, as plain data. */
-export interface ServiceClientState {
+interface ServiceClientState {
   readonly client: ClientState;
   /** The last one that the managers knew. A service responds without managers. */
   entrance?: Entrance | undefined;

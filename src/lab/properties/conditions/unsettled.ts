@@ -81,7 +81,8 @@ function* ofSlots(led: LedSwarm, service: Service, tasks: readonly Task[]): Gene
   const isReplicated = mode.kind === 'replicated';
   const slotsOf = (some: readonly Task[]): number =>
     new Set(some.map(({ slot, nodeId }) => (isReplicated ? slot : nodeId))).size;
-  // A paused node gets no task of a global service, and keeps those it has, even against their constraints (R-O49, R-O117).
+  // A paused node gets no task of a global service, and keeps those it has, even against their constraints
+  // (R-O49, R-O117).
   const isPaused = (nodeId: string): boolean => state.get('node', nodeId)?.spec.availability === 'pause';
   const filled = slotsOf(tasks.filter(({ nodeId }) => isReplicated || !isPaused(nodeId)));
   const wanted = isReplicated

@@ -1,4 +1,5 @@
-// A script that carries a plan as JSON. It is the export of plans whose lines would behave differently outside a terminal.
+// A script that carries a plan as JSON. It is the export of plans whose lines would behave differently
+// outside a terminal.
 
 import type { Plan } from '../plan/plan.ts';
 import { planText } from '../plan/read.ts';

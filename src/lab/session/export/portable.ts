@@ -1,5 +1,6 @@
-// Decides whether a typed command does the same in a script as at a terminal. It does not if it reads the keyboard, ends or reconfigures
-// the shell, replaces the world, or is incomplete. The check is an allowlist: whatever it does not know is not portable.
+// Decides whether a typed command does the same in a script as at a terminal. It does not if it reads the
+// keyboard, ends or reconfigures the shell, replaces the world, or is incomplete. The check is an allowlist:
+// whatever it does not know is not portable.
 
 import { isUnfinished } from '../../bash/interact.ts';
 import {

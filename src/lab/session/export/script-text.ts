@@ -1,5 +1,5 @@
-// Exports a plan as a bash script that gives the same run and the same digest. The script has ordinary commands where they behave as they
-// did at the terminals. Otherwise it embeds the plan.
+// Exports a plan as a bash script that gives the same run and the same digest. The script has ordinary
+// commands where they behave as they did at the terminals. Otherwise it embeds the plan.
 
 import { formatDuration, parseDuration, second } from '../../../simulation/model/duration.ts';
 import { statesProperty } from '../../properties/lines.ts';
@@ -125,7 +125,10 @@ function outlastsPlan(last: Command | undefined): boolean {
   return last !== undefined && last.interruptedAt === undefined && last.calls.some(takesTime);
 }
 
-/** Ctrl-C reaches every process of a command, and `kill` only one. They act alike on a single program, and on `sleep`. */
+/**
+ * Ctrl-C reaches every process of a command, and `kill` only one. They act alike on a single program, and on
+ * `sleep`.
+ */
 function survivesInterrupt({ at, interruptedAt, calls, changesShell, usesJobs, text }: Command): boolean {
   if (interruptedAt === undefined) return true;
   const isSingle = calls.length === 1 || (calls[0]?.[0] === 'watch' && !/[;&|\n]/.test(text));
@@ -150,7 +153,10 @@ function hasTies(machines: Machines): boolean {
   return new Set(times).size < times.length;
 }
 
-/** The first machine's commands are the script's own. Each other machine gets an ssh session that runs in the background. */
+/**
+ * The first machine's commands are the script's own. Each other machine gets an ssh session that runs in the
+ * background.
+ */
 function scriptParts(plan: Plan, machines: Machines, end: number | undefined): readonly string[] {
   const [[, own] = ['', []], ...others] = machines;
   const last = own.at(-1);

@@ -83,7 +83,10 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
     pending.edit((line) => [...writes, line].join('\n'));
   }
 
-  /** Calls an action. Unless it is refused, it is recorded as the `lab` command with these arguments, not by its effects. */
+  /**
+   * Calls an action. Unless it is refused, it is recorded as the `lab` command with these arguments, not by
+   * its effects.
+   */
   command<R>(words: readonly string[], action: () => R): R {
     const { now } = this.#world;
     this.#isInCommand = true;

@@ -171,7 +171,10 @@ To see how to connect your Docker Client to the Docker Engine running on this vi
     return 0;
   }
 
-  /** Tutorials create `manager1` and `worker1`, which the world has from its start. They may while those are in no swarm. */
+  /**
+   * Tutorials create `manager1` and `worker1`, which the world has from its start. They may while those are
+   * in no swarm.
+   */
   #checkUnused(name: string): void {
     if (!this.#machines.includes(name)) return;
     const { swarm, beginning } = this.#session;

@@ -1,4 +1,5 @@
-// The programs of systemd: `systemctl`, `service`, `reboot`, `poweroff`, `halt` and `shutdown`. The only unit is Docker.
+// The programs of systemd: `systemctl`, `service`, `reboot`, `poweroff`, `halt` and `shutdown`. The only unit
+// is Docker.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';

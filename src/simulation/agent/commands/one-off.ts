@@ -1,5 +1,6 @@
 // A one-off container, such as a migration: `docker run --rm IMAGE PROGRAM`, whose client waits for its end. If we
-// cannot run its program, we assume that it exits with 0. Any other container keeps running, because it may be a server.
+// cannot run its program, we assume that it exits with 0. Any other container keeps running, because it may
+// be a server.
 
 import { buildOf } from '../../model/images/known-images.ts';
 import { argvOf, type Container } from '../container.ts';

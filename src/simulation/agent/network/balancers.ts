@@ -159,7 +159,8 @@ function buildTable(network: NetworkState, balancer: Balancer): Map<string, Back
 }
 
 /**
- * The programmed balancer for a published port of the node. Of several, the newest marks the packets last, and gets them.
+ * The programmed balancer for a published port of the node. Of several, the newest marks the packets last,
+ * and gets them.
  * On older engines only the oldest is programmed (R-N8).
  */
 export function balancerOfPort(

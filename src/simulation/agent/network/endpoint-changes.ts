@@ -5,7 +5,7 @@ import type { NodeEndpoints, ServiceEndpoint } from '../../model/networking/traf
 
 type Endpoints = readonly ServiceEndpoint[];
 
-export interface EndpointChange {
+interface EndpointChange {
   readonly kind: 'added' | 'disabled' | 'removed';
   readonly endpoint: ServiceEndpoint;
   /** The key of the endpoint's load balancer. */

@@ -36,7 +36,10 @@ export function beginInitialSync(context: AgentContext, state: AgentState): void
   network.introduction = { timer, waiting: [] };
 }
 
-/** Step 2. A real node has known the other machines since its first session, and routes requests without any manager (R-N1). */
+/**
+ * Step 2. A real node has known the other machines since its first session, and routes requests without any
+ * manager (R-N1).
+ */
 export function recallPeers(context: AgentContext, state: AgentState): void {
   const { network, remotes: managers, sessionId } = state;
   if (network.introduction === undefined) return;

@@ -105,7 +105,10 @@ export interface Query {
   readonly group?: { readonly id: number; readonly missing: number };
   /** Set for a proxy: for how many microseconds it waits, and its status afterwards. */
   readonly upstream?: { readonly timeout: number; readonly status: number };
-  /** Set for a proxy: it asks whether the request is allowed, may try another backend afterwards, or checks its health. */
+  /**
+   * Set for a proxy: it asks whether the request is allowed, may try another backend afterwards, or checks
+   * its health.
+   */
   readonly purpose?: 'authorize' | 'attempt' | 'check';
 }
 
@@ -166,7 +169,7 @@ export interface Backend {
   weight: 0 | 1;
 }
 
-export interface Connection {
+interface Connection {
   readonly balancer: string;
   readonly taskId: string;
   /** When something was last sent on it, this host's clock. */

@@ -72,7 +72,10 @@ export function storeImage(
   context.note({ kind: 'image', action: 'pull', id, name: repositoryOf(reference) });
 }
 
-/** `docker build`, `docker push`, `docker tag`, and the steps of `docker rmi`. The caller has checked that the image can be removed. */
+/**
+ * `docker build`, `docker push`, `docker tag`, and the steps of `docker rmi`. The caller has checked that the
+ * image can be removed.
+ */
 export function changeImage(context: Context<SwarmTypes>, memory: NodeMemory, command: ImageCommand): void {
   const { images } = memory;
   switch (command.kind) {

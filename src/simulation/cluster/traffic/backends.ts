@@ -6,7 +6,7 @@ import { type ProbeMark, probedAmong } from '../../model/networking/probe.ts';
 import { assert } from '../../sim/assert.ts';
 
 /** Plain data. */
-export interface Backend {
+interface Backend {
   up: boolean;
   /** How many consecutive health checks have contradicted `up`. */
   against: number;

@@ -60,7 +60,7 @@ export interface Requests {
   last: number;
 }
 
-export interface Pending {
+interface Pending {
   readonly stream: number;
   readonly numbers: Numbers;
   /** The destination, with its name resolved. */

@@ -12,7 +12,7 @@ import type { Mapping } from './value.ts';
 import { forbiddenKeys } from './warnings.ts';
 import { readYaml } from './yaml/read.ts';
 
-export interface ComposeFile {
+interface ComposeFile {
   readonly name: string;
   /** The parsed YAML, before interpolation and validation. */
   readonly content: Mapping;

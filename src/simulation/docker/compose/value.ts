@@ -24,7 +24,7 @@ export interface Float {
 }
 
 /** A plain scalar that YAML resolves to a timestamp. */
-export interface Instant {
+interface Instant {
   readonly kind: 'instant';
   /** RFC 3339, as it is encoded in JSON. */
   readonly text: string;
@@ -35,7 +35,7 @@ export type Sequence = readonly Value[];
 export type Mapping = ReadonlyMap<string, Value>;
 
 /** A mapping with a non-string key. These are rejected anywhere in a compose file. */
-export interface NonStringKeyMapping {
+interface NonStringKeyMapping {
   readonly kind: 'odd mapping';
   readonly entries: readonly (readonly [Value, Value])[];
 }

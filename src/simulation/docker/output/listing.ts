@@ -41,7 +41,7 @@ export type Field<Row> = readonly [
   title: string,
   value: (row: Row) => string | boolean | undefined,
 ];
-export type Lookup<Row> = readonly [name: string, value: (row: Row, argument: string) => string];
+type Lookup<Row> = readonly [name: string, value: (row: Row, argument: string) => string];
 
 /** How a list is to be printed. */
 export interface Format {

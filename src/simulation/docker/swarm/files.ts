@@ -21,7 +21,7 @@ import { typed } from '../template/typed.ts';
 /** A config has the shape of a secret, without a driver and with visible data. */
 export type SwarmFile = Secret;
 
-export interface FileRow {
+interface FileRow {
   readonly file: SwarmFile;
   readonly now: number;
 }

@@ -18,7 +18,7 @@ export interface Schema<T, Nil extends boolean = boolean> {
 }
 
 /** The structure of a type. */
-export type SchemaStructure =
+type SchemaStructure =
   | { readonly kind: 'text' | 'bool' | 'integer' | 'float' | 'bytes' | 'instant' | 'any' }
   | { readonly kind: 'pointer' | 'slice' | 'map'; readonly element: Schema<unknown> }
   | {
@@ -55,7 +55,7 @@ interface Member extends NamedField {
 type Fields = Readonly<Record<string, Schema<unknown> | Field<Schema<unknown>, Presence>>>;
 
 /** The location of a value, for error messages. */
-export interface DecodeLocation {
+interface DecodeLocation {
   /** The enclosing struct; empty at the top level. */
   readonly struct: string;
   /** The dotted field path from the top level. */

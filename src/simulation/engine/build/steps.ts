@@ -11,7 +11,7 @@ import { type Instruction, jsonArray, splitFirstWord } from './dockerfile.ts';
 import { splitWords } from './words.ts';
 
 /** What an instruction sees of the stage that it is applied to. */
-export interface StageView {
+interface StageView {
   readonly config: ImageConfig;
   /** Whether this stage has had a `CMD`. */
   readonly hasCmd: boolean;

@@ -35,7 +35,7 @@ export class BrokenInvariant extends Error {
 }
 
 /** Throws a `BrokenInvariant` unless `condition` is true. `describe` is called only on failure. */
-export type Assert = (condition: boolean, describe: () => string) => void;
+type Assert = (condition: boolean, describe: () => string) => void;
 
 /** A running manager after an event that changed its Raft state. */
 export interface RaftStateChange {
@@ -53,7 +53,7 @@ export interface RaftStateChange {
 }
 
 /** An entry that a manager is the first to commit, or the initial state of a history. */
-export interface Commit extends NewCommit {
+interface Commit extends NewCommit {
   /** Virtual time, microseconds. */
   readonly at: number;
   /** Whether the entry was appended after watching began, so that the checks saw what led to it. */

@@ -32,11 +32,11 @@ export function within(duration: number, what: string, epoch = 0): Work {
 /** Work that cannot be done now. It has no deadline, but is checked again on every tick. */
 export const blocked: Work = { what: '', ticks: Number.POSITIVE_INFINITY };
 
-export type Subject = 'task' | 'service' | 'node' | 'network' | 'volume';
-type Rule<Kind extends Subject> = (record: Records[Kind]) => Work | undefined;
+export type RecordKind = 'task' | 'service' | 'node' | 'network' | 'volume';
+type Rule<Kind extends RecordKind> = (record: Records[Kind]) => Work | undefined;
 
 /** By kind of record, the functions that find outstanding work for one record. */
-export type RulesByKind = { readonly [Kind in Subject]?: readonly Rule<Kind>[] };
+export type RulesByKind = { readonly [Kind in RecordKind]?: readonly Rule<Kind>[] };
 
 /** What one component owes. `applied` lets its rules remember what the store no longer shows. */
 export type Rules = RulesByKind & { applied?(write: Write): void };
@@ -46,7 +46,7 @@ interface Outstanding {
   readonly since: number;
 }
 
-export class Backlog<Kind extends Subject> {
+export class Backlog<Kind extends RecordKind> {
   /** The records to check on the next tick: those that may have changed, and those with outstanding work. */
   #due = new Set<string>();
   #outstanding = new Map<string, Outstanding[]>();

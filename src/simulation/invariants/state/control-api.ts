@@ -26,7 +26,10 @@ export const controlApi: Invariant = {
       open.set(manager, calls);
       return calls;
     };
-    /** The calls that arrived at a manager in the leader role. A deposed leader that waits for its disk forwards the rest. */
+    /**
+     * The calls that arrived at a manager in the leader role. A deposed leader that waits for its disk
+     * forwards the rest.
+     */
     const taken = new WeakSet<Call>();
     /** The change that each leader has in flight. */
     const inFlight = new WeakMap<

@@ -11,7 +11,7 @@ const lastPort = 65_535;
 export type Protocol = PortConfig['protocol'];
 
 /** The ports of one protocol. Plain data. */
-export interface PortSpace {
+interface PortSpace {
   readonly taken: Set<number>;
   /** The last port that was chosen automatically; the next search starts after it (R-A30). Not persisted. */
   cursor: number;

@@ -13,7 +13,7 @@ const failureWindow = 5 * minute;
 export const failuresThatDownRank = 5;
 
 /** The record of a task that is counted on a node; enough to remove it again. */
-export interface TrackedTask {
+interface TrackedTask {
   /** Whether it counts for balance and max replicas: its desired state is at most complete (R-S17). */
   active: boolean;
   readonly serviceId: string;

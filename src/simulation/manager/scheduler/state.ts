@@ -13,7 +13,7 @@ import { handleVolumeEvent, loadVolumes, releaseVolumes, type Volumes } from './
  * What the scheduler last knew of a tracked task: the node where it counts the task, and the state it last
  * saw.
  */
-export interface KnownTask {
+interface KnownTask {
   nodeId: string;
   state: TaskState;
 }
@@ -43,13 +43,13 @@ export interface SchedulerState {
   inbox: InboxItem[];
 }
 
-export interface Debounce {
+interface Debounce {
   timerId: number;
   readonly since: number;
 }
 
 /** An event or a commit that waits for the end of a pass. */
-export type InboxItem = { readonly kind: 'event'; readonly event: StoreEvent } | { readonly kind: 'commit' };
+type InboxItem = { readonly kind: 'event'; readonly event: StoreEvent } | { readonly kind: 'commit' };
 
 /** Loads one consistent state of the store (R-S3). */
 export function loadState(store: Reader): SchedulerState {

@@ -7,7 +7,8 @@ const compiler: Build = { ...runs('bash'), variants: [[/alpine/, runs('/bin/sh')
 /**
  * Base images are of no kind: what they are depends on their command. The sources on GitHub are
  * alpinelinux/docker-alpine, docker-library/busybox, docker-library/golang, docker-library/ruby, rust-lang/docker-rust,
- * tianon/docker-bash and CentOS/sig-cloud-instance-images, and docker-library/repo-info/repos/NAME/local for the others.
+ * tianon/docker-bash and CentOS/sig-cloud-instance-images, and docker-library/repo-info/repos/NAME/local for
+ * the others.
  */
 export const baseBuilds: Readonly<Record<string, Build>> = {
   'library/alpine': {

@@ -49,7 +49,10 @@ export interface Build {
   readonly volumes?: readonly string[];
   /** Its `HEALTHCHECK`. The command is only shown: it passes once the program responds. */
   readonly healthCheck?: HealthCheck | undefined;
-  /** The line that it logs for a request: `{client}`, `{time}`, `{request}`, `{status}`, `{bytes}` and `{agent}` are filled in. */
+  /**
+   * The line that it logs for a request: `{client}`, `{time}`, `{request}`, `{status}`, `{bytes}` and
+   * `{agent}` are filled in.
+   */
   readonly requestLog?: string | undefined;
   /** It is an image registry, which keeps its tags below this directory. */
   readonly repositories?: string;
@@ -165,7 +168,10 @@ export interface ImageKind {
     readonly hosts?: RegExp;
     readonly paths?: RegExp;
   };
-  /** Another image is a build of this proxy if its options match, or if its name does and it mounts the Docker socket. */
+  /**
+   * Another image is a build of this proxy if its options match, or if its name does and it mounts the Docker
+   * socket.
+   */
   readonly customBuild?: { readonly options: RegExp; readonly name: RegExp };
   /** The simulated proxy (proxy/products.ts), by a pattern for the tag. The first match wins. */
   readonly products?: readonly (readonly [tag: RegExp, product: ProductName])[];

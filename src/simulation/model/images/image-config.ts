@@ -40,7 +40,7 @@ export interface ImageConfig {
 }
 
 /** An image that was built in the simulation. */
-export interface BuiltImage {
+interface BuiltImage {
   readonly config: ImageConfig;
   /** By the clock of the machine that built it, in microseconds. */
   readonly createdAt: number;

@@ -187,7 +187,7 @@ export type Answer =
   | { readonly kind: 'closed' };
 
 /** The container or machine that responded. */
-export interface Responder {
+interface Responder {
   /** Empty unless it is a container. */
   readonly taskId: string;
   /** `web.1`; the machine's name if the responder is not a container. */
@@ -211,7 +211,7 @@ export interface PortConnected extends ReturnMessage {
 }
 
 /** Like `PortConnected`, for the node that sent the request over the overlay network. */
-export interface OverlayConnected extends ReturnMessage {
+interface OverlayConnected extends ReturnMessage {
   readonly kind: 'overlay.connected';
 }
 

@@ -7,7 +7,10 @@ import { frontendRules } from './traefik-1.ts';
 import { hostsInRule, newerRule, parseRule } from './traefik-rule.ts';
 import type { Exposure, ProxySettings } from './types.ts';
 
-/** The routes that such labels ask for. Undefined if there are none, or if the service also has rules for this version. */
+/**
+ * The routes that such labels ask for. Undefined if there are none, or if the service also has rules for this
+ * version.
+ */
 export function otherVersionExposure(
   major: 1 | 2 | 3,
   { entryPoints }: ProxySettings,

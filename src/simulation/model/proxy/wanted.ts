@@ -59,7 +59,10 @@ export function isAccepted({ mistake, corrections }: WantedExposure): boolean {
   return mistake === undefined && corrections.length === 0;
 }
 
-/** The rules of the routers to which a poll has given no route, without the matches for which another route is a real alternative. */
+/**
+ * The rules of the routers to which a poll has given no route, without the matches for which another route is
+ * a real alternative.
+ */
 export function missingRules(
   product: Product,
   settings: ProxySettings,
@@ -83,7 +86,10 @@ export function missingRules(
   });
 }
 
-/** Another release of a program can answer for it, and any program for a service that is switched off. A fallback page cannot. */
+/**
+ * Another release of a program can answer for it, and any program for a service that is switched off. A
+ * fallback page cannot.
+ */
 function standsIn(other: ServiceSpec, { mode, task }: ServiceSpec): boolean {
   const isOff = mode.kind === 'replicated' && mode.replicas === 0;
   return (

@@ -97,7 +97,7 @@ export interface GoPointer {
 }
 
 /** A nil interface. A non-nil interface is represented by its concrete value. */
-export interface GoInterface {
+interface GoInterface {
   readonly kind: 'interface';
   readonly type: string;
 }

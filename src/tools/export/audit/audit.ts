@@ -44,7 +44,10 @@ interface Place {
   readonly isInString: boolean;
 }
 
-/** Of calls within calls, of those of one function, and of commands in all. A script of 1,000 lines needs a few thousand commands. */
+/**
+ * Of calls within calls, of those of one function, and of commands in all. A script of 1,000 lines needs a
+ * few thousand commands.
+ */
 const limits = { depth: 20, recursion: 2, commands: 100_000 };
 const callsItself = 'the export cannot follow a call of itself: use a loop';
 

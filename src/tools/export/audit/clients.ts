@@ -1,4 +1,5 @@
-// The rules for `docker` and `curl`. The runner sees to it that they reach only the swarm, so these are about what else they do.
+// The rules for `docker` and `curl`. The runner sees to it that they reach only the swarm, so these are about
+// what else they do.
 
 import { type CommandAudit, type Context, onMachine, safeOptions, Unsafe, words } from './context.ts';
 import { checkWrite, includeWhole } from './files.ts';

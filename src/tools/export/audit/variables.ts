@@ -2,7 +2,10 @@
 
 import { anyName, anyText, anyWords, inherited, union, unknown, type Values } from './values.ts';
 
-/** By name. `@` has the positional parameters, `NAME()` the number of a function, and `export NAME` is set once NAME is exported. */
+/**
+ * By name. `@` has the positional parameters, `NAME()` the number of a function, and `export NAME` is set
+ * once NAME is exported.
+ */
 type State = Map<string, Values>;
 
 const setByBash =

@@ -33,7 +33,10 @@ const plainName = /^\.?(?:[a-z]{1,16}\d{0,2}(?:[._-]|$)){1,3}$/;
 
 export const urlPassword = /(?<=\/\/[^\s:/@]*:)[^\s,]+(?=@)/g;
 
-/** Whether a report may have this text for another reason, as it has English words, numbers and the names of machines. */
+/**
+ * Whether a report may have this text for another reason, as it has English words, numbers and the names of
+ * machines.
+ */
 export function isOrdinary(text: string): boolean {
   return /^(?:.{0,5}|\p{L}{0,12}|[\d.]{0,13}|[a-z]{1,9}[ _-][a-z]{1,7}|(?:worker|manager)\d+)$/su.test(text);
 }

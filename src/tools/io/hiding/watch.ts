@@ -115,7 +115,10 @@ class ValueFinder implements ValueWatcher {
 
 /** `--password=VALUE`, `-p=VALUE` or `-pVALUE`. */
 const flagWithValue = /^(--[\w-]+(?==)|-[ep])(=?)(.+)$/s;
-/** The start of `name=value`, `name = value`, `name: value` or `--name value`. The value may be quoted, but is no structure of YAML. */
+/**
+ * The start of `name=value`, `name = value`, `name: value` or `--name value`. The value may be quoted, but is
+ * no structure of YAML.
+ */
 const setting =
   /(?<![\w-])([\w-]+)(=(?![= ])| += +|"?: +|":|(?<=--[\w-]+) +)(?="([^"\n]*)"|'([^'\n]*)'|([^\s,;&"'{[|>*-][^\s,;&"'}\]]*))/g;
 /** These names are used for much besides credentials, as in `--label key=value` and `--secret NAME`. */

@@ -2,7 +2,7 @@
 
 import { feedback } from './en/feedback.ts';
 import { goals } from './en/goals.ts';
-import { priceText } from './en/prices.ts';
 import { replay } from './en/replay.ts';
+import { tradeOffText } from './en/trade-offs.ts';
 
-export const english = { ...feedback, goals, price: priceText, replay };
+export const english = { ...feedback, goals, tradeOff: tradeOffText, replay };

@@ -25,7 +25,7 @@ export interface MachineSize {
   readonly scarce: readonly Resource[];
 }
 
-export const resources = ['cpus', 'memory'] as const;
+const resources = ['cpus', 'memory'] as const;
 export type Resource = (typeof resources)[number];
 
 const gibibyte = 1024 ** 3;

@@ -54,7 +54,10 @@ export function buildSections(
   });
 }
 
-/** Compose allows much that `docker stack deploy` rejects, so the file is not validated. An invalid one has no builds. */
+/**
+ * Compose allows much that `docker stack deploy` rejects, so the file is not validated. An invalid one has no
+ * builds.
+ */
 function composeBuilds(text: string, env: ReadonlyMap<string, string>): readonly BuildSection[] {
   let content: unknown;
   try {

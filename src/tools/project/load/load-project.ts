@@ -22,7 +22,10 @@ export interface LoadOptions {
   readonly read?: (path: string) => Required<Source>;
   /** The real folder that stands for the project's folder on the first manager. Default: that of the project. */
   readonly root?: string;
-  /** The user may deploy the real files again. Docker refuses that if a config has another content, so those are read. */
+  /**
+   * The user may deploy the real files again. Docker refuses that if a config has another content, so those
+   * are read.
+   */
   readonly isRedeployed?: boolean;
   /** A script of the folder is under test, so what its commands deploy must not be there before it starts. */
   readonly ignoresCommands?: boolean;

@@ -1,4 +1,5 @@
-// Adds what the user's repository says about its images and its swarm to the settings, so that the check need not guess it.
+// Adds what the user's repository says about its images and its swarm to the settings, so that the check need
+// not guess it.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import {

@@ -14,7 +14,10 @@ import { namesIn } from './written.ts';
 
 export interface SkippedStack {
   readonly stack: string;
-  /** Docker rejects an `invalid` one. An `untested` one is part of the swarm, and an `unused` one is taken not to be. */
+  /**
+   * Docker rejects an `invalid` one. An `untested` one is part of the swarm, and an `unused` one is taken not
+   * to be.
+   */
   readonly kind: 'invalid' | 'untested' | 'unused';
   readonly place: Place;
   /** Docker's error for an invalid one. */

@@ -70,7 +70,10 @@ export function settingBefore({ path, before }: Use): string {
   return `${path.at(-1)}=${before}`.replace(/^(?:labels|command|environment)=/, '');
 }
 
-/** The labels and options by which a proxy routes. Its middlewares may hold passwords, and so may a rule for headers. */
+/**
+ * The labels and options by which a proxy routes. Its middlewares may hold passwords, and so may a rule for
+ * headers.
+ */
 const routeSetting =
   /^(?:traefik\.(?:enable|docker\.|swarm\.|constraint|tags|domain|backend=|(?:[\w-]+\.)?frontend\.(?:rule|entrypoints)|http\.(?:routers|services)\.)|caddy(?:_\d+|_ingress_network)?=|VIRTUAL_(?:HOST|PATH)=|com\.df\.service(?:Domain|Path)\b|--(?:(?:providers\.)?(?:docker|swarm)\.(?:network|constraints|exposed|domain)|constraints|entrypoints\.)(?!.* --))(?!.*(?:header|query))/i;
 

@@ -58,7 +58,10 @@ export function ends({ role, spec: { mode, task } }: StackService): boolean {
   return role === 'job' && (mode.kind.endsWith('-job') || (task.restart?.condition ?? 'any') !== 'any');
 }
 
-/** The paths whose files a service needs, and does not have on every machine. That includes those that it only reads. */
+/**
+ * The paths whose files a service needs, and does not have on every machine. That includes those that it only
+ * reads.
+ */
 export function dataPaths(service: StackService, all: readonly StackService[]): readonly string[] {
   if (certainRefusal(service) !== undefined && !service.profile.stated.alwaysWorks) return [];
   const local = service.storage.filter(

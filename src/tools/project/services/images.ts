@@ -123,7 +123,10 @@ export function profileOf(image: string, stated: ImageSettings = {}, ownKind?: s
   };
 }
 
-/** Whether a Dockerfile leaves the server of its base image as the program, as one that copies pages into nginx does. */
+/**
+ * Whether a Dockerfile leaves the server of its base image as the program, as one that copies pages into
+ * nginx does.
+ */
 function runsServerOf({ build }: Origin, { programs = [] }: ImageSettings): boolean {
   const own = [build?.entrypoint?.[0], build?.cmd?.[0]].flatMap((path) => path?.split('/').at(-1) ?? []);
   return own.length > 0 && !build?.runsCommand && programs.every((program) => own.includes(program));

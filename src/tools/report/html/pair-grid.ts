@@ -6,7 +6,7 @@ import { legend, note, scrolling, signs, swatch, type Tone } from './page.ts';
 /**
  * `partial`: it fails only in some runs. `implied`: the pair was skipped, because a part of it already fails.
  */
-export type PairTone = Tone | 'partial' | 'implied';
+type PairTone = Tone | 'partial' | 'implied';
 
 export interface PairCell {
   readonly tone: PairTone;

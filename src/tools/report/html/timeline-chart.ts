@@ -120,7 +120,10 @@ function axisOf({ start, end, faults, events }: Timeline, { at, property }: Viol
   );
 }
 
-/** How long a chart goes on after a violation, so that the violation has a visible width beside the time `before` it. */
+/**
+ * How long a chart goes on after a violation, so that the violation has a visible width beside the time
+ * `before` it.
+ */
 export function timeAfterViolation(before: number): number {
   return Math.max(5 * second, Math.round(before / 8));
 }

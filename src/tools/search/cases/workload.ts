@@ -15,7 +15,7 @@ import type { FaultKind } from '../../../simulation/faults/kinds.ts';
 import { millisecond, minute, second } from '../../../simulation/model/duration.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
-import { checkSubject, type Subject } from '../../run/check-test.ts';
+import { checkDefinition, type TestDefinition } from '../../run/check-test.ts';
 import type { Gap } from '../../sweep/gaps.ts';
 import type { Arrangement } from '../arrangement.ts';
 import type { FaultOptions } from '../fault-options.ts';
@@ -59,7 +59,7 @@ const tooManyMoments: Gap = {
 export async function workloadSchedules(
   timeline: Timeline,
   { options, duration }: Arrangement,
-  test: { readonly subject: Subject; readonly seed: string },
+  test: { readonly subject: TestDefinition; readonly seed: string },
 ): Promise<{ readonly schedules: readonly string[]; readonly gaps: readonly Gap[] }> {
   const { layout, length, assertions } = timeline;
   const targetsFor = (machine: string): readonly string[] => targetsAround(machine, layout, options);
@@ -99,7 +99,7 @@ export async function workloadSchedules(
     // For several kills, record the schedule in a run, because each kill changes where and when tasks start.
     const run =
       furtherKills &&
-      (await checkSubject(test.subject, { seed: test.seed, faults: killsInTurn(aim, targetsFor) }));
+      (await checkDefinition(test.subject, { seed: test.seed, faults: killsInTurn(aim, targetsFor) }));
     schedules.add(scheduleText(run ? run.run.session.faults.schedule : { faults: [fault] }));
   }
   return { schedules: [...schedules], gaps: essential.length > maxRuns ? [tooManyMoments] : [] };

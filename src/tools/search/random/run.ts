@@ -2,7 +2,7 @@
 // (the user's script or scenario) decides when faults begin: at `lab faults begin`, or else when it ends.
 
 import type { FaultSource } from '../../../lab/session/faults/injector.ts';
-import { type CheckedRun, checkSubject, type Subject } from '../../run/check-test.ts';
+import { type CheckedRun, checkDefinition, type TestDefinition } from '../../run/check-test.ts';
 import type { Workload } from '../../run/workload.ts';
 import { commandTimes, lengthOf, withWaitForRepair } from '../evidence.ts';
 import type { FaultOptions } from '../fault-options.ts';
@@ -20,7 +20,7 @@ const afterWorkload: FaultWindow = { length: 0, commands: [] };
  * @param onDeployed gets a fork from the end of the workload, if faults begin there
  */
 export async function runUnderFaults(
-  subject: Subject,
+  subject: TestDefinition,
   seed: string,
   options: FaultOptions,
   rounds?: readonly Round[],
@@ -34,9 +34,9 @@ export async function runUnderFaults(
     if (fork !== undefined) onDeployed?.(fork);
     yield* source(afterWorkload)(injector, session);
   };
-  const first = await checkSubject(subject, { seed, faults: onlyAfterWorkload });
+  const first = await checkDefinition(subject, { seed, faults: onlyAfterWorkload });
   if (!first.run.session.faults.isDuringWorkload || first.broken !== undefined) return first;
   const length = lengthOf(first.run);
   const window = { length, commands: commandTimes(first.run.session, length) };
-  return withWaitForRepair(await checkSubject(subject, { seed, faults: source(window) }), length);
+  return withWaitForRepair(await checkDefinition(subject, { seed, faults: source(window) }), length);
 }

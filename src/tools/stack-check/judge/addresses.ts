@@ -237,7 +237,10 @@ function episodeOf(
   );
 }
 
-/** The trials give every machine every host path. Without that, a service that needs one stays down with its machine. */
+/**
+ * The trials give every machine every host path. Without that, a service that needs one stays down with its
+ * machine.
+ */
 function tiedEpisode(
   address: ProjectAddress,
   {

@@ -7,14 +7,14 @@ import { inEnglish } from '../catalogue/message.ts';
 import type { Cell, Measurements, TrialGroup } from '../result.ts';
 import { missingPath } from './paths.ts';
 import { waitsForMachine } from './recovery.ts';
-import { isViolation, type Judgement, type Subject, type Untested } from './violation.ts';
+import { isViolation, type Judgement, type ServiceTrial, type Untested } from './violation.ts';
 
 /** @param subjects the trials in which the service was observed */
 export function cellOf(
   service: string,
   group: TrialGroup,
   judgements: readonly Judgement[],
-  subjects: readonly Subject[] = [],
+  subjects: readonly ServiceTrial[] = [],
 ): Cell {
   const findings = [...new Set(judgements.filter(isViolation).map(({ name }) => name))];
   const untested = judgements.flatMap((each) => (each === undefined || isViolation(each) ? [] : [each]));
@@ -42,7 +42,7 @@ function withoutFinding(
   return { verdict: 'not tested', ...reason, ...(kind === 'blocked' && { isBlocked: true }) };
 }
 
-function measurementsOf(subjects: readonly Subject[], isLost: boolean): Measurements {
+function measurementsOf(subjects: readonly ServiceTrial[], isLost: boolean): Measurements {
   const seen = subjects.map((subject) => subject.seen);
   const [requests] = seen
     .flatMap((each) => each.requests ?? [])
@@ -70,7 +70,7 @@ function updateEnd(state: UpdateState): NonNullable<Measurements['update']> {
 }
 
 /** Only in the trials does every machine have the sources of bind mounts. */
-function harmOf(subject: Subject): Harm | undefined {
+function harmOf(subject: ServiceTrial): Harm | undefined {
   const { service, seen } = subject;
   if (missingPath(subject) === undefined) return seen.harm;
   return new Set(service.hosts).size === 1 ? 'stays down' : undefined;

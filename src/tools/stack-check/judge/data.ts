@@ -31,11 +31,11 @@ import {
   singleWriterGuess,
 } from './guesses.ts';
 import { hasMountSource } from './paths.ts';
-import type { Deployed, Reason, Subject, Violation } from './violation.ts';
+import type { Deployed, Reason, ServiceTrial, Violation } from './violation.ts';
 
 export const dataJudges = [dataLost, twoWriters];
 
-function dataLost(subject: Subject): Violation | undefined {
+function dataLost(subject: ServiceTrial): Violation | undefined {
   const { service, trial, seen } = subject;
   const unpersisted = whyNotPersisted(subject);
   const isLost = seen.losses.some(({ path }) => path === unkeptPath(service));
@@ -53,7 +53,7 @@ function dataLost(subject: Subject): Violation | undefined {
 }
 
 /** Explains why a new container cannot find the data of the previous one; undefined if it can. */
-function whyNotPersisted(subject: Subject): Reason | undefined {
+function whyNotPersisted(subject: ServiceTrial): Reason | undefined {
   const { service } = subject;
   const { profile, storage } = service;
   if (losesNodeName(service))
@@ -98,7 +98,7 @@ function whyNotPersisted(subject: Subject): Reason | undefined {
 }
 
 /** Whether the service has moved, and all of its writable mounts certainly exist separately on each machine. */
-function leavesEveryMountBehind(subject: Subject): boolean {
+function leavesEveryMountBehind(subject: ServiceTrial): boolean {
   const { service, seen } = subject;
   const writable = service.storage.filter(({ readOnly, scope }) => !readOnly && scope !== 'system');
   return (
@@ -197,7 +197,7 @@ function machinesOf(service: StackService): Message {
   return list([...new Set(placesOf(service))]);
 }
 
-function leftBehind(subject: Subject): Violation | undefined {
+function leftBehind(subject: ServiceTrial): Violation | undefined {
   const { service, seen } = subject;
   const [loss] = seen.losses.flatMap(({ path, ...move }) =>
     service.storage.filter(({ target }) => target === path).map((volume) => ({ volume, ...move })),
@@ -252,7 +252,7 @@ function sharedFilesGuess({ service, all }: Deployed, volume: Storage): readonly
 }
 
 /** Any overlap is a violation, because it can corrupt the files. */
-function twoWriters({ service, trial, seen: { overlap }, all }: Subject): Violation | undefined {
+function twoWriters({ service, trial, seen: { overlap }, all }: ServiceTrial): Violation | undefined {
   if (overlap === undefined) return trial.group === 'deploy' ? secondWriter(service, all) : undefined;
   // A new leader can start a task before the old one has stopped. No stack file prevents that.
   if (trial.group === 'leader lost during an update' && !startsFirst(service)) return undefined;

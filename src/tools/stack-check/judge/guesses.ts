@@ -25,9 +25,9 @@ import {
 import type { Storage } from '../../project/services/storage.ts';
 import { inEnglish, list, type Message, msg } from '../catalogue/message.ts';
 import type { Finding, Guess } from '../finding.ts';
-import type { Deployed, Subject } from './violation.ts';
+import type { Deployed, ServiceTrial } from './violation.ts';
 
-type Placed = Pick<Subject, 'service' | 'swarm'>;
+type Placed = Pick<ServiceTrial, 'service' | 'swarm'>;
 
 /** `message` says what is assumed. Setting `value` at the key path `at` in swarmlab.yml says otherwise. */
 function guess(
@@ -197,7 +197,7 @@ export function stackCount(services: readonly StackService[]): number {
 }
 
 function managersGuess(
-  { settings }: Subject['swarm'],
+  { settings }: ServiceTrial['swarm'],
   onManagers: readonly StackService[],
 ): readonly Guess[] {
   const text = withRiskOfOneMachine(msg('severalManagers'), onManagers);
@@ -249,13 +249,13 @@ function withRiskOfOneMachine(text: Message, services: readonly StackService[]):
   return names.length === 0 ? text : msg('wouldHang', text, list(names));
 }
 
-export function workersGuess({ isReal, settings }: Subject['swarm']): readonly Guess[] {
+export function workersGuess({ isReal, settings }: ServiceTrial['swarm']): readonly Guess[] {
   return guess(!isReal && settings.workers === undefined, msg('hasWorkers'), ['workers'], 0);
 }
 
 export const largeIngress = '10.11.0.0/16';
 
-export function ingressGuess({ isReal, settings }: Subject['swarm']): readonly Guess[] {
+export function ingressGuess({ isReal, settings }: ServiceTrial['swarm']): readonly Guess[] {
   const isGuessed = !isReal && settings.ingress === undefined;
   return guess(isGuessed, msg('ingressNoLarger'), ['ingress'], largeIngress);
 }

@@ -36,13 +36,13 @@ import {
   isViolation,
   type Judgement,
   notApplicable,
-  type Subject,
+  type ServiceTrial,
   type Surroundings,
   type Untested,
   type Violation,
 } from './violation.ts';
 
-const judges: readonly ((subject: Subject) => Judgement)[] = [
+const judges: readonly ((subject: ServiceTrial) => Judgement)[] = [
   ...nameJudges,
   ...proxyJudges,
   wrongPort,
@@ -62,7 +62,7 @@ interface JudgedTrial {
   readonly result: TrialResult;
   readonly judgements: readonly Judgement[];
   /** What the judges were given: the service and its observations. Absent if they did not run. */
-  readonly subject?: Subject;
+  readonly subject?: ServiceTrial;
 }
 
 /** Findings that do not by themselves explain why an address fails without a fault. */

@@ -12,11 +12,11 @@ import { isStore } from '../../project/services/images.ts';
 import { clusterOf, isLongRunning, type StackService } from '../../project/services/services.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import { acceptedGuess } from './guesses.ts';
-import type { Subject, Violation } from './violation.ts';
+import type { ServiceTrial, Violation } from './violation.ts';
 
 export const nameJudges = [unreachableDependency, ignoredContainerName, ambiguousName];
 
-function unreachableDependency({ service, trial, all }: Subject): Violation | undefined {
+function unreachableDependency({ service, trial, all }: ServiceTrial): Violation | undefined {
   if (trial.group !== 'deploy') return undefined;
   // `depends_on` may only state an order, unless nothing at all can reach the other service.
   const isIsolated = ({ name, spec, port }: StackService): boolean =>
@@ -67,7 +67,7 @@ function usedContainerName(service: StackService, all: readonly StackService[]):
   return undefined;
 }
 
-function ignoredContainerName({ service, trial, all }: Subject): Violation | undefined {
+function ignoredContainerName({ service, trial, all }: ServiceTrial): Violation | undefined {
   const found = trial.group === 'deploy' ? usedContainerName(service, all) : undefined;
   if (found === undefined) return undefined;
   const { meant, host, cause } = found;
@@ -117,7 +117,7 @@ function ambiguousNames(
   return found.toSorted((a, b) => Number(isStore(b.meant.profile)) - Number(isStore(a.meant.profile)));
 }
 
-function ambiguousName({ service, trial, all }: Subject): Violation | undefined {
+function ambiguousName({ service, trial, all }: ServiceTrial): Violation | undefined {
   const [found] = trial.group === 'deploy' ? ambiguousNames(service, all) : [];
   if (found === undefined) return undefined;
   const { meant, host, cause, network, services } = found;

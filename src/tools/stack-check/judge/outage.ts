@@ -10,7 +10,7 @@ import {
 } from '../../project/services/services.ts';
 import { restartTime } from '../../project/services/timing.ts';
 import { badImageLifetime } from '../trials/trials.ts';
-import type { Subject } from './violation.ts';
+import type { ServiceTrial } from './violation.ts';
 
 /** What any update may lose, in seconds of requests. */
 const maxUpdateLoss = 2;
@@ -20,7 +20,7 @@ const swarmDelay = 10;
 export const replacementTime = 120;
 
 /** The seconds of failed requests or, for a cluster, without a quorum. Undefined if neither is observed. */
-export function outageOf({ service: { role, replicas, probe }, seen }: Subject): number | undefined {
+export function outageOf({ service: { role, replicas, probe }, seen }: ServiceTrial): number | undefined {
   if (role !== 'quorum member') return seen.requests?.lostSeconds;
   // The clients of a cluster know all of its members.
   const lostRequests = probe?.kind === 'dependency' ? undefined : seen.requests?.lostSeconds;
@@ -28,7 +28,7 @@ export function outageOf({ service: { role, replicas, probe }, seen }: Subject):
 }
 
 /** The longest outage that the service may have in the trial, in seconds. */
-export function outageLimit({ service, trial }: Subject): number {
+export function outageLimit({ service, trial }: ServiceTrial): number {
   const restart = restartTime(service) / second + swarmDelay;
   switch (trial.group) {
     case 'new image':

@@ -4,13 +4,13 @@ import { isPinned } from '../../project/services/services.ts';
 import { isSettingsFile, type Storage } from '../../project/services/storage.ts';
 import { list, type Message, msg } from '../catalogue/message.ts';
 import { scopeGuess, severalMachinesGuesses } from './guesses.ts';
-import type { Subject, Violation } from './violation.ts';
+import type { ServiceTrial, Violation } from './violation.ts';
 
 export const pathJudges = [pathOnSeveralMachines, missingPath];
 
 /** Whether a machine has the source of a mount outside the simulation too. */
 export function hasMountSource(
-  { swarm }: Pick<Subject, 'swarm'>,
+  { swarm }: Pick<ServiceTrial, 'swarm'>,
   { type, scope, source }: Storage,
   machine: string,
 ): boolean {
@@ -18,7 +18,7 @@ export function hasMountSource(
 }
 
 /** Finds a task on a machine that would reject it, because it lacks the source of a bind mount. */
-export function missingPath(subject: Subject): Violation | undefined {
+export function missingPath(subject: ServiceTrial): Violation | undefined {
   const { name, storage, hosts } = subject.service;
   const lacking = storage.filter((each) =>
     subject.seen.machines.some((machine) => !hasMountSource(subject, each, machine)),
@@ -35,7 +35,7 @@ export function missingPath(subject: Subject): Violation | undefined {
  * Finds a service on several machines that mounts files from one: a relative path is next to the stack file.
  * The simulation has put the path wherever a replica started, so no task was rejected.
  */
-function pathOnSeveralMachines(subject: Subject): Violation | undefined {
+function pathOnSeveralMachines(subject: ServiceTrial): Violation | undefined {
   const { service, trial } = subject;
   const { name, spec, storage, hosts } = service;
   const machines = new Set(hosts).size;
@@ -58,7 +58,7 @@ function worstOf(mounts: readonly Storage[]): Storage | undefined {
 }
 
 /** @param holders says which machines have the path */
-function tiedBy(subject: Subject, mount: Storage, why: Message, holders: Message): Violation {
+function tiedBy(subject: ServiceTrial, mount: Storage, why: Message, holders: Message): Violation {
   const { name, hosts, profile } = subject.service;
   const isSplit = mount.holdsData && profile.writer !== 'own' && new Set(hosts).size > 1;
   return {

@@ -5,7 +5,7 @@ import { mayConfigurePorts } from '../../../simulation/agent/commands/listening.
 import type { StackService } from '../../project/services/services.ts';
 import { list, msg } from '../catalogue/message.ts';
 import { acceptedGuess } from './guesses.ts';
-import type { Subject, Violation } from './violation.ts';
+import type { ServiceTrial, Violation } from './violation.ts';
 
 /** The port that its labels name, if all of them miss the server's ports, and nothing may configure those. */
 export function closedPort({ profile, spec, hasEnvFile, routing }: StackService): number | undefined {
@@ -25,7 +25,7 @@ export function closedPort({ profile, spec, hasEnvFile, routing }: StackService)
     : wanted[0];
 }
 
-export function wrongPort({ service, trial }: Subject): Violation | undefined {
+export function wrongPort({ service, trial }: ServiceTrial): Violation | undefined {
   const port = trial.group === 'deploy' ? closedPort(service) : undefined;
   if (port === undefined) return undefined;
   const why = msg('usualPorts', service.image, list((service.profile.build?.ports ?? []).map(String)));

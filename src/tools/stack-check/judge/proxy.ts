@@ -15,10 +15,10 @@ import type { AddressObservation } from '../trials/address-observer.ts';
 import { acceptedGuess, stopsServingGuess, workersGuess } from './guesses.ts';
 import { asksForContinuity, mayRestart } from './outage.ts';
 import { allStoppedFirst } from './update.ts';
-import type { Subject, Violation } from './violation.ts';
+import type { ServiceTrial, Violation } from './violation.ts';
 
 export const proxyJudges = [needsManager, ignoredLabels, proxyNetwork].map(
-  (judge) => (subject: Subject) => behindAssumedProxy(judge(subject), subject.service, subject.all),
+  (judge) => (subject: ServiceTrial) => behindAssumedProxy(judge(subject), subject.service, subject.all),
 );
 
 /** What a proxy makes of a service's labels is a guess if the proxy itself is one. */
@@ -51,7 +51,7 @@ export function unplacedSocket(service: StackService): Storage | undefined {
   return storage.find(({ source }) => source.endsWith('/docker.sock'));
 }
 
-function needsManager({ service, trial, swarm, all }: Subject): Violation | undefined {
+function needsManager({ service, trial, swarm, all }: ServiceTrial): Violation | undefined {
   if (trial.group !== 'deploy' || swarm.workers === 0) return undefined;
   const { name, routing } = service;
   const violation = { name: 'needs-manager', concern: 'answers', guesses: workersGuess(swarm) } as const;
@@ -73,7 +73,7 @@ function needsManager({ service, trial, swarm, all }: Subject): Violation | unde
   };
 }
 
-function ignoredLabels({ service, trial, all, swarm }: Subject): Violation | undefined {
+function ignoredLabels({ service, trial, all, swarm }: ServiceTrial): Violation | undefined {
   const { proxy = '', labels, isSeenLocally } = service.routing?.link ?? {};
   const doesNotStart = all.some((each) => each.name === proxy && certainRefusal(each) !== undefined);
   if (trial.group !== 'deploy' || doesNotStart) return undefined;
@@ -171,7 +171,7 @@ const mistakes = {
   'no provider': 'noProvider',
 } as const;
 
-function proxyNetwork({ service, trial }: Subject): Violation | undefined {
+function proxyNetwork({ service, trial }: ServiceTrial): Violation | undefined {
   const { name, routing } = service;
   const link = routing?.link;
   if (trial.group !== 'deploy' || link === undefined || link.addresses.every(({ isOwn }) => isOwn))

@@ -1,4 +1,4 @@
-// Judges whether a service runs and responds again after machines fail. The `Subject` is one service in one
+// Judges whether a service runs and responds again after machines fail. The `ServiceTrial` is one service in one
 // trial (a simulated failure or update), and `seen` is what was observed there. `seen.shortfall` is set if
 // the service did not recover by itself. In a violation, `concern` names the broken property (`back`: all
 // replicas run again), `breaks` is the symptom, and `cause` is the path of the stack file key at fault.
@@ -12,7 +12,7 @@ import { storesNeededBy } from '../trials/trials.ts';
 import { acceptedGuess, cleanExitGuess, earlyExitGuess, roomGuess } from './guesses.ts';
 import { outageLimit, outageOf, replacementTime } from './outage.ts';
 import { networkFull, settingThatLimits } from './start.ts';
-import { blocked, type Judgement, type Subject, type Violation } from './violation.ts';
+import { blocked, type Judgement, type ServiceTrial, type Violation } from './violation.ts';
 
 const machineFailures: readonly TrialGroup[] = [
   'machine drained',
@@ -23,7 +23,7 @@ const machineFailures: readonly TrialGroup[] = [
   'asked for',
 ];
 
-export function recovery(subject: Subject): Judgement {
+export function recovery(subject: ServiceTrial): Judgement {
   const { trial, seen } = subject;
   // A service must also be back after an update. update.ts judges an update that is still running, and a
   // plain update that has paused or rolled back.
@@ -42,7 +42,7 @@ export function recovery(subject: Subject): Judgement {
  * machine has rejected a task, if available machines lack room (`obstacle.lacks`), or after a power cut, when
  * all machines are back. A global service gets no task for a lost machine, so none of its tasks is blocked.
  */
-export function waitsForMachine({ service, trial, seen: { shortfall, rejection } }: Subject): boolean {
+export function waitsForMachine({ service, trial, seen: { shortfall, rejection } }: ServiceTrial): boolean {
   if (shortfall === undefined || shortfall.ready > 0 || rejection !== '' || trial.group === 'power cut')
     return false;
   if (!service.hosts.every((host) => trial.touched.includes(host)) && trial.group !== 'rebooted')
@@ -58,7 +58,7 @@ export function waitsForMachine({ service, trial, seen: { shortfall, rejection }
  * Finds a service that is pinned to one machine for no visible reason. Valid reasons are local files, the
  * machine's address, and the local data of a service that may only run on the same machine.
  */
-function needlessPin({ service, all }: Subject): Violation | undefined {
+function needlessPin({ service, all }: ServiceTrial): Violation | undefined {
   const { name, spec, storage, port, hosts, usesHostNetwork } = service;
   const isNextToData = all.some(
     (other) =>
@@ -87,7 +87,7 @@ function needlessPin({ service, all }: Subject): Violation | undefined {
   };
 }
 
-function notRecovered(subject: Subject): Judgement {
+function notRecovered(subject: ServiceTrial): Judgement {
   const { service, trial, seen, all } = subject;
   const { shortfall, rejection } = seen;
   if (shortfall === undefined) return undefined;
@@ -151,7 +151,7 @@ function notRecovered(subject: Subject): Judgement {
 }
 
 /** Finds an outage that is longer than swarm needs to replace a task. */
-function longOutage(subject: Subject): Violation | undefined {
+function longOutage(subject: ServiceTrial): Violation | undefined {
   const { service, trial, seen } = subject;
   const { requests } = seen;
   if (requests === undefined || trial.group === 'power cut' || trial.group === 'new image') return undefined;

@@ -13,12 +13,12 @@ import {
   severalMachinesGuesses,
   singleWriterGuess,
 } from './guesses.ts';
-import type { Subject, Violation } from './violation.ts';
+import type { ServiceTrial, Violation } from './violation.ts';
 
 export const replicaJudges = [divergingReplicas, swappedData];
 
 /** Finds servers that each have their own data, although clients reach them by one name or one port. */
-function divergingReplicas(subject: Subject): Violation | undefined {
+function divergingReplicas(subject: ServiceTrial): Violation | undefined {
   const { name, spec, replicas, storage } = subject.service;
   if (subject.trial.group !== 'deploy' || replicas < 2 || !hasOneAddress(subject.service)) return undefined;
   const guesses = unrelatedGuesses(subject);
@@ -37,7 +37,7 @@ function divergingReplicas(subject: Subject): Violation | undefined {
 }
 
 /** What it rests on that the replicas know nothing of each other. Undefined if they do, or need not. */
-function unrelatedGuesses(subject: Subject): readonly Guess[] | undefined {
+function unrelatedGuesses(subject: ServiceTrial): readonly Guess[] | undefined {
   const { service, all, swarm } = subject;
   const { name, role, profile, spec, hasEnvFile } = service;
   const { container } = spec.task;
@@ -66,7 +66,7 @@ function unrelatedGuesses(subject: Subject): readonly Guess[] | undefined {
 const slotTemplate = /\{\{\s*\.Task\.Slot\s*\}\}/;
 
 /** Finds replicas that are named after their slot, while their files belong to a machine. */
-function swappedData(subject: Subject): Violation | undefined {
+function swappedData(subject: ServiceTrial): Violation | undefined {
   const { service, trial } = subject;
   const { name, spec, storage, hosts, profile } = service;
   const { hostname, env } = spec.task.container;

@@ -11,7 +11,7 @@ import { healthTimeout } from '../../project/services/timing.ts';
 import { msg } from '../catalogue/message.ts';
 import { acceptedGuess, ingressGuess, roomGuess } from './guesses.ts';
 import { refusalReason } from './refusal.ts';
-import type { Reason, Subject, Surroundings, Violation } from './violation.ts';
+import type { Reason, ServiceTrial, Surroundings, Violation } from './violation.ts';
 
 export const startJudges = [membersApart];
 
@@ -94,7 +94,7 @@ export function networkFull(
  * Finds a service that has a health check and looks up its own `tasks.SERVICE` name. DNS lists only healthy
  * tasks, so replicas that need their peers in order to become healthy never find each other.
  */
-function membersApart({ service, trial }: Subject): Violation | undefined {
+function membersApart({ service, trial }: ServiceTrial): Violation | undefined {
   if (trial.group !== 'deploy' || !definesHealthCheck(service)) return undefined;
   const { env, command, args } = service.spec.task.container;
   const names = [service.name, service.fullName].map((name) => `tasks.${name}`);

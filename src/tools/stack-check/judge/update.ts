@@ -1,5 +1,5 @@
 // Judges updates: whether a good image rolls out without an outage, and whether a bad image is contained. The
-// `Subject` is one service in one trial (a simulated update), and `seen` is what was observed there.
+// `ServiceTrial` is one service in one trial (a simulated update), and `seen` is what was observed there.
 // `seen.shortfall` is set if the service did not recover by itself. In a violation, `breaks` is the symptom,
 // and `cause` is the path of the stack file key at fault. A bare `{ reason }` means "not tested".
 
@@ -16,7 +16,7 @@ import {
   type Judgement,
   notApplicable,
   type Reason,
-  type Subject,
+  type ServiceTrial,
   type Violation,
 } from './violation.ts';
 
@@ -24,7 +24,7 @@ export const updateJudges = [goodUpdate, badUpdate];
 
 const updateConfig = ['deploy', 'update_config'];
 
-function goodUpdate(subject: Subject): Judgement {
+function goodUpdate(subject: ServiceTrial): Judgement {
   const { trial, seen, took } = subject;
   if (trial.group !== 'new image' && trial.group !== 'leader lost during an update') return undefined;
   if (seen.update === undefined) return { reason: msg('updateNotStarted') };
@@ -38,7 +38,7 @@ function goodUpdate(subject: Subject): Judgement {
 }
 
 /** Finds a stopped update, or one whose task waits for a node or an address. Any other is only slow. */
-function incomplete(subject: Subject): Violation | undefined {
+function incomplete(subject: ServiceTrial): Violation | undefined {
   const { service, seen } = subject;
   const { update, shortfall, rejection } = seen;
   const stuck = { name: 'update-stuck', concern: 'change' } as const;
@@ -71,7 +71,7 @@ function incomplete(subject: Subject): Violation | undefined {
 }
 
 /** Finds an outage during an update, if the user's files ask for none, as with several replicas. */
-function outage(subject: Subject): Violation | undefined {
+function outage(subject: ServiceTrial): Violation | undefined {
   const { service, seen } = subject;
   const { name, needsZeroDowntime } = service;
   const { requests, downtime } = seen;
@@ -93,7 +93,7 @@ function outage(subject: Subject): Violation | undefined {
  * The setting that causes the outage; undefined if the outage is tolerated. If the startup time is only
  * assumed, it determines the reported length of the outage, but is not compared with a limit.
  */
-function outageReason(subject: Subject, outageSeconds: number): Reason | undefined {
+function outageReason(subject: ServiceTrial, outageSeconds: number): Reason | undefined {
   const { service } = subject;
   const { respondsAfter, stated } = service.profile;
   // Blame the update order or parallelism first. Skip that for a single writer, unless the user demands zero
@@ -140,7 +140,7 @@ function withoutHealthCheck(service: StackService, consequence: Message): Reason
   };
 }
 
-function badUpdate(subject: Subject): Judgement {
+function badUpdate(subject: ServiceTrial): Judgement {
   const { service, trial, seen } = subject;
   if (trial.group !== 'bad image') return undefined;
   const { requests, readyImages, update } = seen;

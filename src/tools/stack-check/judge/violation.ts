@@ -21,7 +21,7 @@ export interface Surroundings {
 }
 
 /** One service in one trial. */
-export interface Subject {
+export interface ServiceTrial {
   readonly service: StackService;
   readonly trial: Trial;
   readonly seen: ServiceObservation;
@@ -35,7 +35,7 @@ export interface Subject {
 }
 
 /** A service as it was deployed, for the rules that need no trial. */
-export type Deployed = Pick<Subject, 'service' | 'all' | 'swarm'>;
+export type Deployed = Pick<ServiceTrial, 'service' | 'all' | 'swarm'>;
 
 /** The part of a finding that does not come from its trial. */
 export type Violation = Pick<Finding, 'name' | 'concern' | 'property' | 'cause' | 'measured'> &

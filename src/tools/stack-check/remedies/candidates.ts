@@ -1,6 +1,5 @@
 // Candidate fixes, with their preconditions on role, mode and file version. `remedies.ts` chooses them for each
 // finding, `find-fixes.ts` verifies them, and `rules.ts` rejects any that is unsafe.
-// The price of a fix is the drawback that the report shows with it.
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import { edits, type SpecEdit } from '../../../lab/fixes/catalogue.ts';
@@ -27,7 +26,7 @@ import { isIn, isSettingsFile } from '../../project/services/storage.ts';
 import { isReadyWhenRunning } from '../../project/services/timing.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { unplacedSocket } from '../judge/proxy.ts';
-import { combined, type Fix, priced } from './fixed-result.ts';
+import { combined, type Fix, withTradeOff } from './fixed-result.ts';
 import { healthTest } from './health-tests.ts';
 import { probeInterval } from './outages.ts';
 
@@ -43,8 +42,8 @@ export interface FixContext {
 export type Option = Fix | false;
 
 /** A fix from the catalogue, as changes to the stack file. */
-export function edited({ name, spec }: StackService, edit: SpecEdit, ...price: readonly Message[]): Fix {
-  return { changes: fileChanges(spec, edit, name), commands: [], ...priced(...price) };
+export function edited({ name, spec }: StackService, edit: SpecEdit, ...tradeOff: readonly Message[]): Fix {
+  return { changes: fileChanges(spec, edit, name), commands: [], ...withTradeOff(...tradeOff) };
 }
 
 /** Those of the parts whose preconditions are met. */
@@ -104,8 +103,8 @@ function updateSettings(
   const { service } = context;
   const { spec, replicas } = service;
   const { parallelism = 1, delay = 0, monitor = 0, failureAction, order } = spec.update ?? {};
-  const update = (change: Partial<UpdateConfig>, ...price: readonly Message[]): Fix =>
-    edited(service, edits.update(change), ...price);
+  const update = (change: Partial<UpdateConfig>, ...tradeOff: readonly Message[]): Fix =>
+    edited(service, edits.update(change), ...tradeOff);
   const delaySeconds = startupSeconds(service) + delayMargin;
   const mayStartFirst =
     supports(context, 4) && canOverlap(service) && (service.probe !== undefined || service.needsZeroDowntime);
@@ -140,7 +139,7 @@ export function stopFirst(service: StackService): Option {
 
 export function noHealthCheck({ name }: StackService): Fix {
   const changes = [{ at: ['services', name, 'healthcheck', 'test'], value: ['NONE'] }];
-  return { changes, commands: [], ...priced(msg('hangsUnnoticed')) };
+  return { changes, commands: [], ...withTradeOff(msg('hangsUnnoticed')) };
 }
 
 /** Cluster members get none: DNS hides them from each other until they are healthy. */
@@ -155,12 +154,12 @@ function healthCheck(context: FixContext): Option {
     ({ standIn }) => standIn === String(service.port?.targetPort),
   );
   if (isPortGuessed) return false;
-  const price = msg('tryTheTest', `docker exec CONTAINER sh -c ${quoted(test)}`);
+  const tradeOff = msg('tryTheTest', `docker exec CONTAINER sh -c ${quoted(test)}`);
   return together(
     edited(
       service,
       edits.healthCheck({ test: ['CMD-SHELL', test], interval: probeInterval * second }),
-      price,
+      tradeOff,
     ),
     startPeriod(context),
   );
@@ -230,11 +229,11 @@ export function pin(context: FixContext): Option {
       `docker node update --label-add ${fullName}=yes NODE`,
     ],
     label: { key: fullName, machine: hosts[0] ?? '' },
-    ...priced(msg('downWithPin', name)),
+    ...withTradeOff(msg('downWithPin', name)),
   };
   const onManager = unplacedSocket(service) !== undefined && {
     ...managerConstraint(service),
-    ...priced(msg('filesToManager')),
+    ...withTradeOff(msg('filesToManager')),
   };
   return together(fix, onManager, exclusiveAccess(service));
 }
@@ -242,18 +241,21 @@ export function pin(context: FixContext): Option {
 /** On one machine, start-first runs two containers on the same files. Only a single writer must avoid that. */
 function exclusiveAccess(service: StackService): Option {
   if (needsExclusiveAccess(service)) return stopFirst(service);
-  return startsFirst(service) && { changes: [], commands: [], ...priced(msg('sameFilesInUpdate')) };
+  return startsFirst(service) && { changes: [], commands: [], ...withTradeOff(msg('sameFilesInUpdate')) };
 }
 
-/** Mounts a new volume at the data directory. A server that names its data after its host also needs a fixed hostname. */
+/**
+ * Mounts a new volume at the data directory. A server that names its data after its host also needs a fixed
+ * hostname.
+ */
 export function persistence(context: FixContext): Option {
   const { service, stack } = context;
   const { name, fullName, spec, profile } = service;
-  const price = msg('startsEmptyOnce', name);
+  const tradeOff = msg('startsEmptyOnce', name);
   if (!hasOneReplica(context)) return false;
   const hostname = lacksNodeName(service) && edited(service, edits.hostname(name.replace(/[_.]/g, '-')));
   if (hostname && service.storage.some(({ holdsData }) => holdsData))
-    return { ...hostname, ...priced(price) };
+    return { ...hostname, ...withTradeOff(tradeOff) };
   const [path, ...others] = requiredPaths(profile) ?? [];
   if (path === undefined || others.length > 0) return false;
   // A mount inside the data directory is already meant for the data. It would have to be moved, not joined by another.
@@ -266,7 +268,7 @@ export function persistence(context: FixContext): Option {
   const file = settingsFileOf(profile, spec.task.container);
   const caveats = file === undefined ? [] : [msg('mountElsewhere', file)];
   return together(
-    { changes, commands: [], ...priced(price, ...caveats) },
+    { changes, commands: [], ...withTradeOff(tradeOff, ...caveats) },
     hostname,
     exclusiveAccess(service),
   );
@@ -306,7 +308,7 @@ export function configs(context: FixContext): Option {
   return {
     changes,
     commands: [],
-    ...priced(msg('immutableConfigs')),
+    ...withTradeOff(msg('immutableConfigs')),
   };
 }
 
@@ -325,7 +327,7 @@ export function largerNetworks({ service, stack }: FixContext): readonly Option[
     return {
       changes: [{ at: ['networks', name, 'ipam', 'config'], value: [{ subnet }] }],
       commands: [],
-      ...priced(msg('newSubnet', subnet)),
+      ...withTradeOff(msg('newSubnet', subnet)),
     };
   });
 }
@@ -349,6 +351,6 @@ function widened(subnet: string): string | undefined {
 export function moreManagers(managers: number, workers: readonly string[]): readonly Fix[] {
   const promotes = workers.slice(0, Math.max(0, 3 - managers));
   if (promotes.length === 0 || managers + promotes.length < 3) return [];
-  const price = priced(msg('moreManagers'));
-  return [{ changes: [], commands: [`docker node promote ${promotes.join(' ')}`], promotes, ...price }];
+  const tradeOff = withTradeOff(msg('moreManagers'));
+  return [{ changes: [], commands: [`docker node promote ${promotes.join(' ')}`], promotes, ...tradeOff }];
 }

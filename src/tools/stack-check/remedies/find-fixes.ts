@@ -7,8 +7,8 @@ import { inEnglish, msg } from '../catalogue/message.ts';
 import { type Finding, occurrences } from '../finding.ts';
 import type { Cell, StackResult, TrialGroup } from '../result.ts';
 import { affectedGroups, isFixed, isSame, worseCells } from './compare.ts';
-import { combined, type FindingWithFix, type Fix, priced } from './fixed-result.ts';
-import { longerOutages, outagePrice, prohibitsFix } from './outages.ts';
+import { combined, type FindingWithFix, type Fix, withTradeOff } from './fixed-result.ts';
+import { longerOutages, outageTradeOff, prohibitsFix } from './outages.ts';
 import { outcomeText } from './outcome.ts';
 import { adviceFor } from './remedies.ts';
 import { brokenRule } from './rules.ts';
@@ -159,16 +159,16 @@ class Search {
         const notes = revealed
           .filter((found) => found.service === service || service === '')
           .map(({ messages }) => msg('reveals', messages.breaks));
-        // The outages of a service are the price of all of its fixes, so only the first states them.
+        // The outages of a service are the trade-off of all of its fixes, so only the first states them.
         const isFirst = chosen.find(({ finding }) => finding.service === service) === step;
         const longer = isFirst ? longerOutages(service, this.#before, after) : [];
-        const price = outagePrice(longer, this.#protectsData(service));
+        const tradeOff = outageTradeOff(longer, this.#protectsData(service));
         return [
           step,
           combined(...fixesOf([step]), {
             changes: [],
             commands: [],
-            ...priced(...(price ? [price] : []), ...notes),
+            ...withTradeOff(...(tradeOff ? [tradeOff] : []), ...notes),
           }),
         ];
       }),

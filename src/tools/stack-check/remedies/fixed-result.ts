@@ -15,9 +15,9 @@ export interface Fix {
   /** The node label that the commands set to `yes`, and the simulated machine that NODE stands for. */
   readonly label?: { readonly key: string; readonly machine: string };
   /** The trade-off or precondition, as a sentence without a full stop. */
-  readonly price?: string;
-  /** One for each part of the price. */
-  readonly priceMessages?: readonly Message[];
+  readonly tradeOff?: string;
+  /** One for each part of the trade-off. */
+  readonly tradeOffMessages?: readonly Message[];
 }
 
 export interface FindingWithFix extends Finding {
@@ -41,12 +41,12 @@ export interface ResultWithFixes extends StackResult {
   readonly fixedOverrides?: readonly string[];
 }
 
-/** The price of a fix. A part that repeats is stated once. */
-export function priced(...parts: readonly Message[]): Pick<Fix, 'price' | 'priceMessages'> {
-  const priceMessages = [...new Map(parts.map((part) => [inEnglish(part), part])).values()];
+/** The trade-off of a fix. A part that repeats is stated once. */
+export function withTradeOff(...parts: readonly Message[]): Pick<Fix, 'tradeOff' | 'tradeOffMessages'> {
+  const tradeOffMessages = [...new Map(parts.map((part) => [inEnglish(part), part])).values()];
   return parts.length === 0
     ? {}
-    : { price: inEnglish(msg('semicolonSeparated', priceMessages)), priceMessages };
+    : { tradeOff: inEnglish(msg('semicolonSeparated', tradeOffMessages)), tradeOffMessages };
 }
 
 /** One fix that does what all of these do. */
@@ -58,6 +58,6 @@ export function combined(...fixes: readonly Fix[]): Fix {
     commands: fixes.flatMap(({ commands }) => commands),
     ...(promotes && { promotes }),
     ...(label && { label }),
-    ...priced(...fixes.flatMap(({ priceMessages = [] }) => priceMessages)),
+    ...withTradeOff(...fixes.flatMap(({ tradeOffMessages = [] }) => tradeOffMessages)),
   };
 }

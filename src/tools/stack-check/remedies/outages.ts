@@ -65,7 +65,7 @@ export function prohibitsFix(
 }
 
 /** A sentence without a full stop; undefined if no outage is longer. */
-export function outagePrice(outages: readonly LongerOutage[], protectsData: boolean): Message | undefined {
+export function outageTradeOff(outages: readonly LongerOutage[], protectsData: boolean): Message | undefined {
   if (outages.length === 0) return undefined;
   const trials = outages.map(({ group, before, after }) => msg('longerIn', group, before, after));
   return msg('longerOutages', protectsData, trials);

@@ -12,7 +12,7 @@ import type { ProxyLink } from '../../project/routes/proxies.ts';
 import { msg } from '../catalogue/message.ts';
 import type { FixContext } from './candidates.ts';
 import { edited } from './candidates.ts';
-import { type Fix, priced } from './fixed-result.ts';
+import { type Fix, withTradeOff } from './fixed-result.ts';
 
 export function proxyFixes(
   finding: 'proxy-cannot-reach' | 'proxy-wrong-network' | 'proxy-ignores-labels' | 'stale-addresses',
@@ -29,7 +29,7 @@ export function proxyFixes(
   return (isShared ? link.sharedNetworks : link.proxyNetworks).map((network) => ({
     changes: [...(isShared ? [] : attach(context, network)), ...networkLabel(context, link, network)],
     commands: [],
-    ...(!isShared && priced(msg('reachableOn', network, context.service.name))),
+    ...(!isShared && withTradeOff(msg('reachableOn', network, context.service.name))),
   }));
 }
 
@@ -74,7 +74,7 @@ function virtualIp(context: FixContext, link: ProxyLink): readonly Fix[] {
     {
       changes,
       commands: [],
-      ...priced(msg('unevenLoad')),
+      ...withTradeOff(msg('unevenLoad')),
     },
   ];
 }

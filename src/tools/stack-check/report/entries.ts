@@ -181,15 +181,15 @@ function fixRows(findings: Group<FindingWithFix>, context: Context): readonly Ro
     const fixes = [...new Set(covered.flatMap(({ fix }) => fix ?? []))];
     const steps = full.fixSteps(combined(...fixes), result, t, compactLines);
     if (steps.flatMap(({ text, code }) => [text, ...(code?.lines ?? [])]).length > maxFixLines) continue;
-    const prices = [...new Set(fixes.flatMap((fix) => shortPrice(fix, t) ?? []))];
-    if (prices.length > 1) continue;
+    const tradeOffs = [...new Set(fixes.flatMap((fix) => shortTradeOff(fix, t) ?? []))];
+    if (tradeOffs.length > 1) continue;
     const left = findings.flatMap((each) =>
       each.fix && fixes.includes(each.fix) ? (each.unfixed ?? []) : servicesIn(each),
     );
     return [
       ...steps.map((step, i) => (i === 0 ? { ...step, label: t.label('fix') } : step)),
       ...row(t.label('tested'), first.holds && t.withFix(first.holds)),
-      ...row(t.label('but'), prices[0]),
+      ...row(t.label('but'), tradeOffs[0]),
       ...row(t.label('not for'), left.length > 0 && t.seeVerbose(t.list([...new Set(left)], 8))),
     ];
   }
@@ -197,8 +197,8 @@ function fixRows(findings: Group<FindingWithFix>, context: Context): readonly Ro
 }
 
 /** Returns the trade-off of a fix, without the figures of the outages that it makes longer. */
-function shortPrice({ priceMessages }: Fix, t: Catalogue): string | undefined {
-  const parts = priceMessages?.map((part) =>
+function shortTradeOff({ tradeOffMessages }: Fix, t: Catalogue): string | undefined {
+  const parts = tradeOffMessages?.map((part) =>
     part.id === 'longerOutages' ? t.someOutagesLonger() : render(part, t),
   );
   return parts && t.semicolonSeparated(parts);

@@ -77,7 +77,7 @@ export function fixRows(finding: FindingWithFix, result: Result, t: Catalogue = 
   return [
     ...steps.map((step, i) => (i === 0 ? { ...step, label: t.label('fix') } : step)),
     ...row(t.label('tested'), holds && t.withFix(holds)),
-    ...row(t.label('but'), !isRepeated && fix.price),
+    ...row(t.label('but'), !isRepeated && fix.tradeOff),
     ...row(t.label('not for'), unfixed.length > 0 && t.list(unfixed, unfixed.length)),
     ...row(t.label('advice'), advice),
   ];

@@ -7,9 +7,10 @@ import type { ResultWithFixes } from '../remedies/fixed-result.ts';
 export function stepsBesideEdits({ findings, stack, isNameGuessed }: ResultWithFixes): readonly string[] {
   const fixes = findings.flatMap(({ fix }) => fix ?? []);
   const commands = new Set(fixes.flatMap(({ commands }) => commands));
-  const prices = new Set(fixes.flatMap(({ priceMessages = [] }) => priceMessages.map(inEnglish)));
+  const tradeOffs = new Set(fixes.flatMap(({ tradeOffMessages = [] }) => tradeOffMessages.map(inEnglish)));
   const lines: string[] = [];
-  if (prices.size > 0) lines.push('# With these fixes:', ...[...prices].map((price) => `# - ${price}`));
+  if (tradeOffs.size > 0)
+    lines.push('# With these fixes:', ...[...tradeOffs].map((tradeOff) => `# - ${tradeOff}`));
   if (commands.size === 0) return lines;
   const name = isNameGuessed ? ` (the stack's name is assumed to be ${stack})` : '';
   return [...lines, `# Before you deploy them, run on a manager${name}:`, ...commands];

@@ -10,6 +10,7 @@ import { unjudged } from './content.ts';
 
 /** The fields that have another name in the JSON. */
 const keysOfResult = { findings: 'weaknesses', fixedText: 'mended' };
+const keysOfFix = { tradeOff: 'price' };
 const keysOfFinding = { concern: 'promise', fix: 'mend' };
 
 export function reportJson({ madeMessages: _, ...result }: ResultWithFixes): string {
@@ -56,7 +57,7 @@ function findingJson({
     ...finding,
     guesses: finding.guesses.map(withoutMessage),
     sameCause: finding.sameCause.map(findingJson),
-    fix: finding.fix && { ...finding.fix, priceMessages: undefined },
+    fix: finding.fix && withKeysRenamed({ ...finding.fix, tradeOffMessages: undefined }, keysOfFix),
   };
   return withKeysRenamed(withoutMessages, keysOfFinding);
 }

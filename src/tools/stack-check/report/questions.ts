@@ -36,7 +36,7 @@ export interface Question<F extends Finding = Finding> {
   readonly caveats: readonly StackCaveat[];
 }
 
-export interface Answer {
+interface Answer {
   readonly label: string;
   /** The changes to `swarmlab.yml` that give this answer. */
   readonly changes: readonly Change[];

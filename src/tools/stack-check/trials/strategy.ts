@@ -8,7 +8,7 @@ import type { Session } from '../../../lab/session/session.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import { mayStayStopped } from '../../project/services/behaviour.ts';
 import type { StackService } from '../../project/services/services.ts';
-import { checkSubject } from '../../run/check-test.ts';
+import { checkDefinition } from '../../run/check-test.ts';
 import { outcomeOf, type RunOutcome } from '../../sweep/outcome.ts';
 import type { Strategy } from '../../sweep/sweep.ts';
 import { msg } from '../catalogue/message.ts';
@@ -72,7 +72,7 @@ export class EveryTrial implements Strategy<TrialResult> {
     const workload = trialWorkload(trial, from, checksProperties ? properties : [], (record) => {
       observed = record;
     });
-    const checked = await checkSubject(
+    const checked = await checkDefinition(
       { workload, keepsGoing: true },
       { seed: base.session.beginning.seed },
       { hasStory: false },

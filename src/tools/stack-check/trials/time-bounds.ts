@@ -11,7 +11,10 @@ import type { BackendCheck } from '../../../simulation/model/proxy/types.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import type { StackService } from '../../project/services/services.ts';
 
-/** When the managers marked a lost machine down, and the latest time at which they could have, in seconds after its loss. */
+/**
+ * When the managers marked a lost machine down, and the latest time at which they could have, in seconds
+ * after its loss.
+ */
 export interface Detection {
   readonly after: number;
   readonly limit: number;

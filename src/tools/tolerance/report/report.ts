@@ -24,7 +24,7 @@ import {
 import { underSchedule } from '../../report/rerun.ts';
 import { linkParagraphs, reportText, sectionLines, type TextOptions } from '../../report/text.ts';
 import { causeKinds } from '../../run/cause.ts';
-import type { Subject } from '../../run/check-test.ts';
+import type { TestDefinition } from '../../run/check-test.ts';
 import { exportHint, playCommandLine } from '../../run/command-line.ts';
 import { caveatCount } from '../../sweep/caveat-text.ts';
 import { verdictOf } from '../answer.ts';
@@ -46,7 +46,7 @@ export interface SearchContext {
   readonly failures?: Pick<ReadonlyMap<Counterexample, DiagnosedRun>, 'get'>;
   readonly links?: ReadonlyMap<Counterexample, PlaygroundLink>;
   /** The workload of each file, with which HTML draws timelines. A merge has none. */
-  readonly subjects?: readonly Subject[];
+  readonly subjects?: readonly TestDefinition[];
   /** Says how to see the full report, for a caller that has no `--verbose` flag. */
   readonly more?: string;
 }
@@ -66,7 +66,11 @@ export function fileReports({ files }: ToleranceReport, context: SearchContext):
   return files.map((file, i) => fileReport(file, context, context.subjects?.[i]));
 }
 
-function fileReport(file: FileTolerance, context: SearchContext, subject: Subject | undefined): Report {
+function fileReport(
+  file: FileTolerance,
+  context: SearchContext,
+  subject: TestDefinition | undefined,
+): Report {
   const { search, caveats = [], complete, tolerates, properties, needsTypeScript } = file;
   const addresses = toleranceAddresses(file);
   const causes = causesOf(file);
@@ -117,7 +121,7 @@ function answerText(file: FileTolerance): string {
 
 interface EntryContext extends SearchContext {
   readonly file: FileTolerance;
-  readonly subject: Subject | undefined;
+  readonly subject: TestDefinition | undefined;
 }
 
 /**

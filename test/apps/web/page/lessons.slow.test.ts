@@ -219,7 +219,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
       await audit(page, `exercise ${visitor.texts.language}`);
       await typeLine(page, visitor, 'docker service update -d --constraint-rm node.labels.disk==ssd shop');
       await inPhase(page, 'done');
-      await page.locator('.price').getByText('node.labels.disk==ssd').waitFor();
+      await page.locator('.trade-off').getByText('node.labels.disk==ssd').waitFor();
       await page.locator('.solution').getByText('disk=ssd worker1').waitFor();
       await page.locator('.node').first().waitFor();
       await audit(page, `exercise repaired ${visitor.texts.language}`);

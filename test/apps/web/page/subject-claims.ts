@@ -1,7 +1,7 @@
 // What the stage must show at the end of a lesson step, read from the lesson and not from the page's code.
 
 import type { Section } from '../../../../src/tools/lessons/lesson.ts';
-import type { Subject } from '../../../../src/tools/lessons/subject.ts';
+import type { DiagramSubject } from '../../../../src/tools/lessons/subject.ts';
 
 /** A selector inside the scene, and how many elements match it. */
 export type Claim = readonly [selector: string, count: number];
@@ -114,7 +114,7 @@ export const answers: Readonly<Record<string, readonly Claim[]>> = {
 };
 
 /** What draws a subject. One that a step has removed is drawn as absent. */
-export function drawingOf({ kind }: Subject): string {
+export function drawingOf({ kind }: DiagramSubject): string {
   const drawings: Readonly<Record<string, string>> = {
     service: '.svc',
     stack: '.svc',

@@ -5,7 +5,7 @@ import { assert, expect, test } from 'vitest';
 import { stackCommand } from '../../../../src/apps/cli/check/stack.ts';
 import type { CheckOrder, CheckProgress, CheckReport } from '../../../../src/apps/web/check-protocol.ts';
 import { check } from '../../../../src/apps/web/worker/check.ts';
-import { checkSubject } from '../../../../src/tools/run/check-test.ts';
+import { checkDefinition } from '../../../../src/tools/run/check-test.ts';
 import { planWorkload } from '../../../../src/tools/run/plan-workload.ts';
 import type { GridTable } from '../../../../src/tools/stack-check/grid/grid.ts';
 import { type GridCell, gridCellOf } from '../../../../src/tools/stack-check/grid/grid-cell.ts';
@@ -53,7 +53,7 @@ function cellsOf({ rows, columns }: GridTable, name: string, group: string): rea
 async function violatedBy({ replay }: Pick<GridCell, 'replay'>): Promise<string | undefined> {
   assert(replay !== undefined);
   const plan = replayPlan(replay);
-  const { broken } = await checkSubject(
+  const { broken } = await checkDefinition(
     { workload: planWorkload(plan), skipsRepair: true },
     { seed: plan.seed },
   );

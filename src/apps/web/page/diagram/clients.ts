@@ -1,4 +1,5 @@
-// Remembers the machines to which clients outside the swarm have lately sent requests, so that each gets a drawn client.
+// Remembers the machines to which clients outside the swarm have lately sent requests, so that each gets a
+// drawn client.
 
 import { signal } from '@preact/signals';
 import type { RequestLeg } from '../../../../lab/observe/view-model/view-model.ts';

@@ -49,7 +49,7 @@ function announceHeadlines(): () => void {
 }
 
 /** Only the announcement is delayed: the visible headline always matches the drawing below it. */
-export function Headline(): JSX.Element {
+function Headline(): JSX.Element {
   useEffect(announceHeadlines, []);
   const [head, more] = headline.value;
   return (

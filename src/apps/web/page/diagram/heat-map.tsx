@@ -1,4 +1,5 @@
-// A heat map for thousands of machines, in groups that can be opened. Darker cells have more tasks; crossed-out ones are down.
+// A heat map for thousands of machines, in groups that can be opened. Darker cells have more tasks;
+// crossed-out ones are down.
 
 import { computed, signal } from '@preact/signals';
 import type { JSX } from 'preact';

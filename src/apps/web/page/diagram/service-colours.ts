@@ -1,4 +1,5 @@
-// The colour and letter of each service. They follow the order of creation, so they are stable while the service exists.
+// The colour and letter of each service. They follow the order of creation, so they are stable while the
+// service exists.
 
 import { computed } from '@preact/signals';
 import type { ServiceViewModel } from '../../../../lab/observe/view-model/view-model.ts';

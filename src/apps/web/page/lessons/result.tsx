@@ -1,4 +1,5 @@
-// The outcome of a step: its goal, what it still needs, the grade, the price of a repair, and the end of the lesson.
+// The outcome of a step: its goal, what it still needs, the grade, the trade-off of a repair, and the end of
+// the lesson.
 
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
@@ -34,12 +35,12 @@ export function Checklist({ view: { checklist } }: StepProps): JSX.Element | nul
   );
 }
 
-export function Prices({ view: { prices } }: StepProps): JSX.Element | null {
-  if (prices.length === 0) return null;
+export function TradeOffs({ view: { tradeOffs } }: StepProps): JSX.Element | null {
+  if (tradeOffs.length === 0) return null;
   return (
-    <div class="box price">
-      <b>{words.value.price}</b>
-      {prices.map((sentence, i) => (
+    <div class="box trade-off">
+      <b>{words.value.tradeOff}</b>
+      {tradeOffs.map((sentence, i) => (
         <p key={i}>
           <InlineText content={sentence} />
         </p>

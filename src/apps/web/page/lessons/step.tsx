@@ -18,7 +18,7 @@ import { Blocks, nextBlockOf, Solution, type StepProps } from './blocks.tsx';
 import { Reason } from './evidence.tsx';
 import { progress } from './progress.ts';
 import { InlineText, ProseText } from './prose.tsx';
-import { Checklist, Differences, Ending, Missing, Prices, Verdict } from './result.tsx';
+import { Checklist, Differences, Ending, Missing, TradeOffs, Verdict } from './result.tsx';
 import {
   act,
   closeLesson,
@@ -103,7 +103,7 @@ export function Step(step: StepProps): JSX.Element {
           {(phase === 'showing' || phase === 'done') && (
             <div class="part result">
               <Verdict {...step} />
-              <Prices {...step} />
+              <TradeOffs {...step} />
               {phase === 'done' && <Reason {...step} />}
               {view.hasDetour && !isTask && <p class="note">{w.detour}</p>}
               {phase === 'done' && <Solution {...step} />}

@@ -186,7 +186,10 @@ export function serviceActions(service: ServiceViewModel): readonly (Action | Ch
   ];
 }
 
-/** Updates with the failure action `rollback`, to an image that crashes within the default monitor period or long after it. */
+/**
+ * Updates with the failure action `rollback`, to an image that crashes within the default monitor period or
+ * long after it.
+ */
 export function failingUpdates({ name, image, mode }: ServiceViewModel): readonly Action[] {
   if (mode.endsWith('job')) return [];
   const { actions } = texts.value;

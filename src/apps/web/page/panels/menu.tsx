@@ -25,7 +25,7 @@ export function openMenu(opener: HTMLElement, title: string, entries: readonly (
   menu.value = menu.value?.opener === opener ? undefined : { opener, title, entries };
 }
 
-export function closeMenu(): void {
+function closeMenu(): void {
   const { opener } = menu.value ?? {};
   menu.value = undefined;
   previewedLine.value = '';

@@ -8,7 +8,7 @@ import { part, phone, tab } from './preferences.ts';
 import { askWhy } from './worker-link.ts';
 
 /** The subject of an explanation: its display name and, for a task card, the task's ID. */
-export interface Subject {
+export interface ExplainedItem {
   readonly name: string;
   readonly task?: string;
   /** The virtual time to explain, in microseconds; default: the time that is shown. */
@@ -20,14 +20,17 @@ export interface Subject {
 /** The ID of the comparison branch, for components that are rendered inside it. */
 export const BranchBeside = createContext<number | undefined>(undefined);
 
-export const chosen = signal<Subject | undefined>(undefined);
+export const chosen = signal<ExplainedItem | undefined>(undefined);
 export const explanation = signal<PageExplanation | Refusal | undefined>(undefined);
 
 /** The latest question. Answers to earlier ones are dropped. */
 let asked = '';
 
 /** Opens the Why panel for a subject. @param question default: the subject's task ID or name */
-export async function explain(subject: Subject, question = subject.task ?? subject.name): Promise<void> {
+export async function explain(
+  subject: ExplainedItem,
+  question = subject.task ?? subject.name,
+): Promise<void> {
   asked = question;
   chosen.value = subject;
   explanation.value = undefined;

@@ -8,7 +8,7 @@
 import { computed, signal } from '@preact/signals';
 import { hasQuorum, maxDetailedMachines, swarmsOf } from '../../../../lab/observe/view-model/view-model.ts';
 import { plainText, sectionAt } from '../../../../tools/lessons/lesson.ts';
-import { type Subject, viewOf } from '../../../../tools/lessons/subject.ts';
+import { type DiagramSubject, viewOf } from '../../../../tools/lessons/subject.ts';
 import type { RaftEvent } from '../../../../tools/lessons/subject-raft.ts';
 import { type SubjectState, stateOf } from '../../../../tools/lessons/subject-state.ts';
 import { captionOf } from '../../../../tools/lessons/subject-text.ts';
@@ -27,10 +27,10 @@ import { beside, branches, files, machines, marks, now, shown, speed, swarm } fr
 /** Whether the user has asked to see the whole swarm. Reset when `focusKey` changes. */
 export const showsEverything = signal(false);
 
-const none: readonly Subject[] = [];
+const none: readonly DiagramSubject[] = [];
 
 /** The subjects that the lesson step or the replay names, whether or not they are drawn. */
-export const namedSubjects = computed((): readonly Subject[] => {
+export const namedSubjects = computed((): readonly DiagramSubject[] => {
   // `beside` is set while two branches are compared.
   if (beside.value !== undefined) return none;
   if (replayFocus.value !== undefined) return replayFocus.value.subjects;
@@ -58,7 +58,7 @@ const unmetGoal = computed(() => {
  * While the learner's attempt misses the goal, moves a service with pending tasks to the front, because it
  * shows the cause. The subjects of the network view are then dropped.
  */
-function withCauseFirst(named: readonly Subject[]): readonly Subject[] {
+function withCauseFirst(named: readonly DiagramSubject[]): readonly DiagramSubject[] {
   const stuck = named.find(
     ({ kind, name }) =>
       kind === 'service' && swarm.value?.services.some((service) => service.name === name && service.pending),
@@ -108,9 +108,9 @@ export const subjectSwarm = computed((): number => {
     : (raftStage.value ?? Math.max(0, updated < 0 ? electingSwarm.value : updated));
 });
 
-const latestSubjects = computed((): readonly Subject[] => {
+const latestSubjects = computed((): readonly DiagramSubject[] => {
   if (isCaptioned.value) return withCauseFirst(namedSubjects.value);
-  const about = (kind: Subject['kind'], name = ''): Subject => ({ kind, name });
+  const about = (kind: DiagramSubject['kind'], name = ''): DiagramSubject => ({ kind, name });
   const view = shownView.value;
   if (view === 'network' && machines.value.length <= maxDetailedMachines) return [about('request')];
   if (view === 'raft') return [about('message'), about('entry')];
@@ -129,7 +129,7 @@ const subjectsKey = computed(() => JSON.stringify(latestSubjects.value));
  * The current subjects, main subject first. If empty, the diagram draws all services on all machines. The
  * array is replaced only when its content changes, so that dependent signals do not recompute.
  */
-export const subjects = computed((): readonly Subject[] =>
+export const subjects = computed((): readonly DiagramSubject[] =>
   subjectsKey.value === '[]' ? none : latestSubjects.peek(),
 );
 

@@ -28,7 +28,8 @@ export const screen = signal<Screen | undefined>(undefined);
 let historyIndex = 0;
 
 /**
- * Set when the daemon of the open terminal's machine cannot answer. `instead` is a machine that can run docker commands.
+ * Set when the daemon of the open terminal's machine cannot answer. `instead` is a machine that can run
+ * docker commands.
  * A stopped daemon has none, because it is started from its own terminal.
  */
 export const outage = computed(() => {

@@ -14,7 +14,7 @@ import { behind, beside, end, now, speed } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { digitsAt, moment } from './format-time.ts';
 
-export const paces: readonly number[] = [0.001, 0.01, 0.1, 0.5, 1, 2, 5, 10, 60, 600];
+const paces: readonly number[] = [0.001, 0.01, 0.1, 0.5, 1, 2, 5, 10, 60, 600];
 
 export function playOrPause(): void {
   if (speed.value > 0) tell({ kind: 'speed', speed: 0 });
@@ -33,7 +33,7 @@ export function changePace(by: 1 | -1): void {
   if (next !== undefined) choosePace(next);
 }
 
-export function toggleSlowElections(): void {
+function toggleSlowElections(): void {
   chooseSlowElections(!slowElections.value);
   tell({ kind: 'slow-elections', on: slowElections.value });
 }

@@ -5,13 +5,13 @@ import type { Marks, TimelineEvent } from '../../protocol.ts';
 import { moment, second } from './format-time.ts';
 import { notableEvents } from './notable-events.ts';
 
-export interface Label {
+interface Label {
   readonly x: number;
   readonly text: string;
   readonly anchor: 'start' | 'end';
 }
 
-export interface Flag {
+interface Flag {
   readonly key: string;
   readonly at: number;
   readonly x: number;
@@ -24,7 +24,7 @@ export interface Flag {
   readonly title: string;
 }
 
-export interface Band {
+interface Band {
   readonly key: string;
   readonly x: number;
   readonly width: number;
@@ -34,12 +34,12 @@ export interface Band {
   readonly text?: string;
 }
 
-export interface Bar {
+interface Bar {
   readonly x: number;
   readonly width: number;
 }
 
-export interface Tick {
+interface Tick {
   readonly x: number;
   readonly text: string;
 }

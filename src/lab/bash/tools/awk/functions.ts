@@ -1,4 +1,5 @@
-// The built-in functions of awk that need only the values of their arguments, and the string operations behind the others.
+// The built-in functions of awk that need only the values of their arguments, and the string operations
+// behind the others.
 
 import {
   instantOf,

@@ -6,7 +6,7 @@ export type Target =
   | { readonly kind: 'element'; readonly name: string; readonly keys: readonly Expression[] }
   | { readonly kind: 'field'; readonly index: Expression };
 
-export interface Redirection {
+interface Redirection {
   /** `<`, `>`, `>>`, or `|` for a command. */
   readonly mode: string;
   readonly name: Expression;
@@ -81,7 +81,7 @@ export interface Rule {
   readonly action: Statement;
 }
 
-export interface AwkFunction {
+interface AwkFunction {
   readonly parameters: readonly string[];
   readonly body: Statement;
 }

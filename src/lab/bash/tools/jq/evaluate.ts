@@ -26,8 +26,9 @@ export type Closure = (input: Item) => Iterable<Item>;
 export type JqFunction = (input: Item, args: readonly Closure[]) => Iterable<Item>;
 
 /**
- * In `yq`, `.[]` of a scalar is empty, and `.[key]` of the wrong type and arithmetic on null are null, because the keys of
- * a stack file are optional and have several forms. Its items keep their paths, for `parent`.
+ * In `yq`, `.[]` of a scalar is empty, and `.[key]` of the wrong type and arithmetic on null are null,
+ * because the keys of a stack file are optional and have several forms. Its items keep their paths, for
+ * `parent`.
  */
 export type Dialect = 'jq' | 'yq';
 
@@ -41,7 +42,10 @@ type FilterOf<K extends Filter['kind']> = Extract<Filter, { readonly kind: K }>;
 
 class Break extends Error {}
 
-/** Filters cannot wait or be interrupted, so one that does not end is stopped after this many function calls for one input. */
+/**
+ * Filters cannot wait or be interrupted, so one that does not end is stopped after this many function calls
+ * for one input.
+ */
 const maxCalls = 2_000_000;
 
 function child({ path }: Item, key: Json, value: Json): Item {

@@ -15,7 +15,7 @@ export type Address =
 /** Literal text, the number of a group, or a case conversion such as `\U`. */
 export type ReplacementPart = string | number | { readonly conversion: string };
 
-export interface Substitution {
+interface Substitution {
   readonly regex: Matcher | undefined;
   readonly replacement: readonly ReplacementPart[];
   /** The first match to replace, from 1. */

@@ -11,7 +11,10 @@ import { Parser } from '../jq/parse.ts';
 import type { Definition, Filter } from '../jq/syntax.ts';
 import type { ToolCall } from '../tool.ts';
 
-/** The functions that only yq has, or that differ from jq's: groups keep their order, and `$1` in a replacement is a group. */
+/**
+ * The functions that only yq has, or that differ from jq's: groups keep their order, and `$1` in a
+ * replacement is a group.
+ */
 const ownFunctions = String.raw`
 def isvalid(f): try (isempty(f) | not) catch false;
 def ascii: explode | first;

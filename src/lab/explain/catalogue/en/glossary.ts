@@ -1,4 +1,5 @@
-// English definitions of the main terms. The playground shows them too, and loads them without the rest of the catalogue.
+// English definitions of the main terms. The playground shows them too, and loads them without the rest of
+// the catalogue.
 
 export type Definition = readonly [name: string, definition: string];
 

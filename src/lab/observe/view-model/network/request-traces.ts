@@ -1,5 +1,5 @@
-// Records the paths of the requests that users send: with `curl` or `lab load`, or by a command in a container. Those of
-// health checks and properties are left out, because they would hide the others.
+// Records the paths of the requests that users send: with `curl` or `lab load`, or by a command in a
+// container. Those of health checks and properties are left out, because they would hide the others.
 
 import { probeSession } from '../../../../simulation/agent/commands/state.ts';
 import type { PathNote } from '../../../../simulation/agent/network/path-note.ts';

@@ -1,4 +1,5 @@
-// Reads one file of a Compose project: with its variables replaced, in long syntax, and with `include` and `extends` resolved.
+// Reads one file of a Compose project: with its variables replaced, in long syntax, and with `include` and
+// `extends` resolved.
 
 import { CommandFailure, failureText } from '../../failure.ts';
 import { absolutePath } from '../../path.ts';

@@ -25,7 +25,7 @@ export const terminal = {
   yourTurn:
     'Type your own commands. Enter lets time pass and checks the goal. `hint` gives a hint, and `skip` plays a solution.',
   goal: 'Goal:',
-  price: 'The price of this repair:',
+  tradeOff: 'The price of this repair:',
   repaired: 'Repaired.',
   solution: 'One solution:',
   reason: 'Reason: ',

@@ -24,7 +24,7 @@ export const terminal: Messages = {
     '用 docker 命令找出原因。只要保留服务及其数据，任何修复方法都算数。输入 `help` 查看课程命令。',
   yourTurn: '请自己输入命令。按回车让时间继续并检查目标，输入 `hint` 查看提示，输入 `skip` 跳过并观看解法。',
   goal: '目标：',
-  price: '这样修复的代价：',
+  tradeOff: '这样修复的代价：',
   repaired: '修好了。',
   solution: '参考解法：',
   reason: '原因：',

@@ -1,4 +1,4 @@
-// English messages for the price and the outcome of a fix.
+// English messages for the trade-off and the outcome of a fix.
 
 import { listOf } from '../../../../lab/base/wording.ts';
 import { seconds } from '../../report/format.ts';

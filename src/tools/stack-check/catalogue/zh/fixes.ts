@@ -1,4 +1,4 @@
-// Chinese messages for the price and the outcome of a fix.
+// Chinese messages for the trade-off and the outcome of a fix.
 
 import { zh } from '../../../../lab/explain/catalogue/zh/spacing.ts';
 import type { fixes as english } from '../en/fixes.ts';

@@ -8,7 +8,7 @@ import type {
   OverlayViewModel,
   TraceStep,
 } from '../../../../../lab/observe/view-model/network/network-view.ts';
-import type { Subject, SubjectKind } from '../../../../../tools/lessons/subject.ts';
+import type { DiagramSubject, SubjectKind } from '../../../../../tools/lessons/subject.ts';
 import { isTaskOf } from '../../../../../tools/lessons/subject-state.ts';
 import { placeKey, stopsOf } from './route.ts';
 
@@ -22,7 +22,7 @@ export interface Focus {
   readonly machines: readonly string[];
 }
 
-export function focusOf(subjects: readonly Subject[]): Focus {
+export function focusOf(subjects: readonly DiagramSubject[]): Focus {
   const namesOf = (wanted: SubjectKind) =>
     subjects.filter(({ kind }) => kind === wanted).map(({ name }) => name);
   const showsPacket = namesOf('packet').length > 0;

@@ -7,7 +7,7 @@ import type {
   SwarmView,
   TaskViewModel,
 } from '../../../../../lab/observe/view-model/view-model.ts';
-import type { Subject, SubjectKind } from '../../../../../tools/lessons/subject.ts';
+import type { DiagramSubject, SubjectKind } from '../../../../../tools/lessons/subject.ts';
 import { isTaskOf } from '../../../../../tools/lessons/subject-state.ts';
 import { hasEnded } from '../task-card.tsx';
 
@@ -17,18 +17,18 @@ const fewMachines = 5;
 /** A scene draws no more machines than this. */
 const maxCards = 7;
 
-function namesOf(subjects: readonly Subject[], ...kinds: SubjectKind[]): string[] {
+function namesOf(subjects: readonly DiagramSubject[], ...kinds: SubjectKind[]): string[] {
   return subjects.flatMap(({ kind, name }) => (kinds.includes(kind) ? name : []));
 }
 
 /** The names of the services that the subjects refer to, directly or by a slot such as `web.1`. */
-function serviceNamesIn(subjects: readonly Subject[]): string[] {
+function serviceNamesIn(subjects: readonly DiagramSubject[]): string[] {
   const names = namesOf(subjects, 'service', 'image', 'update', 'task', 'logs');
   return names.map((name) => name.replace(/\.\d+$/, ''));
 }
 
 export function servicesAbout(
-  subjects: readonly Subject[],
+  subjects: readonly DiagramSubject[],
   all: readonly ServiceViewModel[],
 ): readonly ServiceViewModel[] {
   const [owners, stacks] = [serviceNamesIn(subjects), namesOf(subjects, 'stack')];
@@ -50,7 +50,7 @@ export function withTasksOf(
  * @param services the services that the subjects are about
  */
 export function machinesAbout(
-  subjects: readonly Subject[],
+  subjects: readonly DiagramSubject[],
   services: readonly ServiceViewModel[],
   all: readonly MachineViewModel[],
 ): readonly MachineViewModel[] {
@@ -86,7 +86,7 @@ export function mostConcerned(machines: readonly MachineViewModel[]): readonly M
 
 function reducedMachine(
   machine: MachineViewModel,
-  subjects: readonly Subject[],
+  subjects: readonly DiagramSubject[],
   services: readonly ServiceViewModel[],
 ): MachineViewModel {
   const { ports: _ports, networks: _networks, images, volumes = [], containers, ...rest } = machine;

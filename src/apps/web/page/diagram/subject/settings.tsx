@@ -1,4 +1,5 @@
-// The update or rollback settings of a service, as the options that set them. Those that differ from the default stand out.
+// The update or rollback settings of a service, as the options that set them. Those that differ from the
+// default stand out.
 
 import type { JSX } from 'preact';
 import { defaultUpdateConfig } from '../../../../../simulation/model/defaults.ts';

@@ -27,7 +27,7 @@ export const lessonTexts = {
   met: 'reached',
   notMet: 'not reached',
   skipTask: 'Skip',
-  price: 'The price of this repair',
+  tradeOff: 'The price of this repair',
   notRepaired: 'Not repaired yet.',
   repaired: 'Repaired.',
   lastHint: 'Last hint',

@@ -27,7 +27,7 @@ export const lessonTexts: typeof english = {
   met: '已达成',
   notMet: '未达成',
   skipTask: '跳过',
-  price: '这样修复的代价',
+  tradeOff: '这样修复的代价',
   notRepaired: '还没有修好。',
   repaired: '修好了。',
   lastHint: '最后一条提示',

@@ -1,4 +1,4 @@
-// Finds likely typos ("slips") in placement constraints and preferences, which Docker accepts without a
+// Finds likely typos in placement constraints and preferences, which Docker accepts without a
 // warning. For example, if no node meets `node.labels.zoen==a` and worker1 has the label `zone=a`, the user
 // probably meant `node.labels.zone==a`.
 
@@ -10,7 +10,7 @@ import {
   usableConstraints,
 } from '../../../simulation/model/constraint.ts';
 import type { Node } from '../../../simulation/model/objects.ts';
-import type { Slip } from './cause.ts';
+import type { Typo } from './cause.ts';
 
 type Attribute = readonly [key: string, value: string];
 
@@ -21,17 +21,17 @@ const architectures: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Returns the constraints that no node meets. Constraints with a likely correction come first. */
-export function constraintSlips(constraints: readonly string[], nodes: readonly Node[]): readonly Slip[] {
-  const slips = constraints
+export function constraintTypos(constraints: readonly string[], nodes: readonly Node[]): readonly Typo[] {
+  const typos = constraints
     .filter((written) => !nodes.some((node) => meetsConstraints([written], node)))
     .flatMap((written) =>
-      usableConstraints([written]).map((parsed): Slip => {
+      usableConstraints([written]).map((parsed): Typo => {
         const meant = intendedConstraint(parsed, nodes.flatMap(attributesOf));
         const host = meant && nodes.find((each) => meetsConstraints([meant], each))?.description?.hostname;
         return meant && host ? { written, meant, host } : { written };
       }),
     );
-  return slips.toSorted((a, b) => Number(a.meant === undefined) - Number(b.meant === undefined));
+  return typos.toSorted((a, b) => Number(a.meant === undefined) - Number(b.meant === undefined));
 }
 
 /** Returns the key of an existing label that resembles the descriptor of a spread preference. */

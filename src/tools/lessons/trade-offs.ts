@@ -1,13 +1,13 @@
 // Finds the trade-offs of a learner's solution to an exercise, so that the lesson can point them out.
 //
 // An exercise starts with a broken swarm, which the learner repairs. The lesson player takes a snapshot of
-// the swarm (a `Survey`) before the repair and another after it. `pricesOf` compares the two, and returns a
-// `Price` for each change that leaves the swarm less safe, less available or more expensive. For example, a
+// the swarm (a `Survey`) before the repair and another after it. `tradeOffsOf` compares the two, and returns a
+// `TradeOff` for each change that leaves the swarm less safe, less available or more expensive. For example, a
 // learner who gets a pending task of `db` running by removing `node.labels.disk==ssd` has solved the
-// exercise, at the price `constraint removed`: `db` may then run on a machine without an SSD.
+// exercise, with the trade-off `constraint removed`: `db` may then run on a machine without an SSD.
 //
-// A price is only reported, and never fails the exercise. safeguard.ts finds the changes that do fail it,
-// such as lost data. catalogue/en/prices.ts has the sentence that the learner reads for each kind of price.
+// A trade-off is only reported, and never fails the exercise. safeguard.ts finds the changes that do fail it,
+// such as lost data. catalogue/en/trade-offs.ts has the sentence that the learner reads for each kind of trade-off.
 
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import { effectiveHealthCheck } from '../../simulation/agent/health.ts';
@@ -18,8 +18,8 @@ import type { Node, Service } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { admits } from '../../simulation/sim/firewall.ts';
 
-/** One trade-off of a repair. The `…Prices` functions below define when each kind applies. */
-export type Price =
+/** One trade-off of a repair. The `…TradeOffs` functions below define when each kind applies. */
+export type TradeOff =
   | { readonly kind: 'autolock off' | 'single manager' }
   | {
       readonly kind: 'firewall open' | 'machine added' | 'node given up' | 'manager added';
@@ -47,7 +47,7 @@ export type Price =
     };
 
 /**
- * A snapshot of the parts of a swarm that `pricesOf` compares. Node and service records are immutable, so the
+ * A snapshot of the parts of a swarm that `tradeOffsOf` compares. Node and service records are immutable, so the
  * snapshot needs no copies of them. While no manager runs, it has only the machines and their firewalls.
  */
 export interface Survey {
@@ -97,26 +97,26 @@ function blocksUnusedPorts(machine: string, { world }: Swarm): boolean {
 }
 
 /** Lists the trade-offs of a repair. Services are matched by name, and added or removed ones are skipped. */
-export function pricesOf(before: Survey, after: Survey): Price[] {
-  const servicePrices = after.services.flatMap((now) => {
+export function tradeOffsOf(before: Survey, after: Survey): TradeOff[] {
+  const serviceTradeOffs = after.services.flatMap((now) => {
     const old = before.services.find(({ service }) => service.spec.name === now.service.spec.name);
     if (old === undefined) return [];
     return [
-      ...placementPrices(old, now),
-      ...specPrices(old.service, now.service.spec),
-      ...portPrices(old.service.spec, now.service.spec),
+      ...placementTradeOffs(old, now),
+      ...specTradeOffs(old.service, now.service.spec),
+      ...portTradeOffs(old.service.spec, now.service.spec),
     ];
   });
   return [
-    ...machinePrices(before, after),
-    ...managerPrices(before, after),
-    ...nodePrices(before, after),
-    ...servicePrices,
+    ...machineTradeOffs(before, after),
+    ...managerTradeOffs(before, after),
+    ...nodeTradeOffs(before, after),
+    ...serviceTradeOffs,
   ];
 }
 
 /** Reports each new machine, and each firewall that blocked unused ports and no longer does. */
-function* machinePrices(before: Survey, after: Survey): Generator<Price> {
+function* machineTradeOffs(before: Survey, after: Survey): Generator<TradeOff> {
   for (const machine of after.machines) {
     if (!before.machines.includes(machine)) yield { kind: 'machine added', machine };
     if (before.protectedMachines.includes(machine) && !after.protectedMachines.includes(machine))
@@ -127,7 +127,7 @@ function* machinePrices(before: Survey, after: Survey): Generator<Price> {
 /**
  * Reports that autolock was turned off, that only one of several managers is left, or that there are more.
  */
-function* managerPrices(before: Survey, after: Survey): Generator<Price> {
+function* managerTradeOffs(before: Survey, after: Survey): Generator<TradeOff> {
   const [old, now] = [before.managers, after.managers];
   if (before.hasAutolock && !after.hasAutolock) yield { kind: 'autolock off' };
   if (old.length > 1 && now.length === 1) yield { kind: 'single manager' };
@@ -141,7 +141,7 @@ function* managerPrices(before: Survey, after: Survey): Generator<Price> {
  * (`node given up`). Also reports each new node label that a placement constraint refers to: adding
  * `disk=ssd` satisfies the constraint, but does not give the machine an SSD.
  */
-function* nodePrices(before: Survey, after: Survey): Generator<Price> {
+function* nodeTradeOffs(before: Survey, after: Survey): Generator<TradeOff> {
   const constraintLabels = before.services
     .flatMap(({ service }) => usableConstraints(service.spec.task.placement.constraints))
     .map(({ label }) => label);
@@ -161,7 +161,7 @@ function* nodePrices(before: Survey, after: Survey): Generator<Price> {
  * Reports a removed constraint, replicas that were spread out and have ended up on one machine, and a lifted
  * limit of one replica per node (`replicas may share`).
  */
-function* placementPrices(before: ServiceSnapshot, after: ServiceSnapshot): Generator<Price> {
+function* placementTradeOffs(before: ServiceSnapshot, after: ServiceSnapshot): Generator<TradeOff> {
   const { name: service, task } = after.service.spec;
   const [old, now] = [before.service.spec.task.placement, task.placement];
   const remaining = now.constraints.map(withoutSpaces);
@@ -183,7 +183,7 @@ function* placementPrices(before: ServiceSnapshot, after: ServiceSnapshot): Gene
  * Reports fewer replicas, removed reservations, an update order that is no longer `start-first`, a slower
  * health check, and an image without a digest if the old spec or its rollback spec had one.
  */
-function* specPrices({ spec: old, previousSpec = old }: Service, now: ServiceSpec): Generator<Price> {
+function* specTradeOffs({ spec: old, previousSpec = old }: Service, now: ServiceSpec): Generator<TradeOff> {
   const service = now.name;
   if (
     old.mode.kind === 'replicated' &&
@@ -202,7 +202,7 @@ function* specPrices({ spec: old, previousSpec = old }: Service, now: ServiceSpe
 /**
  * Reports each newly published port, and each port that has switched between host mode and the routing mesh.
  */
-function* portPrices(old: ServiceSpec, now: ServiceSpec): Generator<Price> {
+function* portTradeOffs(old: ServiceSpec, now: ServiceSpec): Generator<TradeOff> {
   for (const { targetPort: port, publishMode } of now.endpoint?.ports ?? []) {
     const oldPort = old.endpoint?.ports.find(({ targetPort }) => targetPort === port);
     if (oldPort === undefined) yield { kind: 'port published', service: now.name, port };
