@@ -23,8 +23,9 @@ import {
 } from './schema.ts';
 
 const portBinding = struct('nat.PortBinding', { HostIp: named('HostIP', text), HostPort: text });
+const bindingsByPort = map(slice(portBinding));
 /** By port and protocol: `80/tcp`. */
-export const portMap = { ...map(slice(portBinding)), type: 'nat.PortMap' };
+export const portMap: typeof bindingsByPort = { ...bindingsByPort, type: 'nat.PortMap' };
 export type PortMap = TypeOf<typeof portMap>;
 
 /** The height and width of a terminal. */
