@@ -13,7 +13,7 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { steps: types lint manifest package, shard: "" }
+          - { steps: types lint unused manifest package, shard: "" }
           - { steps: docker real-swarm random-faults elections tour, shard: "" }
           - { steps: tests, shard: 1/4 }
           - { steps: tests, shard: 2/4 }

@@ -42,6 +42,8 @@ export type ToWorker =
   /** Virtual seconds per second, 0.001 to 600; 0 pauses. */
   | { readonly kind: 'speed'; readonly speed: number }
   | { readonly kind: 'seek'; readonly to: number }
+  /** Simulates up to this moment, because a restored world may have been stored a little earlier. */
+  | { readonly kind: 'catch-up'; readonly to: number }
   /** Plays a chapter of the shown scenario, and pauses at its end. `back` and `skipsWaits` go there at once. */
   | { readonly kind: 'chapter'; readonly to: number | 'next' | 'back'; readonly skipsWaits: boolean }
   /**

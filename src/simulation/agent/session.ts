@@ -115,6 +115,10 @@ export function callTimedOut(context: AgentContext, state: AgentState): void {
 export function watchDescription(context: AgentContext, state: AgentState): void {
   state.descriptionTimer = context.later(descriptionInterval, { kind: 'agent.description' });
   if (state.session.phase !== 'open' || equalData(context.description(), state.description)) return;
+  reconnect(context, state);
+}
+
+export function reconnect(context: AgentContext, state: AgentState): void {
   end(context, state);
   connect(context, state);
 }

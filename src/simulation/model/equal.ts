@@ -41,6 +41,7 @@ export function equalAssignments(a: Task, b: Task): boolean {
     a.nodeId === b.nodeId &&
     a.specVersion === b.specVersion &&
     a.jobIteration === b.jobIteration &&
+    a.lacksEndpointSpec === b.lacksEndpointSpec &&
     equalData(a.annotations, b.annotations) &&
     equalData(a.serviceAnnotations, b.serviceAnnotations) &&
     equalData(a.spec, b.spec) &&

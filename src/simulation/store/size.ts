@@ -87,6 +87,7 @@ function sizeOfTask(task: Task): number {
     sizeOfList(task.assignedGenericResources) +
     (task.volumes === undefined ? 0 : sizeOfList(task.volumes)) +
     (task.jobIteration === undefined ? 0 : sizeOfNumber(task.jobIteration)) +
+    sizeOfField(task.lacksEndpointSpec) +
     (task.logDriver === undefined ? 0 : sizeOfMessage(task.logDriver))
   );
 }

@@ -18,6 +18,7 @@ test('lists all commands', () => {
   expect(paths(labCommands).map(([path]) => path)).toEqual([
     ...[
       'balancer',
+      'change-address',
       'clock',
       'close-port',
       'cluster',

@@ -282,3 +282,11 @@ test('a large service has lanes for the slots that are updated first', async () 
   );
   expect(update?.otherSlots).toBe(18);
 });
+
+test('a task that was lost with its machine has no bar in a later update', async () => {
+  const run = start(1, 1, 1);
+  await play(run, `${create}; sleep 8; lab crash worker1`, 50);
+  await play(run, updateTo('app:2'), 60);
+  const bars = run.updates.at(run.now)[0]?.lanes.map(({ tasks }) => tasks.map(({ isNew }) => isNew));
+  expect(bars).toEqual(Array(4).fill([false, true]));
+});

@@ -89,6 +89,7 @@ const failures: readonly (readonly [name: string, text: string, message: string]
     'export default [];\n',
     ': does not export a scenario: its default export must be an object with title (text), cluster (object) and script (function), or an array of them',
   ],
+  ['upper.TS', '', ': a scenario is a .ts or .js module: write the extension in lower case'],
   ['text.md', '# no module\n', ': a scenario is a .ts or .js module'],
 ];
 

@@ -52,14 +52,14 @@ test.each([
     'e7',
     '3',
     `echo wrong | docker secret create junk -; ${update} --secret-add source=junk,target=db_password api`,
-    /real password.* wrong/,
+    /real password.* not true/,
     /真正的密码/,
   ],
   [
     'e11',
     '1',
     `printf 'timeout=5\\n#timeout=60\\n' | docker config create c2 -; ${update} --config-rm settings_v1 --config-add source=c2,target=/etc/proxy.conf edge_proxy`,
-    /reads timeout=60.* timeout=5/,
+    /reads timeout=60.* not true/,
     /读到的都是/,
   ],
   [

@@ -4,6 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { printDefaultReport } from '../../../src/apps/cli/check/default-report.ts';
 import { disk } from '../../../src/tools/project/load/files.ts';
 import { loadProject } from '../../../src/tools/project/load/load-project.ts';
 import { readSavedSwarm } from '../../../src/tools/project/load/read-project.ts';
@@ -12,10 +13,11 @@ import { stackFilesOf } from '../../../src/tools/project/project.ts';
 import { addressRows } from '../../../src/tools/project/routes/answers.ts';
 import { reportText } from '../../../src/tools/report/text.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { fixStack } from '../../../src/tools/stack-check/remedies/check-with-fixes.ts';
+import { type FixLimits, fixStack } from '../../../src/tools/stack-check/remedies/check-with-fixes.ts';
 import { reportJson } from '../../../src/tools/stack-check/report/json.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
 import { type StackResult, type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
+import { captured } from '../../apps/cli/captured.ts';
 import { runWith } from '../../lab/shell/run.ts';
 import { check, fileOf, graded, postgres } from './checks.ts';
 
@@ -95,6 +97,36 @@ test.each([
   const result = await check(shop(site, image));
   expect(graded(result)).toEqual(findings);
   expect(result.addresses[0]?.faults.state === 'broken').toBe(findings.length > 0);
+});
+
+test.each([
+  [
+    'proxy-cannot-reach',
+    shop([...site, 'traefik.docker.network=public']).replace('default, public', 'default'),
+  ],
+  ['proxy-ignores-labels', shop(site).replace(/deploy: \{ (labels: .*\]) \}/, '$1')],
+  ['address-fails', shop(site).replace('environment:', "ports: ['3000:80'], environment:")],
+])('an assumed proxy does not hide %s', async (name, text) => {
+  expect(graded(await check(text))).toEqual([`warning ${name} web`]);
+});
+
+test('a long check prints its findings before it searches, and their fixes afterwards', async () => {
+  const text = shop([...site, 'traefik.docker.network=public']).replace('default, public', 'default');
+  const result = await check(text);
+  const search = (limits: FixLimits) => {
+    process.stdout.write('SEARCH\n');
+    return fixStack(fileOf(text), result, { groups: new Set() }, limits);
+  };
+  const job = { result, options: { file: 'shop.yml' }, layout: {}, isLong: true, search };
+  const { out } = await captured(async () => (await printDefaultReport(job)).findings.length);
+  expect(out).toMatch(/proxy-cannot-reach.*SEARCH\n\nwarning 1 .*\n {2}fix .*public/s);
+});
+
+test('conditions about files that were left out come last', async () => {
+  const result = await check("services: { db: { image: 'postgres:16' } }");
+  const ids = ['stack-left-out', 'stack-left-out', 'stack-left-out', 'shared-volume-driver'];
+  const caveats = ids.map((id, i) => ({ id, kind: 'condition', text: `${id} ${i}` }) as const);
+  expect(textOf({ ...result, caveats })).toMatch(/only if +shared-volume-driver/);
 });
 
 test('a failure that rests on a guess stands beside the other answers', async () => {
@@ -217,7 +249,8 @@ test('a long report folds to 60 lines, and keeps its worst row', async () => {
 });
 
 test('a search tries only the wanted findings, and stops at its budget', async () => {
-  const text = "services: { web: { image: 'nginx:1.27-alpine', ports: ['80:80'], deploy: { replicas: 2 } } }";
+  const text =
+    "services: { web: { image: 'nginx:1.27-alpine', ports: ['80:80'], deploy: { replicas: 2, update_config: { parallelism: 2 } } } }";
   const result = await checkStack(fileOf(text), { managers: 1, workers: 0 });
   let stops = 0;
   const isFixed = async (findings: StackResult['findings'], events: number) =>

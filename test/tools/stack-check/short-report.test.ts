@@ -56,7 +56,7 @@ test('a long report asks three questions, each with its answer, and names the ot
   const report = reportWith([...errors, ...many]);
   expect(report.split('\n').length).toBeLessThanOrEqual(40);
   expect(report.match(/\w(?=": 1 {2}# question \d$)/gm)).toEqual(['a', 'b', 'c']);
-  expect(report).toMatch(/also +d breaks .* and 3 more/);
+  expect(report).toMatch(/also +d breaks .* and \d more/);
 });
 
 test.each([

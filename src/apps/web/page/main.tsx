@@ -68,11 +68,13 @@ async function play(root: HTMLElement): Promise<void> {
     linked === undefined &&
     !isLessonLink(location.hash) &&
     (root.dataset.open ?? root.dataset.live) === undefined;
-  const isPaused = linked !== undefined || 'paused' in root.dataset || (isSandbox && beforeReload.isPaused);
+  const pausedAt = isSandbox ? beforeReload.pausedAt : undefined;
+  const isPaused = linked !== undefined || 'paused' in root.dataset || pausedAt !== undefined;
   // The speed comes first, because a world with a violation pauses.
   tell({ kind: 'speed', speed: isPaused ? 0 : pace.value });
   begin(world);
   if (isSandbox) for (const line of beforeReload.unsaved) tell(line);
+  if (pausedAt !== undefined) tell({ kind: 'catch-up', to: pausedAt });
   keepWorlds();
   followLessonLink();
   addEventListener('hashchange', () => {

@@ -146,6 +146,9 @@ export class Playground {
       case 'seek':
         this.#seek(message.to);
         break;
+      case 'catch-up':
+        if (message.to > this.#branches.run.now) await this.#branches.run.advance(message.to);
+        break;
       case 'chapter':
         this.#playChapter(message);
         break;

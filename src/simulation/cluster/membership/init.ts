@@ -1,6 +1,7 @@
 // `docker swarm init`, including `--force-new-cluster`, and the errors of a node that is not a manager.
 
 import { dropTasks, stopAgent } from '../../agent/agent.ts';
+import { reconnect } from '../../agent/session.ts';
 import { initManager, restartAsNewCluster } from '../../manager/manager.ts';
 import { formatId } from '../../model/ids.ts';
 import type { CallError } from '../../model/messages.ts';
@@ -98,9 +99,11 @@ function forceNewCluster(
   } else {
     withAgent(context, config, memory, (agentContext, agent) => dropTasks(agentContext, agent));
     const addr = advertisedAddress(config, { advertised });
-    if (addr !== advertisedAddress(config, identity))
-      setIdentity(context, memory, { ...identity, advertised: addr });
+    const hasMoved = addr !== advertisedAddress(config, identity);
+    if (hasMoved) setIdentity(context, memory, { ...identity, advertised: addr });
     memory.manager = restartAsNewCluster(context, manager, addr, managerOptions(config, memory));
+    // Only a new session brings the address into the node's record.
+    if (hasMoved) withAgent(context, config, memory, reconnect);
     context.note({ kind: 'answer', command, joined: identity });
   }
 }

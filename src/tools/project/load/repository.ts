@@ -11,13 +11,8 @@ import {
 } from '../../../simulation/docker/compose/read.ts';
 import type { Mapping } from '../../../simulation/docker/compose/value.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
-import {
-  type ImageProfile,
-  type ImageSettings,
-  profileOf,
-  settingsOfImage,
-  untagged,
-} from '../services/images.ts';
+import { type ImageProfile, type ImageSettings, profileOf, settingsOfImage } from '../services/images.ts';
+import { imageVariableOf } from '../services/names.ts';
 import { healthTimeout } from '../services/timing.ts';
 import type { Settings } from './settings.ts';
 import type { OpenStack } from './stack-file.ts';
@@ -50,12 +45,6 @@ export function withRepository<S extends Settings>(settings: S, stacks: readonly
     ...withCommands(settings, stacks[0] ?? {}),
     images: new Map([...images].map((image) => [image, settingsOf(image)])),
   };
-}
-
-/** Such as `${IMAGE}`, if the image's name is the placeholder of that variable. Settings may use it as the name. */
-export function imageVariableOf(image: string, stacks: readonly OpenStack[]): string | undefined {
-  const variable = stacks.flatMap(({ unset }) => unset).find(({ standIn }) => standIn === untagged(image));
-  return variable && `\${${variable.name}}`;
 }
 
 /** `swarmlab.yml` overrides the commands too. */

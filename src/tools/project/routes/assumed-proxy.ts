@@ -2,9 +2,10 @@
 // whatever the labels refer to, such as entry points and middlewares, so that nothing fails for lack of them.
 
 import { tcpPortsOf } from '../../../lab/observe/addresses.ts';
+import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
+import { stringAt } from '../../../simulation/docker/compose/read.ts';
 import { listIn } from '../../../simulation/model/proxy/options.ts';
 import { soundsSecure } from '../../../simulation/model/proxy/traefik-corrections.ts';
-import { objectsOf } from '../cluster/externals.ts';
 import { openStack } from '../load/stack-file.ts';
 import type { OpenProject } from '../project.ts';
 import { rowOf } from '../services/images.ts';
@@ -48,11 +49,10 @@ export function withAssumedProxy<P extends OpenProject>(project: P, all: readonl
 
   const wanted = enabled.map(({ spec }) => labelLines(spec)).join('\n');
   const { image, command = [], labels = [], settings = [] } = planOf(wanted, networks[0]);
-  const readsContainers =
-    planOf === traefik && routed.some(({ spec }) => spec.labels.every((pair) => !site?.test(pair.join('='))));
+  const exists = (name: string): boolean => all.some((each) => each.networks.includes(name));
   const service = {
     image,
-    command: readsContainers ? [...command, '--providers.docker'] : command,
+    command,
     ports: ports.map((port) => `${port}:${port}`),
     networks,
     volumes: ['/var/run/docker.sock:/var/run/docker.sock:ro'],
@@ -60,7 +60,9 @@ export function withAssumedProxy<P extends OpenProject>(project: P, all: readonl
   };
   const content = {
     services: { [key]: service },
-    networks: Object.fromEntries(networks.map((name) => [name, { external: true }])),
+    networks: Object.fromEntries(
+      networks.map((name) => [name, exists(name) ? { external: true } : { name }]),
+    ),
   };
   const stack = openStack({
     stack: 'swarmlab',
@@ -79,11 +81,16 @@ function proxyNetworks({ networks, spec }: StackService, { stacks }: OpenProject
     labelLines(spec),
     /^(?:traefik\.(?:docker|swarm)\.network|caddy_ingress_network)=(.*)/gim,
   );
-  const external = stacks.flatMap((stack) => objectsOf(stack).external).map(({ name }) => name);
+  const external = stacks.flatMap(({ config }) =>
+    [...config.networks].flatMap(([key, network]) =>
+      isExternal(network) ? stringAt(network, 'name') || key : [],
+    ),
+  );
+  // The label counts even if the service has been left off that network.
+  const labelled = named.filter((name) => networks.includes(name) || external.includes(name));
   return (
-    [named, external]
-      .map((names) => networks.filter((name) => names.includes(name)))
-      .find(({ length }) => length > 0) ?? networks
+    [labelled, networks.filter((name) => external.includes(name))].find(({ length }) => length > 0) ??
+    networks
   );
 }
 

@@ -2,6 +2,7 @@
 
 import type { OpenStack } from '../load/stack-file.ts';
 import { namesIn } from '../load/written.ts';
+import { untagged } from './images.ts';
 
 export interface ServiceNames {
   /** The name in reports: `key` in a project of one stack, and otherwise `fullName`. */
@@ -33,4 +34,10 @@ export function serviceCalled<S extends ServiceNames>(given: string, all: readon
     all.find(({ fullName }) => fullName === given) ??
     (other === undefined ? only : undefined)
   );
+}
+
+/** Such as `${IMAGE}`, if the image's name is the placeholder of that variable. Settings may use it as the name. */
+export function imageVariableOf(image: string, stacks: readonly OpenStack[]): string | undefined {
+  const variable = stacks.flatMap(({ unset }) => unset).find(({ standIn }) => standIn === untagged(image));
+  return variable && `\${${variable.name}}`;
 }

@@ -11,7 +11,6 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import type { PortConfig, ServiceSpec } from '../../../simulation/model/spec.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { msg } from '../catalogue/message.ts';
-import { imageVariableOf } from '../load/repository.ts';
 import type { Settings } from '../load/settings.ts';
 import type { OpenStack } from '../load/stack-file.ts';
 import { definitionsOf, writtenSource } from '../load/written.ts';
@@ -22,7 +21,7 @@ import { settingsOf } from './data-directory.ts';
 import { type Dependency, dependencyFinder, stackOf } from './dependencies.ts';
 import { holdsEmbeddedDatabase } from './embedded-database.ts';
 import { columnOf, type ImageProfile, rowOf, settingsOfImage, untagged } from './images.ts';
-import { type NamedService, type ServiceNames, serviceNamesIn } from './names.ts';
+import { imageVariableOf, type NamedService, type ServiceNames, serviceNamesIn } from './names.ts';
 import { type Refusal, refusalOf } from './refusals.ts';
 import {
   clusterIdentity,

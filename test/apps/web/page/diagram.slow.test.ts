@@ -159,7 +159,7 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
     const { page, run } = await show(plans.election);
     expect(await page.locator('.ring-box').count()).toBe(1);
     await run(50);
-    await waitForHeadline(page, 'All 5 tasks run.');
+    await waitForHeadline(page, 'now leads, in term');
     expect(await page.locator('.ring-box').count()).toBe(0);
     await page.getByRole('button', { name: 'Update to an image that fails' }).click();
     await run(25);
@@ -194,7 +194,7 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
     ]);
     await suggestions(page).nth(1).click();
     await run(90);
-    await waitForHeadline(page, 'All 5 tasks run.');
+    await page.locator('.headline').getByText('All 5 tasks run.').waitFor();
   });
 
   test('the suggestions lead from no swarm through init to join', async () => {

@@ -136,7 +136,7 @@ describePage('the stage', 'vite.web.config.ts', (open) => {
     );
     expect(await problemsOf(page, 'two leaders', ['.ring .who', '.node'])).toEqual([]);
     await resume(page);
-    await page.getByText('steps down: it reaches no majority').first().waitFor();
+    await page.getByText('steps down: it reaches no majority').filter({ visible: true }).first().waitFor();
     await headline(page, /now leads, in term 3/);
   });
 
@@ -166,7 +166,7 @@ describePage('the stage', 'vite.web.config.ts', (open) => {
     await choose('Add the label');
     await page.locator('.labels').getByText('disk=ssd').waitFor();
     await choose('Remove the label');
-    await page.getByText('You removed the label disk').first().waitFor();
+    await page.getByText('You removed the label disk').filter({ visible: true }).first().waitFor();
     await choose('Add a machine', 'A service on every node');
     await page.locator('.svc').getByText('app1').waitFor();
     await choose('Add a machine', 'A worker');

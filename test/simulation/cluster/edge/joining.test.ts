@@ -94,7 +94,8 @@ describe('a request to join the Raft group', () => {
     expect([...new Client(swarm, 'manager1').nodes().managers.values()]).toMatchObject([
       { addr: '192.168.99.100:2377' },
     ]);
-    expect(nodeOf(swarm, 'manager1')?.status.addr).toBe('192.168.99.200');
+    // As in the recording only-manager-moves.
+    expect(nodeOf(swarm, 'manager1')?.status.addr).toBe('192.168.99.100');
   });
 
   it('R-R121: with an invalid address is rejected', () => {

@@ -14,6 +14,10 @@ export const resultOfLastAction = computed((): string | undefined => {
   if (isFirstScreen.value || lessonView.value !== undefined) return undefined;
   const t = texts.value;
   const action = lastAction(marks.value.timelineEvents, now.value);
+  const lastLine = marks.value.timelineEvents.findLast(({ what, at }) => what === 'line' && at <= now.value);
+  // Requests are the result of a command that has changed nothing else.
+  if (entryMachines.value.length > 0 && (lastLine?.at ?? 0) > (action?.at ?? 0))
+    return t.requestsEnter(entryMachines.value.slice(0, 3));
   switch (action?.what) {
     case 'leads':
       return t.leaderResult(action.machine, action.term);
@@ -30,8 +34,6 @@ export const resultOfLastAction = computed((): string | undefined => {
         ?.image.replace(/@.*/, '');
       return image && t.updateResult(action.service, image, action.how === 'rollback_completed');
     }
-    case 'line':
-      return entryMachines.value.length > 0 ? t.requestsEnter(entryMachines.value.slice(0, 3)) : undefined;
     default:
       return undefined;
   }

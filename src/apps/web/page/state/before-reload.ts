@@ -4,7 +4,8 @@
 import type { LessonView, ToWorker } from '../../protocol.ts';
 
 export interface BeforeReload {
-  isPaused?: boolean;
+  /** The end of the run, if time was paused. */
+  pausedAt?: number | undefined;
   /** The lines that were typed since the world was last stored. */
   unsaved: Extract<ToWorker, { readonly kind: 'line' }>[];
   /** A guided step that is finished, and the answer that it got. */

@@ -22,13 +22,9 @@ export function lastChangedServices(events: readonly TimelineEvent[], now: numbe
   return [...new Set(untilLast.slice(first).flatMap((event) => ('service' in event ? event.service : [])))];
 }
 
-/** The last change up to `now`, the end of its update or election, or a command that sends requests. */
+/** The last change up to `now`, or the end of its update or election. */
 export function lastAction(events: readonly TimelineEvent[], now: number): TimelineEvent | undefined {
   return events.findLast(
-    (event) =>
-      event.at <= now &&
-      (event.what === 'line'
-        ? event.line.startsWith('lab load ')
-        : event.what === 'update-ended' || event.what === 'leads' || changes.includes(event.what)),
+    ({ at, what }) => at <= now && (what === 'update-ended' || what === 'leads' || changes.includes(what)),
   );
 }

@@ -132,7 +132,7 @@ export function keepWorlds(): void {
     if (files.value.length > 0) queueSave();
   });
   addEventListener('pagehide', () => {
-    forReload.isPaused = speed.value === 0;
+    forReload.pausedAt = speed.value === 0 ? end.value : undefined;
     if (!isStartingFresh) writeForReload();
   });
   addEventListener('visibilitychange', () => {

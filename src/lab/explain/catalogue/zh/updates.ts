@@ -56,7 +56,7 @@ export const updates: typeof english = {
     zh`第一次失败之前，更新器已经更新了 ${slots} 个槽位中的 ${replaced} 个。`,
   stopsAtOnce: (parallelism, tasks) => zh`并行度为 ${parallelism}，所以它同时停止 ${tasks} 个任务。`,
   noRollbackByAction: (action) => zh`更新器不回滚，因为失败动作是 ${action}。`,
-  noRollbackByMonitor: (monitor) => zh`更新器不回滚：它只统计监控期 ${monitor} 之内的失败。`,
+  noRollbackByMonitor: (monitor) => zh`更新器不回滚：它只统计观察期 ${monitor} 之内的失败。`,
   noRollbackByRatio: (ratio) => zh`失败比例超过上限 ${ratio} 之前，更新器不回滚。`,
   noRollbackUnwatched: () => '更新器不回滚：领导者或服务定义变化后，已替换的任务不再受监控。',
   crashUnwatched: () => '新任务崩溃时没有更新器在监控',

@@ -48,6 +48,6 @@ export const guesses = {
   severalWorkers: () => 'the swarm has several workers',
   oneMachine: () => 'there is only one machine',
   onlyBuiltThere: (image: string) => `no other machine has the image ${image}`,
-  proxyAsAssumed: () => 'your proxy has the version and settings of the assumed one',
+  proxyAsAssumed: () => 'your proxy has its default settings for a swarm',
   usualPorts: (image: string, ports: string) => `${image} listens only on port ${ports}`,
 };

@@ -47,6 +47,6 @@ export const guesses: typeof english = {
   severalWorkers: () => '集群有多个工作节点',
   oneMachine: () => '只有一台机器',
   onlyBuiltThere: (image) => zh`其他机器都没有镜像 ${image}`,
-  proxyAsAssumed: () => '你的代理的版本和设置与假设的一样',
+  proxyAsAssumed: () => '你的代理使用 Swarm 的默认设置',
   usualPorts: (image, ports) => zh`${image} 只监听端口 ${ports}`,
 };
