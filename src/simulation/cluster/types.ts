@@ -338,8 +338,11 @@ export type ContainerCommand =
   | { readonly kind: 'node.input'; readonly taskId: string; readonly session: string; readonly input: Input }
   | { readonly kind: 'node.hang'; readonly taskId: string };
 
-/** Everything that a machine can receive from outside the world. */
-type SwarmCommand = NodeCommand | RequestsCommand;
+/**
+ * Everything that a machine can receive from outside the world.
+ * @public `npm run forms` finds it by its name.
+ */
+export type SwarmCommand = NodeCommand | RequestsCommand;
 
 /** A call before its sender assigns it an ID. */
 export type WithoutId<C extends { readonly id: number }> = C extends unknown ? Omit<C, 'id'> : never;

@@ -32,7 +32,7 @@ test('a repair that takes the new address from a manager that has joined again i
   const rejoin =
     'docker node demote manager3; sleep 10; docker node rm -f manager3; ssh manager3 docker swarm leave -f; ssh manager3 docker swarm join --token $(docker swarm join-token -q manager) manager1:2377';
   const explain = await explainerAfter(`${move}; ${rejoin}; sleep 30; lab repair; sleep 60`, 3, 0);
-  expect(explain('manager3')).toMatch(/address.*\[fault\]/);
+  expect(explain('manager3')).toContain('manager3 gets its first address back');
 });
 
 test.each([

@@ -126,7 +126,7 @@ describe('a baseline', () => {
     const { code, out, err } = await run([at('later.yml')]);
     expect([code, out]).toEqual([
       1,
-      expect.stringMatching(/error 1 .*: db starts without its data.*\n +new +it has become an error/),
+      expect.stringMatching(/error 1 .*data-left-behind.*\n +new +it has become an error/),
     ]);
     expect(err).not.toContain('matches nothing');
   });

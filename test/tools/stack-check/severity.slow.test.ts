@@ -228,7 +228,7 @@ services:
     expect(findings.map(({ name, fix, advice }) => [name, fix?.tradeOff ?? advice])).toEqual([
       [
         'two-writers',
-        expect.stringMatching(/tradeOff of protecting the data, .* new image \([\d.]+ s instead of 0 s\)/),
+        expect.stringMatching(/price of protecting the data, .* new image \([\d.]+ s instead of 0 s\)/),
       ],
       ['update-stuck', expect.stringContaining('stop-first, with which each replica is down')],
     ]);

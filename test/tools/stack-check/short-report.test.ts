@@ -56,7 +56,7 @@ test('a long report asks three questions, each with its answer, and names the ot
   const report = reportWith([...errors, ...many]);
   expect(report.split('\n').length).toBeLessThanOrEqual(40);
   expect(report.match(/\w(?=": 1 {2}# question \d$)/gm)).toEqual(['a', 'b', 'c']);
-  expect(report).toMatch(/also +d breaks .* and \d more/);
+  expect(report).toMatch(/also +d breaks .* and 3 more/);
 });
 
 test.each([
@@ -121,7 +121,7 @@ test('a long table keeps the sites, and the addresses that go down', () => {
     ];
   });
   expect(reportText({ ...result, addresses }, options)).toMatch(
-    /data\n +down:80 .*\n +http:\/\/a\.test .*\n +books:0 .*and 3 more: see --verbose/s,
+    /data\n +down:80 .*\n +http:\/\/a\.test .*\n +books:0 .*and 4 more: see --verbose/s,
   );
 });
 

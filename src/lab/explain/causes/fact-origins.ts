@@ -106,8 +106,8 @@ function originOf(record: RunRecord, fact: Fact): readonly Origin[] {
       return ofChange(changeThatMade(ofNode(fact.nodeId), ({ spec }) => spec.availability === now));
     }
     case 'misaddressed': {
-      const isOrigin = (event: RunRecord['events'][number]): boolean =>
-        event.to === fact.host && ['address', 'node.join'].includes(event.body.kind);
+      const isOrigin = ({ body, to }: Event): boolean =>
+        body.kind === 'address' ? body.host === fact.host : body.kind === 'node.join' && to === fact.host;
       return ofEvent(
         record.events.findLast(isOrigin) ??
           record.events.findLast(({ body, to }) => to === fact.host && body.kind === 'node.init'),

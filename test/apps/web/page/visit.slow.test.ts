@@ -69,7 +69,7 @@ describePage('a visit', 'vite.web.config.ts', (open) => {
     await Promise.all([votes.waitFor(), visitor.press(button(t.actions.crashLeader))]);
     await machine('manager1').getByText(t.taskStates.silent).waitFor();
     await look('3 votes');
-    await headline(whole);
+    await page.locator('.headline').getByText(whole).waitFor();
     await look('4 replaced');
 
     // Pause, or the crash would be replayed.
