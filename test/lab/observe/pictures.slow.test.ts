@@ -144,7 +144,14 @@ function checkLanes({ swarm, now }: Run, update: UpdateViewModel | undefined, se
     if (verdict === 'late' && monitor) ok(ended > monitor.to, 'a late failure is after its monitor period');
   }
   if (update.to < now || update.transitions.at(-1)?.to === undefined) return;
-  const live = state.tasksOfService(update.serviceId).filter(({ status }) => !isTerminal(status.state));
+  // No agent reports the end of a task that was given up with its node.
+  const live = state
+    .tasksOfService(update.serviceId)
+    .filter(({ status }) => !isTerminal(status.state))
+    .filter(
+      ({ desiredState, nodeId }) =>
+        desiredState <= TaskState.Running || state.get('node', nodeId)?.status.state !== 'down',
+    );
   deepStrictEqual(
     bars
       .filter(({ ended }) => ended === undefined)
