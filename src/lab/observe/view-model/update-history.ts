@@ -59,6 +59,11 @@ export class UpdateHistory implements Watcher<SwarmTypes> {
     }
     for (const event of note.events) {
       if (event.kind === 'service') this.#changeOfService(state, event, host);
+      // A task that was already stopping does not change when its node goes down.
+      if (event.kind === 'node' && event.action === 'update' && event.after.status.state === 'down')
+        for (const record of this.#open.keys())
+          for (const task of state.tasksOfService(record.service.id))
+            if (task.nodeId === event.id) record.recordTask(state, task, now, false);
       if (event.kind !== 'task' || this.#open.size === 0) continue;
       const task = event.action === 'remove' ? event.before : event.after;
       const record = this.#latest.get(task.serviceId);
