@@ -225,7 +225,7 @@ function isMissed(
 /**
  * For `lab wait` and `lab expect`, which have written no markers: a container has its data if the first task
  * of its slot, and those in the task history, used the same export of a file server, or the same named volume
- * on the same node and that has not been created anew.
+ * on the same node and that has not been created again.
  */
 export function dataHistoryProbe(service: string, swarm: Swarm): Probe {
   const tracker = ContainerTracker.of(swarm);
