@@ -129,3 +129,19 @@ test('R-R123: a join that takes more than 20 s continues in the background', () 
   swarm.fault({ kind: 'restart', host: 'manager2' });
   expect(swarm.runUntil(() => swarm.memoryOf('worker1')?.identity !== undefined, 90 * second)).toBe(true);
 });
+
+test('a demoted manager that restarts with its old certificate becomes a worker', () => {
+  const swarm = assembledSwarm(3, 0);
+  const memory = () => swarm.memoryOf('manager3');
+  new Client(swarm, 'manager1').updateNode(memory()?.identity?.nodeId ?? '', (spec) => ({
+    ...spec,
+    role: 'worker',
+  }));
+  swarm.runUntil(() => memory()?.manager === undefined, 30 * second);
+  swarm.advance(second / 10);
+  expect(memory()?.identity?.role).toBe('manager');
+  swarm.fault({ kind: 'crash', host: 'manager3' });
+  swarm.fault({ kind: 'restart', host: 'manager3' });
+  swarm.advance(60 * second);
+  expect([memory()?.identity?.role, memory()?.failure]).toEqual(['worker', undefined]);
+});

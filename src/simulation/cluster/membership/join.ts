@@ -23,7 +23,7 @@ import {
   nextCallId,
 } from './identity.ts';
 import { isStoppedLocked, lockedError } from './lock.ts';
-import { clearFailure, failSwarmNode } from './restart.ts';
+import { awaitWorkerRole, clearFailure, failSwarmNode } from './restart.ts';
 
 /** The number of attempts for each certificate, and the delay after each rejection (R-R116). */
 const certificateAttempts = 5;
@@ -269,7 +269,10 @@ function handleRejection(
   }
   const message = `manager stopped: can't initialize raft node: rpc error: code = ${error.code} desc = ${error.message}`;
   failJoin(context, memory, joining, { code: 'Unknown', message });
-  if (joining.command === undefined) failSwarmNode(context, config, memory, message);
+  if (joining.command !== undefined) return;
+  // A real leader accepts a demoted node by its old certificate, so its agent lives to learn of the new role.
+  if (error.code === 'PermissionDenied') awaitWorkerRole(context, memory);
+  else failSwarmNode(context, config, memory, message);
 }
 
 function failJoin(context: NodeContext, memory: NodeMemory, { command }: Joining, error: CallError): void {

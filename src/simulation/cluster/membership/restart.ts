@@ -56,3 +56,12 @@ export function clearFailure({ failure }: NodeMemory): void {
 export function awaitsRestart({ failure }: NodeMemory): boolean {
   return failure?.timer !== undefined;
 }
+
+/** How long a removed manager waits for a worker certificate, twice, before it rejoins (R-R134). */
+const removedWait = 16 * second;
+
+/** Starts one of the two waits of a node whose manager has stopped because of a demotion. Its agent keeps running. */
+export function awaitWorkerRole(context: NodeContext, { identity }: NodeMemory, again = false): void {
+  if (identity !== undefined)
+    context.later(removedWait, { kind: 'node.expelled', nodeId: identity.nodeId, again });
+}

@@ -14,7 +14,7 @@ import { checkExpiry, isRenewalDue, isValidAt, validityFrom } from './certificat
 import { type NodeContext, nextCallId, setIdentity, stopManager } from './identity.ts';
 import { joinManagers } from './join.ts';
 import { removeLock } from './lock.ts';
-import { awaitsRestart, clearFailure, restartAgent } from './restart.ts';
+import { awaitsRestart, awaitWorkerRole, clearFailure, restartAgent } from './restart.ts';
 
 /** The delay before the first certificate request. */
 const renewalDelay = 500 * millisecond;
@@ -23,8 +23,6 @@ const retryBase = 5 * second;
 const retryMax = hour;
 /** The timeout after which a request is repeated. */
 const replyTimeout = 5 * second;
-/** How long a removed manager waits for a worker certificate, twice, before it rejoins. */
-const removedWait = 16 * second;
 
 /** Starts a certificate renewal if the swarm's record of this node has a different desired role. */
 export function handleDesiredRole(context: NodeContext, memory: NodeMemory, node: Node): void {
@@ -136,8 +134,7 @@ function dropManager(context: NodeContext, memory: NodeMemory): void {
 export function handleRemoval(context: NodeContext, memory: NodeMemory): void {
   if (memory.manager?.expelled !== true || memory.identity === undefined) return;
   dropManager(context, memory);
-  const { nodeId } = memory.identity;
-  context.later(removedWait, { kind: 'node.expelled', nodeId, again: false });
+  awaitWorkerRole(context, memory);
 }
 
 /**
@@ -158,7 +155,7 @@ export function handleRemovalTimer(
       memory.renewal = { wanted: 'worker', attempt: 0, call: 0, timer: 0 };
       renew(context, memory);
     }
-    context.later(removedWait, { kind: 'node.expelled', nodeId, again: true });
+    awaitWorkerRole(context, memory, /* again */ true);
     return;
   }
   if (memory.renewal !== undefined) context.cancel(memory.renewal.timer);
