@@ -229,8 +229,9 @@ export class Swarm extends NodeCommands {
       registry: registryHost,
       ...(machine.bootTime !== undefined && { bootTime: machine.bootTime }),
     };
-    this.shapes.push(machine);
     this.#apply({ kind: 'add', host: machine.name, config });
+    // Other events may have been due first, and their watchers must find a host for every machine.
+    this.shapes.push(machine);
   }
 
   /** Registers the machines of a replayed run. The inputs that add them are in its journal. */

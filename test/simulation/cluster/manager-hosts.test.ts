@@ -32,3 +32,12 @@ test.each([
   expect(found).toEqual(searched);
   expect(new Set(found).size).toBe(4);
 });
+
+test('a new machine is not listed before its host exists', () => {
+  const { swarm } = new CommandHarness(1, 0).session;
+  const counts: number[] = [];
+  swarm.watch({ event: () => void counts.push(swarm.managers().length) });
+  swarm.addMachine({ name: 'extra', role: 'worker' });
+  expect(new Set(counts)).toEqual(new Set([1]));
+  expect(swarm.machines.map(({ name }) => name)).toEqual(['manager1', 'extra']);
+});
