@@ -121,3 +121,13 @@ test('an earlier update is no cause merely because `docker kill` needs the ID of
   expect(text).toContain('docker kill');
   expect(text).not.toContain('LOG=debug');
 });
+
+test('an earlier update is no cause of what a later fault has done to a healthy service', async () => {
+  const { session } = await sessionAfter(`lab cluster --managers 1 --workers 2
+  docker service create -q --name web --replicas 3 web:1
+  docker service update -q --env-add LOG=debug web
+  lab isolate worker1; sleep 25; lab repair; sleep 30`);
+  const text = explanationText(explainIn(RunRecord.of(session.swarm.world), 'web'));
+  expect(text).toContain('cuts off worker1');
+  expect(text).not.toContain('LOG=debug');
+});

@@ -46,8 +46,8 @@ export function explainService(record: RunRecord, service: Service): Diagnosis {
   const diagnosis = explainTasks(record, service);
   const { isWell, isNoteworthy } = diagnosis;
   const surprise = isWell ? surpriseOf(record, service) : sharedMount(record, service);
-  const origins = surprise?.origins ?? (isWell ? lastSettingLinks(record, service) : []);
-  const chain = chainOf([...diagnosis.chain, ...(surprise?.links ?? [])], origins);
+  const links = [...diagnosis.chain, ...(surprise?.links ?? [])];
+  const chain = chainOf(links, surprise?.origins ?? (isWell ? lastSettingLinks(record, service, links) : []));
   if (!isWell || isNoteworthy || surprise === undefined) return { ...diagnosis, chain };
   const line = msg('because', service.spec.name, surprise.clause);
   return {

@@ -108,16 +108,28 @@ function lastRollback(record: RunRecord, { id, spec }: Service): Surprise | unde
   return { clause, links: [], origins: origins.slice(0, maxRoots) };
 }
 
-/** The command behind the last change of the service, other than `--force` and its own labels. */
-export function lastSettingLinks(record: RunRecord, { id }: Service): readonly ChainLink[] {
-  const change = commandedChanges(record, id).findLast(
+/**
+ * The command behind the last change of the service, other than `--force` and its own labels. It is left out if
+ * the chain has a later cause from outside the service, such as a crash or a drain.
+ */
+export function lastSettingLinks(
+  record: RunRecord,
+  { id }: Service,
+  chain: readonly ChainLink[],
+): readonly ChainLink[] {
+  const changes = commandedChanges(record, id);
+  const change = changes.findLast(
     ({ event }) =>
       event.action === 'update' &&
       changedSettings(event.before.spec, event.after.spec).some(
         (name) => name !== 'force' && name !== 'labels',
       ),
   );
-  return change === undefined ? [] : causesOf(record, change).slice(0, 1);
+  const changedAt = changes.at(-1)?.at ?? 0;
+  const hasLaterCause = chain.some(
+    ({ root, at }) => (root === 'command' || root === 'fault') && at > changedAt,
+  );
+  return change === undefined || hasLaterCause ? [] : causesOf(record, change).slice(0, 1);
 }
 
 /** Detects that the last change of the service's spec replaced no task. */
