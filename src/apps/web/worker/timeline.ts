@@ -11,7 +11,8 @@ import { SplitVotes } from '../../../lab/observe/raft/split-vote.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import { isMadeUp } from '../../../lab/observe/view-model/outside-view.ts';
 import { restoredBy } from '../../../lab/observe/view-model/restored.ts';
-import { isUnschedulable, stackOf } from '../../../lab/observe/view-model/service-view.ts';
+import { stackOf } from '../../../lab/observe/view-model/service-view.ts';
+import { isUnschedulable } from '../../../lab/observe/view-model/shortage.ts';
 import { cardName } from '../../../lab/observe/view-model/task-view.ts';
 import { hasQuorum } from '../../../lab/observe/view-model/view-model.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
@@ -448,13 +449,7 @@ export class Timeline implements Watcher<SwarmTypes> {
       }
       const tasks = state.tasksOfService(id);
       const wanted = countTasks(service, tasks).desired;
-      // A global task is pending for a moment while its new node registers.
-      if (
-        !tasks.some(
-          (task) => isUnschedulable(task) && state.get('node', task.nodeId)?.status.state !== 'unknown',
-        )
-      )
-        this.#pending.delete(id);
+      if (!tasks.some((task) => isUnschedulable(state, task))) this.#pending.delete(id);
       else if (!this.#pending.has(id)) {
         this.#pending.add(id);
         this.#wasPending.add(id);

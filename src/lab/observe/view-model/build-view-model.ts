@@ -237,7 +237,7 @@ export class ViewModelBuilder {
       description === undefined ? [] : [{ id, name: description.hostname, role, belief: status.state }],
     );
     const findShortage = ({ source: service }: StoredService) =>
-      shortageOf(serviceCause({ swarm, state, service }), machines);
+      shortageOf(state, serviceCause({ swarm, state, service }), machines);
     return {
       services: services.map((stored) =>
         serviceView(stored, running.get(stored.view.id) ?? [], () => findShortage(stored)),

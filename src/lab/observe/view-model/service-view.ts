@@ -7,8 +7,8 @@ import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
 import { usableConstraints } from '../../../simulation/model/constraint.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import { countTasks } from '../../../simulation/model/service-counts.ts';
-import { TaskState } from '../../../simulation/model/state.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
+import { isUnschedulable } from './shortage.ts';
 import { shortDigest, shouldRun, taskView } from './task-view.ts';
 import type { Remedy, ServiceViewModel, Share, Shortage, TaskViewModel } from './view-model.ts';
 
@@ -31,11 +31,6 @@ export interface StoredService {
 export function stackOf({ name, labels }: Task['serviceAnnotations']): string | undefined {
   const stack = labels.find(([key]) => key === 'com.docker.stack.namespace')?.[1];
   return stack !== undefined && name.startsWith(`${stack}_`) ? stack : undefined;
-}
-
-/** Whether the scheduler has looked for a node for a task and found none. */
-export function isUnschedulable(task: Task): boolean {
-  return task.status.state === TaskState.Pending && task.status.err !== '' && shouldRun(task);
 }
 
 /** @param running the IDs of the service's tasks that should run and really do */
@@ -104,7 +99,7 @@ function upToDate(state: Reader, service: Service, tasks: readonly Task[]): Read
 }
 
 function pendingOf(state: Reader, service: Service, active: readonly Task[]): ServiceViewModel['pending'] {
-  const pending = active.filter(isUnschedulable);
+  const pending = active.filter((task) => isUnschedulable(state, task));
   const [first] = pending;
   if (first === undefined) return undefined;
   const remedy = remedyFor(state, service, first, active.length - pending.length);

@@ -335,3 +335,29 @@ test('a job that has completed is not missing, and a service that is not restart
     wanted: 1,
   });
 });
+
+test.each([
+  ['', false],
+  ['--reserve-memory 900G', true],
+])(
+  'while a machine joins, a global service "%s" is shown without a fitting node: %s',
+  async (flags, isShown) => {
+    const run = new Run({
+      kind: 'cluster',
+      beginning: { seed: '1', cluster: { managers: 3, workers: 0 }, fresh: false },
+    });
+    run.type('manager1', `${create} --mode global ${flags} nginx; sleep 10; lab node add worker1`, false);
+    const builder = new ViewModelBuilder();
+    const seen = { shortage: false, pending: false };
+    run.swarm.watch({
+      handled() {
+        const [app] = builder.take(run.swarm).services;
+        seen.shortage ||= app?.shortage?.why === 'pending';
+        seen.pending ||= app?.pending !== undefined;
+      },
+    });
+    await run.advance(run.now + 30 * second);
+    const story = run.timeline.marks.timelineEvents.some(({ what }) => what === 'pending');
+    expect({ ...seen, story }).toEqual({ shortage: isShown, pending: isShown, story: isShown });
+  },
+);
