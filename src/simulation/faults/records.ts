@@ -218,8 +218,6 @@ const records = {
   address: {
     text: ({ host, address }) =>
       `${host} gets ${address === undefined ? 'its first address back' : `the address ${address}`}`,
-    line: ({ host, address }) =>
-      address === undefined ? 'lab repair' : `lab change-address ${host} ${address}`,
     isMaintenance: ({ address }) => address === undefined,
     repair: ({ host, address }) => [
       `address/${host}`,

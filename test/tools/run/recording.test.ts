@@ -314,3 +314,19 @@ test.each([
   expect(script.plan.lines.map(({ type }) => type)).toEqual([passes ? `${load} || true` : load]);
   expect([script.passed, (await play(script.plan)).passed]).toEqual([passes, passes]);
 });
+
+test('the return to a first address is recorded as a change of that address alone', () => {
+  const plans: Plan[] = [];
+  const script = (lab: Lab) => {
+    lab.changeAddress('manager1', '192.168.99.200');
+    lab.changeAddress('manager1', '192.168.99.100');
+  };
+  runScenario(
+    { title: 'move', cluster: { managers: 1 }, script },
+    { seed: '1', onPlan: (plan) => plans.push(plan) },
+  );
+  expect(plans[0]?.lines.map(({ type }) => type)).toEqual([
+    'lab change-address manager1 192.168.99.200',
+    'lab change-address manager1 192.168.99.100',
+  ]);
+});

@@ -121,6 +121,8 @@ export class ScenarioRecorder implements Watcher<SwarmTypes> {
     if (kind === 'command') this.#command(to, body);
     if (kind !== 'fault') return;
     if (body.kind === 'configure') this.#configured(body.config);
+    else if (body.kind === 'address')
+      this.#lab(`lab change-address ${body.host} ${body.address ?? this.#world.addresses.first(body.host)}`);
     else if (isFault(body) && isReverse(body, this.#previous)) this.#previous = undefined;
     else {
       this.#previous = isFault(body) ? body : undefined;
