@@ -93,7 +93,12 @@ function isStopping(world: SwarmWorld, host: string, taskId: string): boolean {
 /** The desired number of tasks of a replicated or global service. */
 export function desiredTaskCount(state: Reader, service: Service): number {
   const { mode } = service.spec;
-  return mode.kind === 'replicated' ? mode.replicas : eligibleNodesOf(state, service).length;
+  if (mode.kind === 'replicated') return mode.replicas;
+  // A paused node keeps its task, but gets no new one (R-O49).
+  const hasTask = ({ id }: Node): boolean =>
+    state.tasksOfNode(id).some((task) => task.serviceId === service.id && shouldRun(task));
+  return eligibleNodesOf(state, service).filter((node) => node.spec.availability !== 'pause' || hasTask(node))
+    .length;
 }
 
 /** The nodes on which a global service should have a task. */

@@ -174,8 +174,9 @@ function apply(
   return isHit;
 }
 
-/** Whether a condition is about a service being up. */
+/** Whether a condition is about services being up. */
 function countsStartup(condition: Condition | undefined): boolean {
+  if (condition?.kind === 'converged' || condition?.kind === 'all converged') return true;
   if (condition === undefined || !('service' in condition)) return false;
-  return ['running', 'tasks', 'responds', 'success', 'converged'].includes(condition.kind);
+  return ['running', 'tasks', 'responds', 'success'].includes(condition.kind);
 }
