@@ -9,6 +9,7 @@ import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { splitCommandLine } from '../base/shell-words.ts';
 import { type Translation, translationFor } from '../base/translation.ts';
+import { nearestWord } from '../base/validate.ts';
 import { openCheck } from '../session/checks.ts';
 import type { Session } from '../session/session.ts';
 import { type Attempt, dockerHost, type Terminal } from '../session/terminal.ts';
@@ -82,6 +83,13 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     const wantsHelp = word === '' || word === '--help' || word === 'help' || word === '-h';
     if (wantsHelp) terminal.out(labHelp(path, command, translationFor(terminal.screen, terminal.env)));
     else terminal.err(`lab: unknown command: ${path} ${word}; run '${path} --help' for a list\n`);
+    // A check that never ran must not let the run pass.
+    const meant = command === undefined ? nearestWord(word, [expect.name, property.name]) : undefined;
+    if (meant !== undefined && terminal.rejectWrite === undefined)
+      openCheck(meant, session, terminal).fail(
+        'not tested',
+        `"lab ${word}" is no command; did you mean "lab ${meant}"?`,
+      );
     return wantsHelp ? 0 : usageError;
   }
   const flags = command.flags ?? [];
@@ -97,7 +105,6 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
   const isChecked = terminal.rejectWrite === undefined;
   const assertion = isAssertion && isChecked ? openCheck(command.name, session, terminal) : undefined;
   if (usageProblem !== undefined) {
-    // A check that never ran must not let the run pass.
     if (command === property) session.properties.reject(rest.join(' '), usageProblem);
     assertion?.fail('not tested', usageProblem);
     terminal.err(`${path}: ${usageProblem}\nUsage:  ${usageLine(path, asHelp(command))}\n`);

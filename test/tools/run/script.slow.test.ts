@@ -288,3 +288,11 @@ test.each(['#!/bin/sh', '#!/usr/bin/env bash', '#! /usr/bin/env -S bash -eu', '\
     expect(fileKindOf(file)).toBe('scenario');
   },
 );
+
+test.each([
+  ['lab expcet leader', false],
+  ['lab propery leader', false],
+  ['lab version', true],
+])('a misspelt check fails a script without `set -e`: %s', async (line, passed) => {
+  expect(await runWith(`${line}; true`)).toMatchObject({ passed });
+});
