@@ -26,6 +26,13 @@ const rejoin =
 
 test.each([
   [
+    'a bad update, and then a scale',
+    'web',
+    `lab image web:2 --exit 1 --after 1s; ${create} web:1; ${release}; sleep 20; docker service scale -d web=2; sleep 30`,
+    /previous image.*docker service update --image web:1@/s,
+    /docker service rollback/,
+  ],
+  [
     'firewalls',
     'leader',
     "for m in 1 2 3; do ssh manager$m 'ufw allow 22; ufw --force enable'; done; sleep 60",

@@ -364,3 +364,20 @@ export function failedUpdateAdvice(record: RunRecord, task: Task): readonly Fix[
     ? rollbackAdvice(record, service)
     : undefined;
 }
+
+/** Suggests the image before the current one, which a rollback does not restore after a further change. */
+export function formerImageAdvice(record: RunRecord, service: Service): readonly Fix[] | undefined {
+  const image = record
+    .changesOf('service')
+    .flatMap(({ event }) =>
+      event.id === service.id && event.action === 'update' ? event.before.spec.task.container.image : [],
+    )
+    .findLast((each) => each !== service.spec.task.container.image);
+  if (image === undefined) return undefined;
+  // The digest stays, because the tag may have moved.
+  const advice = changeService(record, msg('restoreImage'), service, edits.image(image));
+  return verifiedSteps(record, [advice], (world) => {
+    const { spec, updateStatus } = stateOf(world)?.get('service', service.id) ?? {};
+    return spec?.task.container.image === image && updateStatus?.state === 'completed';
+  });
+}

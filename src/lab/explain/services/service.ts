@@ -22,7 +22,13 @@ import { linkAt } from '../causes/links.ts';
 import { specLinks } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService, restoreAdvice, runsMoreSlots, verifiedAdvice } from '../future/advice.ts';
+import {
+  changeService,
+  formerImageAdvice,
+  restoreAdvice,
+  runsMoreSlots,
+  verifiedAdvice,
+} from '../future/advice.ts';
 import { explainEngineBug } from '../network/engine-bugs.ts';
 import { explainUnreachable } from '../network/network-faults.ts';
 import { fitLine, quantity, repeats } from '../phrases.ts';
@@ -101,17 +107,17 @@ function explainTasks(record: RunRecord, service: Service): Diagnosis {
 }
 
 /** Starts the chain at the origins of the cause's facts, and says why a failing update is not rolled back. */
-function withFacts(
-  record: RunRecord,
-  scope: ServiceScope,
-  cause: ServiceCause,
-  diagnosis: Diagnosis,
-): Diagnosis {
+function withFacts(record: RunRecord, scope: ServiceScope, cause: ServiceCause, found: Diagnosis): Diagnosis {
   const { service, noRollback } = cause;
+  const failure = releaseFailure(scope, slotsOf(scope));
+  const youCan =
+    found.youCan ??
+    (failure && !isUpdating(record, service) ? formerImageAdvice(record, service) : undefined);
+  const diagnosis = { ...found, ...(youCan && { youCan }) };
   // A task in a crash loop runs for a moment, and the cause is then no shortfall.
   const isLooping = cause.kind === 'replaced' && cause.loss.times > 1;
   const facts = isLooping ? lossFacts(scope, cause.loss) : serviceFacts(scope, cause);
-  const failed = noRollback && releaseFailure(scope, slotsOf(scope));
+  const failed = noRollback && failure;
   if (!failed) return withOrigins(record, diagnosis, facts);
   const link = linkAt(record.last, 'updater', noRollbackText(service, noRollback));
   // The chain of a paused update already names the failure action.

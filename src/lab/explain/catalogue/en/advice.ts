@@ -10,6 +10,7 @@ export const advice = {
   joinAgain: () => 'Join the swarm again',
   createDirectory: () => 'If the service may start without data, create the directory',
   forceUpdate: () => 'Force an update',
+  restoreImage: () => 'Return to the previous image',
   rollBack: () => 'Roll back to the previous version',
   attachNetwork: () => 'Attach the service to the network',
   workAroundBug: () => 'Work around the bug',
