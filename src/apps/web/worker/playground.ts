@@ -4,32 +4,20 @@
 // `branches.run.now` is the present of the shown branch. `branches.now` is the shown moment, and can be
 // earlier while `branches.past` is set. A run with `served` mirrors `swarmlab serve`, which sets its pace.
 
-import { ViewModelBuilder } from '../../../lab/observe/view-model/build-view-model.ts';
-import type { UpdateViewModel } from '../../../lab/observe/view-model/update-view.ts';
-import type { ViewModel } from '../../../lab/observe/view-model/view-model.ts';
 import { replayPlan } from '../../../tools/stack-check/grid/replay.ts';
 import { violationsIn } from '../property-view.ts';
-import {
-  clickMark,
-  type Frame,
-  type LessonMessage,
-  type ToPage,
-  type ToWorker,
-  type WorldSource,
-} from '../protocol.ts';
+import { clickMark, type LessonMessage, type ToPage, type ToWorker, type WorldSource } from '../protocol.ts';
 import { nameAfterFirstChange } from './branch-name.ts';
 import { Branches } from './branches.ts';
 import { bugText } from './bug-text.ts';
 import { type ChapterRequest, playbackOf } from './chapters.ts';
 import { ComparisonBranch } from './comparison-branch.ts';
+import { Frames, objectCount } from './frames.ts';
 import type { LessonControls, LessonRun } from './lesson-run.ts';
-import { linksOf } from './links.ts';
-import { NetworkFeed } from './network-feed.ts';
 import { Pace } from './pace.ts';
 import { query } from './query.ts';
 import { Questions } from './questions.ts';
 import { printIn, Run } from './run.ts';
-import { SentState } from './sent-state.ts';
 import { follow } from './server-run.ts';
 import { TerminalFeed } from './terminal-feed.ts';
 import { focusOf, startOf } from './trial.ts';
@@ -42,9 +30,6 @@ export { Explainer, whyThere } from './why.ts';
 const minFrameGap = 12;
 /** Below this speed, a read-only command is answered without waiting for virtual time. */
 const querySpeed = 0.1;
-
-/** For how long after an update its requests are shown, in microseconds. */
-const requestsAfterUpdate = 30_000_000;
 
 /** An estimate of how many machines and tasks fit into the memory of a tab. Browsers do not report the limit. */
 const defaultMaxObjects = 60_000;
@@ -74,10 +59,8 @@ export class Playground {
    * that slow frames of thousands of machines leave the simulation half of the time.
    */
   #nextFrameAt = 0;
-  #viewBuilder = new ViewModelBuilder();
-  readonly #sent = new SentState();
   readonly #terminals: TerminalFeed;
-  readonly #network = new NetworkFeed();
+  readonly #frames = new Frames();
 
   constructor(
     post: (message: ToPage) => void,
@@ -124,7 +107,7 @@ export class Playground {
     // The speed may be set before there is a world.
     if (message.kind === 'speed') this.#pace.speed = message.speed;
     if (message.kind === 'slow-elections') this.#pace.slowsElections = message.on;
-    if (message.kind === 'watch-network') this.#network.watch(message.on);
+    if (message.kind === 'watch-network') this.#frames.network.watch(message.on);
     if (this.#branches.all.length === 0) return;
     if (message.kind === 'speed' || message.kind === 'step') this.#lesson?.releaseClock();
     switch (message.kind) {
@@ -169,7 +152,7 @@ export class Playground {
       case 'beside': {
         const branch = message.branch === undefined ? undefined : this.#branches.all[message.branch];
         this.#comparison = branch && new ComparisonBranch(branch.run);
-        this.#sent.forget();
+        this.#frames.startOver();
         break;
       }
       case 'show-trial':
@@ -459,8 +442,7 @@ export class Playground {
     this.#pace.switchTo(this.#branches.run);
     // Drop a pending replay: restoring the branch may have run its `swarmlab run` command again.
     this.#branches.run.replay = undefined;
-    this.#viewBuilder = new ViewModelBuilder();
-    this.#sent.forget();
+    this.#frames.startOver();
   }
 
   /** Replaces all branches. */
@@ -484,15 +466,6 @@ export class Playground {
       await this.#comparison.run.advance(this.#branches.now, () => this.#clock() - started < budget);
   }
 
-  /** The updates to draw. In a lesson, each update also gets the requests that were sent during it. */
-  #updatesOf({ updates, tally }: Run, now: number): readonly UpdateViewModel[] {
-    if (this.#shownLesson === undefined) return updates.at(now);
-    return updates.at(now).map((update) => ({
-      ...update,
-      requests: tally.samples(update.from, Math.min(now, update.to + requestsAfterUpdate)),
-    }));
-  }
-
   readonly #reportBug = (error: unknown): void => {
     this.#post({ kind: 'notice', notice: { what: 'broken', text: bugText(error) } });
   };
@@ -500,46 +473,21 @@ export class Playground {
   #sendFrame(): void {
     const started = this.#clock();
     const run = this.#branches.run;
-    const swarm = this.#branches.swarm;
     this.#pace.detectViolation(run);
     if (nameAfterFirstChange(this.#branches.branch)) this.#branches.send();
     this.#terminals.update(run, this.#showsProof ? run.now : this.#branches.now);
-    const { machines, ...picture } = this.#viewBuilder.take(swarm);
-    if (
-      this.#branches.past === undefined &&
-      this.#pace.speed > 0 &&
-      objectCount(machines, picture) > this.#maxObjects
-    ) {
+    const view = this.#frames.viewOf(this.#branches);
+    if (this.#branches.past === undefined && this.#pace.speed > 0 && objectCount(view) > this.#maxObjects) {
       this.#pace.speed = 0;
       this.#post({ kind: 'notice', notice: { what: 'full' } });
     }
-    const { flights, requests } = this.#branches.past ?? run;
-    const legs = requests.take();
-    const frame: Frame = {
-      now: swarm.world.now,
-      end: run.now,
+    const frame = this.#frames.next(this.#branches, view, this.#shownLesson !== undefined, {
       speed: this.#actualSpeed,
       behind: this.#isTooSlow,
-      ...this.#sent.news(
-        swarm.world,
-        picture,
-        machines,
-        run.timeline.marks,
-        linksOf(swarm),
-        this.#updatesOf(run, swarm.world.now),
-      ),
-      machineCount: machines.length,
-      flights: flights.take(),
-      ...(legs.length > 0 && { requests: legs }),
-      ...this.#network.news(run, swarm),
       ...(this.#comparison && { beside: this.#comparison.frameAt(this.#branches.now) }),
-    };
-    if (this.#sent.isNew(frame)) this.#post({ kind: 'frame', frame });
+    });
+    if (frame !== undefined) this.#post({ kind: 'frame', frame });
     const end = this.#clock();
     this.#nextFrameAt = end + Math.max(minFrameGap, end - started);
   }
-}
-
-function objectCount(machines: ViewModel['machines'], { waiting }: Pick<ViewModel, 'waiting'>): number {
-  return machines.reduce((sum, { tasks }) => sum + 1 + tasks.length, waiting.length);
 }

@@ -3,7 +3,6 @@
 // size.
 
 import { formatTime } from '../../../lab/base/time.ts';
-import { tickStep } from '../../../lab/base/time-axis.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
 import type { FailedVerdict } from '../../../lab/properties/failure.ts';
 import type { PropertyResult } from '../../../lab/properties/result.ts';
@@ -20,10 +19,20 @@ import {
   type Replicas,
   type RequestCounts,
   requestPeriod,
-  type TimedValue,
   type Timeline,
   type TimelineEvent,
 } from './timeline.ts';
+import {
+  type Axis,
+  axisBetween,
+  merged,
+  resolution,
+  type Span,
+  shareOf,
+  sinceFirstFault,
+  spansOf,
+  totalTime,
+} from './timeline-axis.ts';
 
 export interface Violation {
   readonly verdict: FailedVerdict;
@@ -31,22 +40,6 @@ export interface Violation {
   readonly at: number;
   /** Absent if an assertion, an invariant or the workload has failed. */
   readonly property: PropertyResult | undefined;
-}
-
-interface Span<T> {
-  readonly from: number;
-  readonly to: number;
-  readonly value: T;
-}
-
-/** The part of the run that is drawn. The axis goes on to the next tick. */
-interface Axis {
-  readonly from: number;
-  readonly to: number;
-  /** The time of the first fault. Lane summaries count from here, to leave out the startup of a service. */
-  readonly first: number;
-  readonly step: number;
-  readonly range: number;
 }
 
 interface Lane {
@@ -60,8 +53,6 @@ interface Lane {
 
 /** The maximum number of lanes for each of faults, services and request targets. */
 const maxLanes = 8;
-/** Changes that are closer than this share of the axis are merged. */
-const resolution = 1 / 200;
 const maxEvents = 30;
 
 /** @param isWhole whether to draw the run from its start, as for a run without a violation */
@@ -128,16 +119,6 @@ export function timeAfterViolation(before: number): number {
   return Math.max(5 * second, Math.round(before / 8));
 }
 
-function axisBetween(earliest: number, to: number, first: number): Axis {
-  const step = tickStep(to - earliest, 9);
-  const from = Math.floor(earliest / step) * step;
-  return { from, to, first, step, range: Math.max(1, Math.ceil((to - from) / step)) * step };
-}
-
-function shareOf(time: number, { from, range }: Axis): number {
-  return Math.max(0, time - from) / range;
-}
-
 function bar(
   kind: string,
   { from, to }: Omit<Span<unknown>, 'value'>,
@@ -148,44 +129,6 @@ function bar(
   const [left, right] = [shareOf(from, axis), shareOf(Math.min(to, axis.to), axis)];
   const label = text !== '' && html`<span${text.length > 5 && html` class="long"`}>${text}</span>`;
   return html`<div class="bar ${kind}" style="left:${percent(left)};width:${percent(right - left)}${style}">${label}</div>`;
-}
-
-/** Turns changes into spans on the axis. A span of zero length is kept, because it may be the violation. */
-function spansOf<T>(steps: readonly TimedValue<T>[], axis: Axis): readonly Span<T>[] {
-  return steps
-    .map(({ at, value }, i) => ({
-      from: Math.max(at, axis.from),
-      to: Math.min(steps[i + 1]?.at ?? axis.to, axis.to),
-      value,
-    }))
-    .filter(({ from, to }) => from <= to);
-}
-
-/** Merges spans that are too short to see. The worst value stays, so that no trouble is hidden. */
-function merged<T>(spans: readonly Span<T>[], axis: Axis, badness: (value: T) => number): readonly Span<T>[] {
-  const isShort = ({ from, to }: Span<T>) => to - from < axis.range * resolution;
-  const result: Span<T>[] = [];
-  for (const span of spans) {
-    const last = result.at(-1);
-    if (last === undefined || !isShort(last) || !isShort(span)) result.push(span);
-    else
-      result[result.length - 1] = {
-        ...(badness(span.value) > badness(last.value) ? span : last),
-        from: last.from,
-        to: span.to,
-      };
-  }
-  return result;
-}
-
-function sinceFirstFault<T>(spans: readonly Span<T>[], axis: Axis): readonly Span<T>[] {
-  return spans
-    .filter(({ to }) => to >= axis.first)
-    .map((span) => ({ ...span, from: Math.max(span.from, axis.first) }));
-}
-
-function totalTime(spans: readonly Span<unknown>[]): number {
-  return spans.reduce((total, { from, to }) => total + to - from, 0);
 }
 
 function faultLabel({ kind, targets, service }: ScheduledFault): string {
