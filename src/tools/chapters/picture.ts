@@ -3,12 +3,12 @@
 import { groupsOf } from '../../lab/base/groups.ts';
 import { count } from '../../lab/base/wording.ts';
 import { committedState } from '../../lab/observe/raft/committed-state.ts';
+import { isUnschedulable } from '../../lab/observe/view-model/shortage.ts';
 import { containersOn } from '../../lab/observe/views.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { compareNatural } from '../../simulation/docker/output/format.ts';
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import type { Node, Task } from '../../simulation/model/objects.ts';
-import { TaskState } from '../../simulation/model/state.ts';
 
 export interface Picture {
   /** `notes` has words such as `leader` and `off`, and the labels. */
@@ -46,7 +46,11 @@ export function pictureOf(swarm: Swarm): Picture {
         .map(({ spec }) => shortImage(spec.container.image))
         .sort(compareNatural),
     );
-    return { name, images, pending: pendingText(state?.tasksOfService(id) ?? []) };
+    return {
+      name,
+      images,
+      pending: pendingText(state?.tasksOfService(id).filter((task) => isUnschedulable(state, task)) ?? []),
+    };
   });
   return {
     machines: names.map((name) => ({ name, notes: notesOn(swarm, name, nodeOn(name)) })),
@@ -71,11 +75,7 @@ function notesOn(swarm: Swarm, name: string, node: Node | undefined): readonly s
   return [...notes.filter((note) => note !== false), ...labels];
 }
 
-function pendingText(tasks: readonly Task[]): string {
-  const pending = tasks.filter(
-    ({ status, desiredState }) =>
-      status.state === TaskState.Pending && status.err !== '' && desiredState <= TaskState.Running,
-  );
+function pendingText(pending: readonly Task[]): string {
   return pending[0] === undefined ? '' : `${count(pending.length, 'task')} pending: ${pending[0].status.err}`;
 }
 

@@ -6,6 +6,7 @@
 
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
+import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../../simulation/model/spec.ts';
@@ -299,7 +300,8 @@ function contestedSettings({
   serviceId,
 }: Task): readonly (readonly [SettingKey, (service: Service) => boolean])[] {
   const contested: [SettingKey, (service: Service) => boolean][] = [];
-  if (err.includes('insufficient resources')) {
+  const filters = rejectionsIn(err).map(({ filter }) => filter);
+  if (filters.includes('resources')) {
     if (reservations.memoryBytes > 0)
       contested.push([
         'deploy.resources.reservations.memory',
@@ -317,14 +319,14 @@ function contestedSettings({
       ]);
   }
   const ports = endpoint?.ports.map(({ publishedPort }) => publishedPort) ?? [];
-  if (err.includes('host-mode port'))
+  if (filters.includes('host ports'))
     contested.push([
       'ports',
       ({ spec }) => spec.endpoint?.ports.some(({ publishedPort }) => ports.includes(publishedPort)) === true,
     ]);
-  if (err.includes('max replicas'))
+  if (filters.includes('max replicas'))
     contested.push(['deploy.placement.max_replicas_per_node', ({ id }) => id === serviceId]);
-  if (err.includes('unsupported platform')) contested.push(['image', () => false]);
-  if (/missing plugin|volume/.test(err)) contested.push(['volumes', () => false]);
+  if (filters.includes('platform')) contested.push(['image', () => false]);
+  if (filters.includes('plugins') || filters.includes('volumes')) contested.push(['volumes', () => false]);
   return contested;
 }

@@ -12,6 +12,7 @@ import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import { exhaustedSubnets } from '../../../simulation/manager/allocator/networks.ts';
 import { needsIngress } from '../../../simulation/manager/allocator/services.ts';
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
+import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
@@ -171,8 +172,9 @@ function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot)
 
 /** Parses the task's error message, the only place where Swarm keeps the scheduler's reasons. */
 function lackOf({ status: { err } }: Task): NoNode['lacks'] {
-  if (err.includes('insufficient resources')) return 'resources';
-  return /max replicas|host-mode port/.test(err) ? 'places' : undefined;
+  const filters = rejectionsIn(err).map(({ filter }) => filter);
+  if (filters.includes('resources')) return 'resources';
+  return filters.includes('max replicas') || filters.includes('host ports') ? 'places' : undefined;
 }
 
 /** Returns an obstacle if the allocator has no address for the task, for its service, or for its node. */

@@ -1,6 +1,6 @@
 // A node that joins an overlay network can lose a race, and then waits 30 s. The slow side of a run is the
 // same run with every such race lost. A tolerance search reports both outcomes, so it repeats each run that
-// had a race on its slow side. A campaign's cases run only the slow side (losses.ts).
+// had a race on its slow side. A campaign's losses run only the slow side (losses.ts).
 
 import { joinRacesSince } from '../../../lab/observe/join-races.ts';
 import { parseSchedule, scheduleText } from '../../../lab/session/faults/schedule.ts';
