@@ -5,7 +5,8 @@
 // of fault.
 //
 // If the changed test fails too, the cause of the new failure suggests the next change. For example, a second
-// replica survives the crash of one machine, but not of two, so a third replica is tried.
+// replica survives the crash of one machine, but not of two, so a third replica is tried. The search is
+// breadth-first, so that ever more replicas cannot use up the attempts.
 
 import { listOf } from '../../lab/base/wording.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
@@ -62,7 +63,6 @@ export async function findFix(
       seen.add(key);
       queue.push({ changes: next, schedules: withSchedule(schedules, session.faults.schedule) });
     }
-    queue.sort((a, b) => a.changes.length - b.changes.length);
   };
   queueFollowUps({ changes: [], schedules: [] }, first, causeOfFailure(first, failure));
   for (let attempts = 0; attempts < maxAttempts && runner.hasBudget; attempts++) {

@@ -116,3 +116,16 @@ test('a replay uses a worker that was added as its fix', async () => {
   );
   await withWorkers(4);
 });
+
+test('further replicas do not crowd out a fix of two changes', async () => {
+  const solo = plans({
+    managers: [1],
+    workers: [2],
+    faults: { kinds: ['crash'], targets: ['workers'], concurrent: 1 },
+    setup: ['docker service create --name solo --constraint node.role==worker nginx'],
+  });
+  const error = await holds('solo.running >= 1 within 5s')
+    .assert(solo, { numRuns: 3, seed: 1 })
+    .catch((each) => each);
+  expect(unwrapped(error.cause.message)).toMatch(/--replicas 2.*--replicas-max-per-node 1/);
+});
