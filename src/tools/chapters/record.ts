@@ -113,7 +113,7 @@ export class ChapterRecorder {
   }
 
   /** Undefined unless the event is the first effect of a command, or an injected fault. */
-  #actionText({ kind, body }: SimEvent<SwarmTypes>): string | undefined {
+  #actionText({ kind, body, to }: SimEvent<SwarmTypes>): string | undefined {
     if (kind === 'fault' ? !isFault(body) : !isMutation(body)) return undefined;
     const { journal } = this.#session.swarm.world;
     const entry = journal.findLast(
@@ -124,10 +124,13 @@ export class ChapterRecorder {
     if (sender !== undefined) {
       this.#senders.add(sender);
       // Every typed call adds `--detach`.
-      return `$ ${sender.words
-        .filter((word) => word !== '--detach')
-        .map(quoted)
-        .join(' ')}`;
+      const words = sender.words.filter((word) => word !== '--detach');
+      const machine = kind === 'fault' && 'host' in body ? body.host : to;
+      const needsSsh =
+        words[0] !== 'lab' &&
+        body.kind !== 'node.call' &&
+        this.#session.swarm.machines.findIndex(({ name }) => name === machine) > 0;
+      return `$ ${[...(needsSsh ? ['ssh', machine] : []), ...words].map(quoted).join(' ')}`;
     }
     if (kind !== 'fault' || !isFault(body)) return undefined;
     const isSecondHalf = isReverse(body, this.#lastFault);

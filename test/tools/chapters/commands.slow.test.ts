@@ -102,3 +102,13 @@ test('a failed assertion stands once, in its own chapter', async () => {
   const { out } = await inProcess(['run', write('story.sh', ...lines), '--chapters']);
   expect(out).toMatch(/^[^✕]*Second part[^✕]*stopped[^✕]*✕[^✕]*Third part[^✕]*$/);
 });
+
+test('a command that acts on another machine names it', async () => {
+  const lines = [
+    'ssh worker1 docker swarm leave',
+    'ssh worker1 systemctl stop docker',
+    'docker node rm -f worker1',
+  ];
+  const { out } = await inProcess(['run', write('story.sh', cluster, ...lines), '--chapters']);
+  for (const line of lines) expect(out).toContain(`$ ${line}`);
+});
