@@ -274,17 +274,20 @@ const isLive = ({ desiredState, status }: Task): boolean =>
 /**
  * Eligible nodes on which a global service does not have exactly one live task, and ineligible nodes that
  * have any. A node may have none if the restart attempts are used up (R-O111), and one extra if a start-first
- * update has stopped halfway or waits for room next to the old task (O-E67, O-E97).
+ * update has stopped halfway or waits for room next to the old task (O-E67, O-E97). Each further update leaves
+ * another task waiting, because old tasks are stopped only once a new one runs (R-O80).
  */
 function misplaced(state: Reader, { id, spec, updateStatus }: Service): string[] {
   const mayLack = (spec.task.restart?.maxAttempts ?? 0) > 0;
   const mayDouble = spec.update?.order === 'start-first' && !updateStatus?.state.endsWith('completed');
   const constraints = parseConstraints(spec.task.placement.constraints);
   return state.list('node').flatMap((node) => {
-    const live = state.tasksOfNode(node.id).filter((task) => task.serviceId === id && isLive(task)).length;
+    const tasks = state.tasksOfNode(node.id).filter((task) => task.serviceId === id && isLive(task));
+    const live = tasks.length;
+    const waiting = tasks.filter(({ status }) => status.state === TaskState.Pending).length;
     const wanted = matches(constraints, node) ? 1 : 0;
     const least = mayLack ? 0 : wanted;
-    const most = mayDouble ? 2 * wanted : wanted;
+    const most = mayDouble ? (1 + Math.max(1, waiting)) * wanted : wanted;
     return live >= least && live <= most
       ? []
       : [`${spec.name}: ${live} of ${wanted} on ${node.description?.hostname}`];
