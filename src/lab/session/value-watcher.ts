@@ -7,6 +7,6 @@ export interface ValueWatcher {
   input(words: readonly string[], text: string): void;
   /** @param isFromFile whether an env file or a sourced file has set it, and not the script itself */
   variable(name: string, value: string, isFromFile: boolean): void;
-  /** Returns a text of swarmlab's own as it may be printed. */
-  masked(text: string): string;
+  /** Returns a text of swarmlab's own as it may be printed. A plan needs its join tokens. */
+  masked(text: string, mayBePlan: boolean): string;
 }

@@ -33,6 +33,20 @@ test.each([
     /docker service rollback/,
   ],
   [
+    'the wrong letter of a short label is doubled',
+    'web',
+    'docker node update --label-add disk=ssd worker1; docker service create -d --name web --constraint node.labels.disk==sdd web; sleep 5',
+    /--constraint-add node.labels.disk==ssd/,
+    /--label-add disk=sdd/,
+  ],
+  [
+    'a container on a manager that has moved',
+    'web',
+    `${create} --mode global web; lab change-address manager2 192.168.99.200; sleep 90`,
+    /lab change-address manager2 192.168.99.101/,
+    /force-new-cluster/,
+  ],
+  [
     'firewalls',
     'leader',
     "for m in 1 2 3; do ssh manager$m 'ufw allow 22; ufw --force enable'; done; sleep 60",

@@ -296,3 +296,10 @@ test.each([
 ])('a misspelt check fails a script without `set -e`: %s', async (line, passed) => {
   expect(await runWith(`${line}; true`)).toMatchObject({ passed });
 });
+
+test('an explanation hides a join token, and a plan keeps it', async () => {
+  const join =
+    'lab node add extra --role none; ssh extra docker swarm join --token $(docker swarm join-token -q worker) manager1:2377; sleep 5';
+  expect((await runWith(`${join}; lab explain extra`)).out).toContain('SWMTKN-1-redacted');
+  expect((await runWith(`${join}; lab plan`)).out).toMatch(/SWMTKN-1-\w{50}/);
+});

@@ -25,10 +25,12 @@ import { chainOf } from '../explanation.ts';
 import {
   changeService,
   formerImageAdvice,
+  isReady,
   restoreAdvice,
   runsMoreSlots,
   verifiedAdvice,
 } from '../future/advice.ts';
+import { repairAdvice } from '../future/repairs.ts';
 import { explainEngineBug } from '../network/engine-bugs.ts';
 import { explainUnreachable } from '../network/network-faults.ts';
 import { fitLine, quantity, repeats } from '../phrases.ts';
@@ -212,7 +214,9 @@ function explainLeftover(
     ({ event }) => event.action === 'remove' || event.after.desiredState > TaskState.Running,
   );
   const change = stop ?? findTask(record, task.id).at(-1);
-  const youCan = outage && restoreAdvice(record, [machine]);
+  const youCan = outage
+    ? restoreAdvice(record, [machine])
+    : repairAdvice(record, (world) => isReady(world, task.nodeId));
   return {
     subject: name,
     line: msg('because', summary, msg('oldContainerRuns', slot, machine, outage?.state === 'cut off')),

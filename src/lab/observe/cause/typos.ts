@@ -74,12 +74,14 @@ function bareKey(key: string): string {
 }
 
 /**
- * Whether two words differ only in case, by two swapped letters, or by a missing or extra letter. A different
+ * Whether two words differ only in case, or by swapped, doubled, missing or extra letters. A different
  * letter or digit is not taken for a typo: `zone-a` is not `zone-b`, and `worker1` is not `worker10`.
  */
 function resembles(written: string, known: string): boolean {
   const [one, other] = [written.toLowerCase(), known.toLowerCase()];
   if (one === other) return true;
+  const undoubled = (word: string): string => word.replace(/([a-z])\1/g, '$1');
+  if (other.length > 2 && undoubled(one) === undoubled(other)) return true;
   if (other.length < 4 || one.replace(/\D/g, '') !== other.replace(/\D/g, '')) return false;
   const [short, long] = one.length < other.length ? [one, other] : [other, one];
   const lacksOneLetter = [...long].some((_, i) => long.slice(0, i) + long.slice(i + 1) === short);

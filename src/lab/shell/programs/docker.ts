@@ -165,7 +165,7 @@ export function labProgram(context: ProgramContext): ShellProgram {
     // Output that the script reads stays exact, because it can decide the course of the run.
     const masking = (output: Call['output']): Call['output'] =>
       output instanceof Printer && output.screen === undefined
-        ? new Printer((text) => output.print(valueWatcher.masked(text)))
+        ? new Printer((text) => output.print(valueWatcher.masked(text, call.args[0] === 'plan')))
         : output;
     return program({ ...call, output: masking(call.output), errors: masking(call.errors) });
   };

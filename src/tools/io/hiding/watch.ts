@@ -40,8 +40,7 @@ export function hideValuesIn(session: Session): void {
 }
 
 class ValueFinder implements ValueWatcher {
-  /** The text may be that of `lab plan`. */
-  readonly masked = (text: string): string => masked(text, 'replay');
+  readonly masked = (text: string, mayBePlan: boolean): string => masked(text, mayBePlan ? 'replay' : 'all');
   /** The values that env files and sourced files have set. */
   readonly #fileValues = new Set<string>();
 

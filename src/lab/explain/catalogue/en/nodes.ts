@@ -92,5 +92,5 @@ export const nodes = {
   notAtAddress: (manager: string, recorded: string, actual: string) =>
     `Other nodes dial ${manager} at ${recorded}, but its address is ${actual}.`,
   ruleRecordedAddress: () =>
-    'A manager keeps the address that it joined with. For a new one, demote it and join again.',
+    'A manager keeps the address that it joined with, until it joins again or forces a new cluster.',
 };

@@ -76,5 +76,5 @@ export const nodes: typeof english = {
   restoreAddress: (host) => zh`恢复 ${host} 原来的地址`,
   notAtAddress: (manager, recorded, actual) =>
     zh`其他节点通过 ${recorded} 连接 ${manager}，但它的地址是 ${actual}。`,
-  ruleRecordedAddress: () => '管理节点始终使用加入时的地址。要换地址，须先降级再重新加入。',
+  ruleRecordedAddress: () => '管理节点始终使用加入时的地址，直到它重新加入或强制新建集群。',
 };
