@@ -229,9 +229,10 @@ export class Swarm extends NodeCommands {
       registry: registryHost,
       ...(machine.bootTime !== undefined && { bootTime: machine.bootTime }),
     };
-    this.#apply({ kind: 'add', host: machine.name, config });
-    // Other events may have been due first, and their watchers must find a host for every machine.
+    // The watchers of events that are due now must not see a machine that has no host yet.
+    if (!isFirst) this.advance(0);
     this.shapes.push(machine);
+    this.#apply({ kind: 'add', host: machine.name, config });
   }
 
   /** Registers the machines of a replayed run. The inputs that add them are in its journal. */

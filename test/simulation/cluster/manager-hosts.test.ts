@@ -33,11 +33,11 @@ test.each([
   expect(new Set(found).size).toBe(4);
 });
 
-test('a new machine is not listed before its host exists', () => {
+test('a new machine is listed from the event that adds its host', () => {
   const { swarm } = new CommandHarness(1, 0).session;
-  const counts: number[] = [];
-  swarm.watch({ event: () => void counts.push(swarm.managers().length) });
+  const seen = new Set<string>();
+  swarm.watch({ handled: () => void seen.add(`${swarm.world.hasHost('extra')} ${swarm.machines.length}`) });
+  swarm.faultLater({ kind: 'heal' }, 0);
   swarm.addMachine({ name: 'extra', role: 'worker' });
-  expect(new Set(counts)).toEqual(new Set([1]));
-  expect(swarm.machines.map(({ name }) => name)).toEqual(['manager1', 'extra']);
+  expect([...seen]).toEqual(['false 1', 'true 2']);
 });
