@@ -96,7 +96,7 @@ test('lesson 5.1 shows a mistyped constraint, and 5.2 soon gives up with the rea
   expect(await player.solve()).toBe(false);
   expect(session.swarm.world.now - startedAt).toBeLessThan(minute);
   const unmet = player.unmet();
-  expect(unmet && player.reason('en')).toContain('"node.labels.disk==sdd" not met');
+  expect(unmet && player.reason('en')).toMatch(/disk==sdd on no node, but .*disk==ssd would match/);
 });
 
 test('lesson 8.3 is not done without its service, and 8.4 does not wait after its command has failed', async () => {
