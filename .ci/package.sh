@@ -78,7 +78,7 @@ use_package() {
   # BullMQ is optional. Without it, the worker connects to nothing.
   exits_with 1 node -e "require.resolve('bullmq')" 2>/dev/null
   exits_with 1 installed worker --queue redis://localhost 2>&1 | grep 'npm install bullmq ioredis'
-  node --import "$checkout/test/strip-types.js" "$checkout/test/apps/web/page/installed.ts" node_modules/.bin/swarmlab
+  node --import "$checkout/test/support/strip-types.js" "$checkout/test/apps/web/page/installed.ts" node_modules/.bin/swarmlab
 }
 
 # example_of PAGE MARK: prints the code block that has this mark.
@@ -145,11 +145,11 @@ link_test_packages() {
 
 configure_vitest() {
   echo "import * as fc from 'fast-check'; fc.configureGlobal({ seed: ${FIRST_SEED:-1} });" >seed.mjs
-  cp "$checkout/test/without-time-limits.ts" .
-  # The flags are those of test/node-flags.ts.
+  cp "$checkout/test/support/without-time-limits.ts" .
+  # The flags are those of test/support/node-flags.ts.
   echo "import { withoutTimeLimits } from './without-time-limits.ts';
     export default { plugins: [withoutTimeLimits], test: { setupFiles: ['./seed.mjs'], isolate: false, maxWorkers: 1, testTimeout: 600000,
-    execArgv: ['--max-semi-space-size=64', '--single-threaded-gc', '--import=$checkout/test/compiler-flags.js'] } };" >vitest.config.mjs
+    execArgv: ['--max-semi-space-size=64', '--single-threaded-gc', '--import=$checkout/test/support/compiler-flags.js'] } };" >vitest.config.mjs
 }
 
 # Needs vitest and fast-check in the project.

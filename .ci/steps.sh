@@ -19,10 +19,10 @@ export TEST_DIST=true
 export CHROMIUM=${CHROMIUM:-/usr/bin/chromium-headless-shell}
 export npm_config_audit=false npm_config_fund=false npm_config_update_notifier=false
 
-# The flags of test/node-flags.ts, as other steps keep the cores busy.
-swarmlab() { node --max-semi-space-size=64 --single-threaded-gc --import "$checkout/test/compiler-flags.js" "$checkout/dist/cli.js" "$@"; }
+# The flags of test/support/node-flags.ts, as other steps keep the cores busy.
+swarmlab() { node --max-semi-space-size=64 --single-threaded-gc --import "$checkout/test/support/compiler-flags.js" "$checkout/dist/cli.js" "$@"; }
 
-vitest() { NO_COLOR=1 node_modules/.bin/vitest run --config test/vitest.config.ts --root . "$@"; }
+vitest() { NO_COLOR=1 node_modules/.bin/vitest run "$@"; }
 
 # Prints the digest in the output of `swarmlab run --json`.
 digest() { tail -n 1 | jq --exit-status --raw-output .digest; }

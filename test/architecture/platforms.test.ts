@@ -1,4 +1,4 @@
-// A test that uses what Windows or macOS lacks must say so, with `needs` or `has` of test/installed.ts.
+// A test that uses what Windows or macOS lacks must say so, with `needs` or `has` of test/support/installed.ts.
 
 import { expect, test } from 'vitest';
 import { readSources, type Source } from './source.ts';
@@ -15,7 +15,7 @@ const uses: readonly (readonly [use: RegExp, features: string])[] = [
 ];
 
 /** These do not run under Vitest, or leave the question to the tests that use them. */
-const exempt = /^test\/(?:bench\/|installed\.ts|docs\/project\.ts|architecture\/platforms)/;
+const exempt = /^test\/(?:bench\/|support\/installed\.ts|docs\/project\.ts|architecture\/platforms)/;
 
 function undeclared({ path, text }: Source): string[] {
   return uses.flatMap(([use, features]) => {

@@ -9,9 +9,9 @@ import { Pacer } from '../../src/apps/serve/pacer.ts';
 import { createEngineServer } from '../../src/apps/serve/server.ts';
 import { Session } from '../../src/lab/session/session.ts';
 import { minute } from '../../src/simulation/model/duration.ts';
-import { runScript } from '../run-script.ts';
 import { Client } from '../simulation/cluster/client.ts';
 import { serviceSpec } from '../simulation/model/specs.ts';
+import { runScript } from '../support/run-script.ts';
 import type { BenchRow } from './budget.ts';
 
 const services = 1_000;

@@ -11,8 +11,8 @@ const texts: Readonly<Record<string, string>> = {
   'src/play.ts': "import './sum.ts';\nimport type { A } from './types.ts';",
   'src/sum.ts': "const name = 'docs/a.md';",
   'src/types.ts': '',
-  'test/setup.ts': "import './maps.ts';",
-  'test/maps.ts': "new URL('../src/', import.meta.url);",
+  'test/support/setup.ts': "import './maps.ts';",
+  'test/support/maps.ts': "new URL('../../src/', import.meta.url);",
   'test/a/harness.ts': "export { sum } from '../../src/sum.ts';",
   'test/a/sum.test.ts': "import { sum } from './harness.ts'; const title = 'docs';",
   'test/a/command.test.ts': `import { cli } from '${built}';`,
@@ -31,7 +31,7 @@ test.each([
   ['a file in a folder that is read, or listed by its README', 'docs/a.md', ['pages', 'listed']],
   ['a file whose name is computed, even a deleted one', 'test/a/files/gone.txt', ['data']],
   ['the packages', 'package-lock.json', ['sum', 'command', 'pages', 'listed', 'data']],
-  ['the setup of all tests', 'test/maps.ts', ['sum', 'command', 'pages', 'listed', 'data']],
+  ['the setup of all tests', 'test/support/maps.ts', ['sum', 'command', 'pages', 'listed', 'data']],
 ])('a change of %s', (_, file, names) => {
   expect(affected(file)).toEqual({ tests: names.map((name) => `test/a/${name}.test.ts`), unused: [] });
 });

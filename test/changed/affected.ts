@@ -3,7 +3,7 @@
 
 import { posix } from 'node:path';
 import { staticImportsOf } from '../architecture/source.ts';
-import { builds } from '../builds.ts';
+import { builds } from '../support/builds.ts';
 
 export interface Checkout {
   /** All files, from the root and with forward slashes. */
@@ -22,13 +22,13 @@ const settings = [
   'package.json',
   'package-lock.json',
   'tsconfig.json',
-  'test/vitest.config.ts',
-  'test/global-setup.ts',
-  'test/setup.ts',
-  'test/strip-types.js',
-  'test/node-flags.ts',
-  'test/busy-cores.js',
-  'test/compiler-flags.js',
+  'vitest.config.ts',
+  'test/support/global-setup.ts',
+  'test/support/setup.ts',
+  'test/support/strip-types.js',
+  'test/support/node-flags.ts',
+  'test/support/busy-cores.js',
+  'test/support/compiler-flags.js',
 ];
 
 const isTest = (file: string): boolean => /^test\/.*\.test\.ts$/.test(file);

@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import process from 'node:process';
 import { Command } from 'commander';
 import { startVitest } from 'vitest/node';
-import { root } from '../builds.ts';
+import { root } from '../support/builds.ts';
 import { affectedTests } from './affected.ts';
 
 const command: Command = new Command('npm run test:changed --')
@@ -44,5 +44,4 @@ process.stderr.write(
     `${fast ? `, of which ${tests.length - chosen.length} slow ones are left out` : ''}.\n`,
 );
 if (list) process.stdout.write(chosen.map((file) => `${file}\n`).join(''));
-else if (chosen.length > 0)
-  await startVitest('test', chosen, { config: 'test/vitest.config.ts', root, reporters: ['minimal'] });
+else if (chosen.length > 0) await startVitest('test', chosen, { root, reporters: ['minimal'] });

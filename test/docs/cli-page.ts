@@ -2,7 +2,7 @@
 
 import { execFileSync } from 'node:child_process';
 import process from 'node:process';
-import { cli } from '../built.ts';
+import { cli } from '../support/built.ts';
 
 const head = `# The swarmlab command
 

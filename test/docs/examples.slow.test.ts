@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { codeBlocks } from '../../site/markdown.ts';
-import { isFullRun } from '../cases.ts';
-import { needs } from '../installed.ts';
+import { isFullRun } from '../support/cases.ts';
+import { needs } from '../support/installed.ts';
 import { examplePages, withCurrentOutput } from './examples.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
@@ -33,7 +33,7 @@ const block = (info: string, code: string) => `Text.\n\n\`\`\`${info}\n${code}\n
 test.each([
   ['text', 'output from nowhere', 'page.md:3: nothing runs this block'],
   ['yaml file=a.yml', 'services:', 'no later example uses a.yml'],
-  ['python test=test/builds.test.ts', 'pass', 'does not read this page'],
+  ['python test=test/support/builds.test.ts', 'pass', 'does not read this page'],
   ['sh', 'docker service ps web\ntrue', 'the script exits with 1'],
   ['console', '$ false\n...', '`false` exits with 1'],
   ['console fails', '$ true', '`true` exits with 0'],

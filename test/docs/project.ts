@@ -6,10 +6,10 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import process from 'node:process';
 import { quoted } from '../../src/lab/base/shell-words.ts';
-import { root } from '../builds.ts';
-import { cli } from '../built.ts';
-import { nodeFlags } from '../node-flags.ts';
-import { runScript } from '../run-script.ts';
+import { root } from '../support/builds.ts';
+import { cli } from '../support/built.ts';
+import { nodeFlags } from '../support/node-flags.ts';
+import { runScript } from '../support/run-script.ts';
 
 export interface Result {
   readonly exitCode: number | null;

@@ -2,8 +2,8 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import process from 'node:process';
-import { library, update } from '../builds.ts';
 import { commandsPage } from '../lab/commands/reference-page.ts';
+import { library, update } from '../support/builds.ts';
 import { cliPage } from './cli-page.ts';
 import { examplePages, withCurrentOutput } from './examples.ts';
 

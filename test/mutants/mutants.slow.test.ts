@@ -5,7 +5,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { needs } from '../installed.ts';
+import { needs } from '../support/installed.ts';
 import { readCaughtBy, withCatches } from './caught-by.ts';
 import { applyMutant, checkAnchors, type Mutant, sample } from './mutant.ts';
 import { raftMutants } from './raft.ts';

@@ -63,7 +63,7 @@ export async function runTests(cpuLimits: ReadonlyMap<string, number>, edited: F
     server: { deps: { external: [new RegExp(`^${join(root, 'src/').replace(/\W/g, '\\$&')}`)] } },
     execArgv: [`--import=${new URL('load-sources.js', import.meta.url)}`, ...heapFlags],
     env: { MUTANT_SOURCES: modules },
-    setupFiles: ['test/setup.ts', 'test/mutants/setup.ts'],
+    setupFiles: ['test/support/setup.ts', 'test/mutants/setup.ts'],
     provide: {
       mutantRun: {
         cpuLimits: Object.fromEntries([...cpuLimits].map(([file, limit]) => [join(root, file), limit])),

@@ -4,7 +4,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { Project } from '../docs/project.ts';
-import { needs } from '../installed.ts';
+import { needs } from '../support/installed.ts';
 
 const folder = join(import.meta.dirname, '0.4.0');
 const project = new Project();

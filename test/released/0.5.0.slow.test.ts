@@ -4,7 +4,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { Project } from '../docs/project.ts';
-import { needs } from '../installed.ts';
+import { needs } from '../support/installed.ts';
 
 const project = new Project();
 cpSync(join(import.meta.dirname, '0.5.0'), project.folder, { recursive: true });

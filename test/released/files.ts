@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, expect } from 'vitest';
-import { cli } from '../built.ts';
-import { nodeFlags } from '../node-flags.ts';
+import { cli } from '../support/built.ts';
+import { nodeFlags } from '../support/node-flags.ts';
 
 export function filesOf(release: string) {
   const released = join(import.meta.dirname, release);

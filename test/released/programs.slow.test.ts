@@ -10,7 +10,7 @@ import { readPlan } from '../../src/lab/session/plan/read.ts';
 import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
 import { runPlan } from '../../src/tools/run/plan.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
-import { runScript } from '../run-script.ts';
+import { runScript } from '../support/run-script.ts';
 
 const folder = fileURLToPath(new URL('programs/', import.meta.url));
 const files = readdirSync(folder).sort((a, b) => (a < b ? -1 : 1));

@@ -3,8 +3,8 @@
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { isFullRun } from '../cases.ts';
-import { runScript } from '../run-script.ts';
+import { isFullRun } from '../support/cases.ts';
+import { runScript } from '../support/run-script.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios', import.meta.url));
 const scripts = readdirSync(folder).filter((name) => name.endsWith('.sh'));

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
-import { isFullRun, rotated } from '../cases.ts';
+import { isFullRun, rotated } from '../support/cases.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios/', import.meta.url));
 const scenarios = readdirSync(folder)

@@ -10,6 +10,7 @@ import { optionalStep, type StepErrors } from '../run/optional-step.ts';
 import type { CommandError } from '../run/workload.ts';
 import type { FaultOptions } from '../search/fault-options.ts';
 import { findCulprit } from './culprit.ts';
+import { fixSearch } from './fix-search.ts';
 
 /** The options of the fault search that found a failure. */
 export interface Search extends FaultOptions {
@@ -28,9 +29,6 @@ export interface RunFailure extends StepErrors {
   /** The URL of a page with the timeline of the run, or a message that says why there is no page. */
   readonly page?: string;
 }
-
-/** swarmlab's own tests turn the search for a fix off, unless they are about it. */
-export const fixSearch = { isEnabled: true };
 
 /** @param search the search that found the failure. A fix must also pass its runs with similar faults */
 export async function diagnose(

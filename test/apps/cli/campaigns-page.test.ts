@@ -5,8 +5,8 @@ import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { needs } from '../../installed.ts';
-import { runScript } from '../../run-script.ts';
+import { needs } from '../../support/installed.ts';
+import { runScript } from '../../support/run-script.ts';
 
 const page = readFileSync(new URL('../../../docs/guides/many-machines.md', import.meta.url), 'utf8');
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-job-'));

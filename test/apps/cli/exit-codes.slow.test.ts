@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import process from 'node:process';
 import { expect, test } from 'vitest';
-import { cli } from '../../built.ts';
+import { cli } from '../../support/built.ts';
 
 test.each([
   ['exit 3\n', [], 3, /^$/],

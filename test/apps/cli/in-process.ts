@@ -1,5 +1,5 @@
 // Runs a command line of `swarmlab` in this process, where the simulator is already compiled. A new process takes
-// longer. Standard input, signals and `--processes` need one: see `test/built.ts`.
+// longer. Standard input, signals and `--processes` need one: see `test/support/built.ts`.
 
 import process from 'node:process';
 import { vi } from 'vitest';

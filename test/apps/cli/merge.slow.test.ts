@@ -10,8 +10,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { mergeCommand } from '../../../src/apps/cli/campaign/merge.ts';
 import { type CheckFlags, checkCommand } from '../../../src/apps/cli/check/check.ts';
 import { seedsText } from '../../../src/tools/sweep/shard.ts';
-import { cli } from '../../built.ts';
-import { needs } from '../../installed.ts';
+import { cli } from '../../support/built.ts';
+import { needs } from '../../support/installed.ts';
 import { captured } from './captured.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-merge-'));

@@ -8,8 +8,8 @@ import { Command } from 'commander';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { CiReports } from '../../../src/apps/cli/check/ci.ts';
 import { OutputOption } from '../../../src/apps/cli/output-option.ts';
-import { cli } from '../../built.ts';
-import { needs } from '../../installed.ts';
+import { cli } from '../../support/built.ts';
+import { needs } from '../../support/installed.ts';
 import { inProcess } from './in-process.ts';
 
 const files = {

@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
-import { cli } from '../../built.ts';
-import { isInstalled } from '../../installed.ts';
-import { nodeFlags } from '../../node-flags.ts';
+import { cli } from '../../support/built.ts';
+import { isInstalled } from '../../support/installed.ts';
+import { nodeFlags } from '../../support/node-flags.ts';
 import { unwrapped } from '../../tools/report/unwrapped.ts';
 
 const page = readFileSync('docs/guides/programs.md', 'utf8');

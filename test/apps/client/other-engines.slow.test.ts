@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { holds, plans } from 'swarmlab/testing';
 import { describe, expect, test, vi } from 'vitest';
 import { findProgram } from '../../../src/apps/client/environment.ts';
-import { has, isInstalled } from '../../installed.ts';
+import { has, isInstalled } from '../../support/installed.ts';
 import { hasDocker, mockEngine, scratch } from './scratch.ts';
 
 const python = ['/usr/bin/python3', 'python3'].find(

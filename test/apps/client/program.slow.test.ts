@@ -9,8 +9,8 @@ import { join } from 'node:path';
 import { holds, plans } from 'swarmlab/testing';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
 import { type ProgramFlags, programCampaign } from '../../../src/apps/cli/campaign/program-campaign.ts';
-import { cli } from '../../built.ts';
-import { isInstalled, needs } from '../../installed.ts';
+import { cli } from '../../support/built.ts';
+import { isInstalled, needs } from '../../support/installed.ts';
 import { captured } from '../cli/captured.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-program-'));

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import { type ProgramFlags, programCampaign } from '../../../src/apps/cli/campaign/program-campaign.ts';
-import { has, isInstalled } from '../../installed.ts';
+import { has, isInstalled } from '../../support/installed.ts';
 import { captured } from '../cli/captured.ts';
 
 export const hasDocker =

@@ -4,7 +4,7 @@ import { execFile, spawn, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { isInstalled } from '../../installed.ts';
+import { isInstalled } from '../../support/installed.ts';
 import { openServer } from './instant-runner.ts';
 import { serve } from './served.ts';
 

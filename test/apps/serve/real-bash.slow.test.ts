@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
-import { cli, labClient } from '../../built.ts';
-import { isInstalled, needs } from '../../installed.ts';
-import { runScript } from '../../run-script.ts';
+import { cli, labClient } from '../../support/built.ts';
+import { isInstalled, needs } from '../../support/installed.ts';
+import { runScript } from '../../support/run-script.ts';
 import { serve } from './served.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));

@@ -8,8 +8,8 @@ import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { swarmFromFile } from '../../../src/tools/io/swarm-file.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
-import { isInstalled } from '../../installed.ts';
 import { type } from '../../released/typist.ts';
+import { isInstalled } from '../../support/installed.ts';
 import { openServer } from './instant-runner.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));

@@ -9,9 +9,9 @@ import { afterAll, expect, test } from 'vitest';
 import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
 import { Session } from '../../../src/lab/session/session.ts';
 import { loadSession } from '../../../src/tools/io/session-file.ts';
-import { cli } from '../../built.ts';
 import { type } from '../../released/typist.ts';
-import { runScript } from '../../run-script.ts';
+import { cli } from '../../support/built.ts';
+import { runScript } from '../../support/run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -9,8 +9,8 @@ import process from 'node:process';
 import { createInterface } from 'node:readline';
 import { startSwarm } from 'swarmlab/server';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
-import { cli, labClient } from '../../built.ts';
-import { isInstalled, needs } from '../../installed.ts';
+import { cli, labClient } from '../../support/built.ts';
+import { isInstalled, needs } from '../../support/installed.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -11,7 +11,7 @@ import {
 } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
 import { runScenario } from '../../../src/index.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 
 const cluster = { managers: 3, workers: 2 };
 const ready = swarmCommands({ cluster, services: ['web'], images: ['web:1', 'web:2'] });

@@ -15,7 +15,7 @@ import {
   toleranceText,
 } from 'swarmlab/testing';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { runScript } from '../../run-script.ts';
+import { runScript } from '../../support/run-script.ts';
 import { errorOf, inFolderWith } from './folder.ts';
 
 const writer = 'docker service create --name writer --constraint node.role==worker writer:1';

@@ -2,7 +2,7 @@
 // Only they run outside the simulation, so read a test before you add it here.
 
 import { spawnSync } from 'node:child_process';
-import { has } from '../../installed.ts';
+import { has } from '../../support/installed.ts';
 import type { SpecTest } from './spec-file.ts';
 
 /** By file, a part of each title. */

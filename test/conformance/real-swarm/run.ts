@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { runScript } from '../../run-script.ts';
+import { runScript } from '../../support/run-script.ts';
 import {
   type Comparison,
   closest,

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createLab, type Lab } from '../../../src/index.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 
 const machines = ['manager1', 'manager2', 'manager3', 'worker1'];
 

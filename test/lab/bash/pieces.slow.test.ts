@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { has } from '../../installed.ts';
+import { has } from '../../support/installed.ts';
 import { runInBoth } from './real-bash.ts';
 
 /** Snippets are separated by a line that holds only a percent sign. */

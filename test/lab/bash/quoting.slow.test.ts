@@ -3,8 +3,8 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { caseCount } from '../../cases.ts';
-import { has } from '../../installed.ts';
+import { caseCount } from '../../support/cases.ts';
+import { has } from '../../support/installed.ts';
 import { runInBoth } from './real-bash.ts';
 
 const runs = caseCount(60, 1_000);

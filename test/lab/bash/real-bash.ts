@@ -4,8 +4,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { needs } from '../../installed.ts';
-import { runScript } from '../../run-script.ts';
+import { needs } from '../../support/installed.ts';
+import { runScript } from '../../support/run-script.ts';
 
 /** For each snippet its output, errors and exit status. */
 export interface Outputs {

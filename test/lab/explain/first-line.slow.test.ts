@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { explainIn } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { ContainerTracker, type RunningContainer } from '../../../src/lab/observe/running.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 import { sessionAfter } from '../shell/run.ts';
 
 const worker = fc.constantFrom('worker1', 'worker2');

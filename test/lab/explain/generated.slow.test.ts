@@ -9,7 +9,7 @@ import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
 import type { SwarmWorld } from '../../../src/simulation/cluster/types.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 import { plans, swarmAfter } from '../../tools/self-test/generated.ts';
 import { sessionAfter } from '../shell/run.ts';
 import { explainIn, play } from './harness.ts';

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { playSession } from '../../bench/causes.ts';
 import { basic, further } from '../../bench/mistakes.ts';
-import { cases } from '../../cases.ts';
+import { cases } from '../../support/cases.ts';
 import { sessionAfter } from '../shell/run.ts';
 import { explainerAfter } from './explainer.ts';
 

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { minute, second } from '../../../src/simulation/model/duration.ts';
-import { caseCount, cases } from '../../cases.ts';
+import { caseCount, cases } from '../../support/cases.ts';
 import { explainIn, playUntil, run, shippedScenarios } from './harness.ts';
 import { styleViolations } from './style-rules.ts';
 

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { requestsOf } from '../../../src/lab/explain/network/recorded-requests.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explanationText } from '../../../src/lab/explain/text.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 import { sessionAfter } from '../shell/run.ts';
 import { explainIn } from './harness.ts';
 

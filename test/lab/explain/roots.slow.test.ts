@@ -7,7 +7,7 @@ import { causesOf } from '../../../src/lab/explain/causes/causes.ts';
 import { chainOf } from '../../../src/lab/explain/explanation.ts';
 import { type Change, RunRecord } from '../../../src/lab/explain/record.ts';
 import type { SwarmWorld } from '../../../src/simulation/cluster/types.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 import { plans, swarmAfter } from '../../tools/self-test/generated.ts';
 import { play } from './harness.ts';
 

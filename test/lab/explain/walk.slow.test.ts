@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 import { plans, swarmAfter } from '../../tools/self-test/generated.ts';
 import { falseClaims } from './claims.ts';
 import { explainIn, play } from './harness.ts';

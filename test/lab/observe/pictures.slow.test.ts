@@ -11,7 +11,7 @@ import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
 import { isTerminal, TaskState } from '../../../src/simulation/model/state.ts';
 import { reader } from '../../../src/simulation/store/store.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 
 /** `.ci/full` has no time limit. */
 

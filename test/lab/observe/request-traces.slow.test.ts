@@ -11,7 +11,7 @@ import { RequestTraces } from '../../../src/lab/observe/view-model/network/reque
 import type { SwarmTypes } from '../../../src/simulation/cluster/types.ts';
 import { hour } from '../../../src/simulation/model/duration.ts';
 import type { SimEvent } from '../../../src/simulation/sim/event.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 
 const create = 'docker service create -d --name';
 const onManager = '--constraint node.role==manager';

@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest';
 import { Lab } from '../../../src/lab/api/lab.ts';
 import { ScenarioFailure } from '../../../src/lab/base/failure.ts';
 import { labCommands } from '../../../src/lab/commands/lab.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 import { CommandHarness } from '../commands/harness.ts';
 
 const withoutMethod = new Map([

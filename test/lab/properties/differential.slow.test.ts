@@ -6,7 +6,7 @@ import type { Condition, Operator } from '../../../src/lab/properties/conditions
 import { sendEveryRequest } from '../../../src/lab/properties/conditions/service-client.ts';
 import type { Session } from '../../../src/lab/session/session.ts';
 import { second } from '../../../src/simulation/model/duration.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 import { machines, naiveVerdict, record, type Snapshot, type Timeline } from './naive.ts';
 import { type Line, runLines } from './run.ts';
 

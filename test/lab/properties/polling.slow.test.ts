@@ -12,7 +12,7 @@ import type { Swarm } from '../../../src/simulation/cluster/swarm.ts';
 import { millisecond, second } from '../../../src/simulation/model/duration.ts';
 import { openSource, readSource } from '../../../src/tools/project/source.ts';
 import { checkDefinition } from '../../../src/tools/run/check-test.ts';
-import { caseCount, firstSeed } from '../../cases.ts';
+import { caseCount, firstSeed } from '../../support/cases.ts';
 import { type PollingCase, pollingCases } from './polling-cases.ts';
 
 const seed = firstSeed;

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { outcomeText } from '../../../src/tools/io/output.ts';
-import { runScript } from '../../run-script.ts';
+import { runScript } from '../../support/run-script.ts';
 import { runLines } from '../properties/run.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-checks-'));

@@ -4,8 +4,8 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { needs } from '../../installed.ts';
-import { runScript } from '../../run-script.ts';
+import { needs } from '../../support/installed.ts';
+import { runScript } from '../../support/run-script.ts';
 
 test('ls -l lists a link that leaves the folder and a file over 64 MiB', async () => {
   needs('symlinks');

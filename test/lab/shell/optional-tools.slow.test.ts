@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { afterAll, expect, test } from 'vitest';
-import { root } from '../../builds.ts';
-import { cli } from '../../built.ts';
+import { root } from '../../support/builds.ts';
+import { cli } from '../../support/built.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-optional-'));
 afterAll(() => rmSync(folder, { recursive: true }));

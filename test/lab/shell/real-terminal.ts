@@ -5,8 +5,8 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import process from 'node:process';
 import xterm from '@xterm/headless';
 import { onTestFailed, onTestFinished } from 'vitest';
-import { cli } from '../../built.ts';
-import { has } from '../../installed.ts';
+import { cli } from '../../support/built.ts';
+import { has } from '../../support/installed.ts';
 
 export const hasTerminals = has('script');
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { Session } from '../../../src/lab/session/session.ts';
 import type { ScriptOptions } from '../../../src/tools/run/session-run.ts';
-import { runScript } from '../../run-script.ts';
+import { runScript } from '../../support/run-script.ts';
 
 /**
  * @param files files next to the script, by path

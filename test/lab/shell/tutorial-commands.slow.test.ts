@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Editor, EditRequest } from '../../../src/lab/shell/programs/editors.ts';
 import { runRealEditor } from '../../../src/tools/io/real-editor.ts';
-import { needs } from '../../installed.ts';
+import { needs } from '../../support/installed.ts';
 import { runWith } from './run.ts';
 import { atTerminal } from './student.ts';
 

@@ -11,7 +11,7 @@ import type { ProductName } from '../../../src/simulation/model/proxy/types.ts';
 import { World } from '../../../src/simulation/sim/world.ts';
 import { explainIn, play } from '../../lab/explain/harness.ts';
 import { styleViolations } from '../../lab/explain/style-rules.ts';
-import { runScript } from '../../run-script.ts';
+import { runScript } from '../../support/run-script.ts';
 import { folderWith } from '../../tools/project/folders.ts';
 
 const url = 'http://shop.test';

@@ -4,7 +4,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { propose, reportSnapshot } from '../../../src/simulation/raft/index.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 import type { Cluster, Raft } from './cluster.ts';
 import {
   act,

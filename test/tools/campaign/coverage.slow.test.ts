@@ -8,7 +8,7 @@ import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
 import type { Gaps } from '../../../src/tools/campaign/gaps.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { firstFailingRun, flaws, runBudget } from '../../bench/flaws.ts';
-import { isFullRun } from '../../cases.ts';
+import { isFullRun } from '../../support/cases.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 import { casesOf, script } from './harness.ts';
 

@@ -18,7 +18,7 @@ import { planOf } from '../../../src/apps/testing/generators.ts';
 import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { withProperties } from '../../../src/lab/session/plan/with-properties.ts';
 import { reportOf } from '../../../src/tools/campaign/report/plan-text.ts';
-import { needs } from '../../installed.ts';
+import { needs } from '../../support/installed.ts';
 
 let temporary: string;
 let usual: string;

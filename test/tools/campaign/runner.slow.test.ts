@@ -21,8 +21,8 @@ import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { runAndPrint } from '../../../src/tools/run/session-run.ts';
 import { filesBeside, readWorkload, workloadOf } from '../../../src/tools/run/workload-file.ts';
 import { runUnderFaults } from '../../../src/tools/search/random/run.ts';
-import { caseCount } from '../../cases.ts';
-import { runScript } from '../../run-script.ts';
+import { caseCount } from '../../support/cases.ts';
+import { runScript } from '../../support/run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-runner-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -5,8 +5,8 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect, test } from 'vitest';
 import { inProcess } from '../../apps/cli/in-process.ts';
-import { cli } from '../../built.ts';
-import { needs } from '../../installed.ts';
+import { cli } from '../../support/built.ts';
+import { needs } from '../../support/installed.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 
 const { write } = temporaryFolder();

@@ -1,7 +1,7 @@
 // A fix is printed only if it works: each one here is applied to the script, as its author would, and run again.
 
 import { expect, test } from 'vitest';
-import { fixSearch } from '../../../src/tools/diagnosis/diagnose.ts';
+import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../src/index.ts';
 import { assertScenario, holds, plans } from '../../../src/testing.ts';
-import { fixSearch } from '../../../src/tools/diagnosis/diagnose.ts';
+import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { folderWith } from '../project/folders.ts';
 import { unwrapped } from '../report/unwrapped.ts';

@@ -6,7 +6,7 @@ import { TrialProgress } from '../../../src/apps/cli/check/progress.ts';
 import { TestProgress } from '../../../src/apps/testing/progress.ts';
 import { edits } from '../../../src/lab/fixes/catalogue.ts';
 import { assertScenario, holds, plans } from '../../../src/testing.ts';
-import { fixSearch } from '../../../src/tools/diagnosis/diagnose.ts';
+import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
 import { Progress } from '../../../src/tools/io/output.ts';
 import { ViolationCauses } from '../../../src/tools/run/violation-causes.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';

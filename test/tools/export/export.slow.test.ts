@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { generateTest } from '../../conformance/real-swarm/verdicts/draw.ts';
-import { isInstalled } from '../../installed.ts';
+import { isInstalled } from '../../support/installed.ts';
 import { Folder } from './harness.ts';
 
 const web =

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { auditScript } from '../../../src/tools/export/guards.ts';
-import { caseCount } from '../../cases.ts';
-import { needs } from '../../installed.ts';
+import { caseCount } from '../../support/cases.ts';
+import { needs } from '../../support/installed.ts';
 import { Folder } from './harness.ts';
 import { MockSwarm, solo } from './mock-swarm.ts';
 

@@ -7,7 +7,7 @@ import { onTestFinished } from 'vitest';
 import type { RunFlags } from '../../../src/apps/cli/run/flags.ts';
 import { runCommand } from '../../../src/apps/cli/run/run.ts';
 import { captured } from '../../apps/cli/captured.ts';
-import { runScript } from '../../run-script.ts';
+import { runScript } from '../../support/run-script.ts';
 
 export const swarmFile = readFileSync(
   new URL('../../../sim-scenarios/real-swarm/in-swarmlab.bash', import.meta.url),

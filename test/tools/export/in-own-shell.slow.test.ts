@@ -1,8 +1,8 @@
 // Exported scripts, run in swarmlab's own shell against simulated machines.
 
 import { describe, expect, test } from 'vitest';
-import { caseSeeds, cases } from '../../cases.ts';
 import { generateTest } from '../../conformance/real-swarm/verdicts/draw.ts';
+import { caseSeeds, cases } from '../../support/cases.ts';
 import { confirm, Folder, swarmFile, verdictsIn } from './harness.ts';
 
 const cluster = 'lab cluster --managers 1 --workers 2\n';

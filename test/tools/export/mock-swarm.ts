@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { onTestFinished } from 'vitest';
-import { needs } from '../../installed.ts';
+import { needs } from '../../support/installed.ts';
 
 export const solo = 'lab cluster --managers 1 --workers 0 --seed 1\n';
 

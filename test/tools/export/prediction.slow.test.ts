@@ -6,7 +6,7 @@ import { parseSchedule, scheduleText } from '../../../src/lab/session/faults/sch
 import { shrinkSchedule } from '../../../src/tools/campaign/shrink-schedule.ts';
 import { withRealCrashes } from '../../../src/tools/export/crashes.ts';
 import { captured } from '../../apps/cli/captured.ts';
-import { isFullRun } from '../../cases.ts';
+import { isFullRun } from '../../support/cases.ts';
 import { confirm, Folder } from './harness.ts';
 
 const pair = 'lab cluster --managers 1 --workers 1\n';

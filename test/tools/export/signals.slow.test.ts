@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import process from 'node:process';
 import { expect, test } from 'vitest';
-import { needs } from '../../installed.ts';
+import { needs } from '../../support/installed.ts';
 import { Folder } from './harness.ts';
 
 const docker = `#!/usr/bin/env bash

@@ -6,8 +6,8 @@ import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { FileTree } from '../../../src/lab/bash/files.ts';
 import { mirrorFolder } from '../../../src/tools/io/folder.ts';
-import { needs } from '../../installed.ts';
-import { runScript } from '../../run-script.ts';
+import { needs } from '../../support/installed.ts';
+import { runScript } from '../../support/run-script.ts';
 
 const parent = mkdtempSync(join(tmpdir(), 'swarmlab-folder-'));
 const folder = join(parent, 'project');

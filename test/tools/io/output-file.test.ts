@@ -18,7 +18,7 @@ import { OutputFile } from '../../../src/tools/io/output-file.ts';
 import { outputKinds } from '../../../src/tools/io/output-kinds.ts';
 import { errorHtml } from '../../../src/tools/report/html/page.ts';
 import { reportSarif } from '../../../src/tools/stack-check/report/sarif.ts';
-import { needs } from '../../installed.ts';
+import { needs } from '../../support/installed.ts';
 
 function existing(name: string, content: string | Uint8Array) {
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-output-'));

@@ -102,7 +102,7 @@ const files = failures.map(([name, text]) => {
 });
 const { stderr } = spawnSync(
   process.execPath,
-  ['--import', './test/strip-types.js', 'test/tools/io/run-files.ts', ...files],
+  ['--import', './test/support/strip-types.js', 'test/tools/io/run-files.ts', ...files],
   {
     cwd: root,
     encoding: 'utf8',

@@ -8,7 +8,7 @@ import type { SeedOutcome } from '../../../src/tools/campaign/outcome.ts';
 import { runJob } from '../../../src/tools/campaign/spec.ts';
 import type { Work } from '../../../src/tools/jobs/job.ts';
 import { type LocalOptions, runLocally } from '../../../src/tools/jobs/local.ts';
-import { needs } from '../../installed.ts';
+import { needs } from '../../support/installed.ts';
 import { defaults, noFiles } from '../campaign/harness.ts';
 
 const children = () =>

@@ -9,7 +9,7 @@ import { commandBlocks, isExercise, plainText, questionOf } from '../../../src/t
 import { shapeProblems, translationProblem } from '../../../src/tools/lessons/lint.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
 import { causesOf, hasVariants, variantOf } from '../../../src/tools/lessons/variant.ts';
-import { isFullRun } from '../../cases.ts';
+import { isFullRun } from '../../support/cases.ts';
 import { open } from './lessons.ts';
 
 const lessons = course().filter(({ isExercise }) => !isExercise);

@@ -9,7 +9,7 @@ import { differenceText } from '../../../src/tools/lessons/difference-text.ts';
 import { plainText, solutionOf } from '../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
-import { isFullRun } from '../../cases.ts';
+import { isFullRun } from '../../support/cases.ts';
 import { fence, lessonText, open } from './lessons.ts';
 
 const lessonOf = (id: string) => readLesson(`${findInCourse(id)?.folder}/en.md`);

@@ -7,7 +7,7 @@ import { shapeProblems, translationProblem } from '../../../src/tools/lessons/li
 import { parseLesson } from '../../../src/tools/lessons/parse.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
 import { variantOf } from '../../../src/tools/lessons/variant.ts';
-import { isFullRun } from '../../cases.ts';
+import { isFullRun } from '../../support/cases.ts';
 import { exerciseText, fence, lessonText, open } from './lessons.ts';
 
 /** The gate runs every second case. */

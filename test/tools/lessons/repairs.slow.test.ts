@@ -7,7 +7,7 @@ import { lessonTexts } from '../../../src/tools/lessons/catalogue/texts.ts';
 import { plainText } from '../../../src/tools/lessons/lesson.ts';
 import type { TradeOff } from '../../../src/tools/lessons/trade-offs.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
-import { isFullRun } from '../../cases.ts';
+import { isFullRun } from '../../support/cases.ts';
 import { open } from './lessons.ts';
 
 async function repaired(id: string, seed: string, commands: string, language: 'en' | 'zh') {

@@ -7,7 +7,7 @@ import { disk } from '../../../src/tools/project/load/files.ts';
 import { loadProject } from '../../../src/tools/project/load/load-project.ts';
 import { noSettings } from '../../../src/tools/project/load/settings.ts';
 import { openProject, stackFilesOf } from '../../../src/tools/project/project.ts';
-import { needs } from '../../installed.ts';
+import { needs } from '../../support/installed.ts';
 import { folderWith } from './folders.ts';
 import { type Files, loaded, site } from './in-memory.ts';
 

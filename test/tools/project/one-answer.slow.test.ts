@@ -21,7 +21,7 @@ import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { outcomeOf, type RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { runName } from '../../../src/tools/sweep/run-name.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
-import { caseCount, isFullRun } from '../../cases.ts';
+import { caseCount, isFullRun } from '../../support/cases.ts';
 import { checkAndFix } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 

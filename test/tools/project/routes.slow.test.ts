@@ -16,7 +16,7 @@ import { reportHtml } from '../../../src/tools/report/html/report.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
 import type { TrialGroup } from '../../../src/tools/stack-check/result.ts';
 import { captured } from '../../apps/cli/captured.ts';
-import { isFullRun } from '../../cases.ts';
+import { isFullRun } from '../../support/cases.ts';
 import { check, checkAndFix, fileOf, graded, postgres } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 

@@ -11,7 +11,7 @@ import { english } from '../../../src/tools/stack-check/catalogue/english.ts';
 import { GridBuilder } from '../../../src/tools/stack-check/grid/grid.ts';
 import { fixesFor } from '../../../src/tools/stack-check/remedies/remedies.ts';
 import { stackReport } from '../../../src/tools/stack-check/report/report.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 import { checkAndFix, graded } from '../stack-check/checks.ts';
 import { folderWith } from './folders.ts';
 import { check, load, oneMachine, onManagers, rowOf, socket } from './sites.ts';

@@ -17,7 +17,7 @@ import { stackFilesOf } from '../../../src/tools/project/project.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 import { folderWith } from './folders.ts';
 
 const reference = (name: string) => `\${${name}}`;

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Lab, tolerance, toleranceText } from '../../../src/testing.ts';
-import { fixSearch } from '../../../src/tools/diagnosis/diagnose.ts';
+import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
 import { shortReplay } from '../../../src/tools/report/repeat.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 import { unwrapped } from './unwrapped.ts';

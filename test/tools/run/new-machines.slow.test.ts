@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { expect, test } from 'vitest';
-import { cli } from '../../built.ts';
 import { runWith } from '../../lab/shell/run.ts';
+import { cli } from '../../support/built.ts';
 
 const setup = `docker swarm init > /dev/null
 ssh worker1 docker swarm join --token "$(docker swarm join-token -q worker)" manager1:2377

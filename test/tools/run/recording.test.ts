@@ -19,7 +19,7 @@ import { runScenario } from '../../../src/tools/run/scenario.ts';
 import type { ScriptOutcome } from '../../../src/tools/run/session-run.ts';
 import { quietTerminal } from '../../lab/api/terminal.ts';
 import { FakeConsole } from '../../lab/shell/fake-console.ts';
-import { runScript } from '../../run-script.ts';
+import { runScript } from '../../support/run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-taking-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

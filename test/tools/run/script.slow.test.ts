@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { fileKindOf } from '../../../src/tools/io/file-kind.ts';
 import { runWith } from '../../lab/shell/run.ts';
-import { runScript } from '../../run-script.ts';
+import { runScript } from '../../support/run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-scripts-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -13,7 +13,7 @@ import { planCases } from '../../../src/tools/search/plan.ts';
 import { CaseRunner } from '../../../src/tools/search/runner.ts';
 import { blocksOf, shareOf } from '../../../src/tools/tolerance/blocks.ts';
 import { captured } from '../../apps/cli/captured.ts';
-import { caseCount, firstSeed } from '../../cases.ts';
+import { caseCount, firstSeed } from '../../support/cases.ts';
 import { casesOf, script } from '../campaign/harness.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 

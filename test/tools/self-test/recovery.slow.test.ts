@@ -3,8 +3,8 @@
 
 import fc from 'fast-check';
 import { test } from 'vitest';
-import { caseCount } from '../../cases.ts';
 import { expectRecovery } from '../../simulation/cluster/recovery.ts';
+import { caseCount } from '../../support/cases.ts';
 import { plans, swarmAfter } from './generated.ts';
 
 test.each([

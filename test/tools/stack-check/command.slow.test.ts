@@ -17,7 +17,7 @@ import { annotationsOf } from '../../../src/tools/stack-check/report/annotations
 import { errorProblem } from '../../../src/tools/stack-check/report/problems.ts';
 import { reportSarif } from '../../../src/tools/stack-check/report/sarif.ts';
 import { captured } from '../../apps/cli/captured.ts';
-import { needs } from '../../installed.ts';
+import { needs } from '../../support/installed.ts';
 import { check, fileOf, postgres } from './checks.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'swarmlab-stack-'));

@@ -11,7 +11,7 @@ import { readSettings } from '../../../src/tools/project/load/settings.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { occurrences } from '../../../src/tools/stack-check/finding.ts';
 import { type TrialGroup, verdictOf } from '../../../src/tools/stack-check/result.ts';
-import { caseCount, isFullRun } from '../../cases.ts';
+import { caseCount, isFullRun } from '../../support/cases.ts';
 
 const numRuns = caseCount(1, 5);
 const quickGroups = new Set<TrialGroup>(['new image', 'bad image']);

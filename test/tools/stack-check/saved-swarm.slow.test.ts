@@ -14,7 +14,7 @@ import { openProject } from '../../../src/tools/project/project.ts';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
 import { occurrences } from '../../../src/tools/stack-check/finding.ts';
 import type { StackResult } from '../../../src/tools/stack-check/result.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 import { load, onManagers, socket } from '../project/sites.ts';
 
 const [, exportLine = ''] =

@@ -6,8 +6,8 @@ import { holds, plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
 import { toleranceMergeCommand } from '../../../src/apps/cli/tolerance.ts';
 import { captured } from '../../apps/cli/captured.ts';
-import { cli } from '../../built.ts';
-import { needs } from '../../installed.ts';
+import { cli } from '../../support/built.ts';
+import { needs } from '../../support/installed.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const { write, run, campaign, search } = commandsOnScripts();

@@ -8,7 +8,7 @@ import { Terminals } from '../../../src/lab/shell/terminals.ts';
 import { campaignProgram } from '../../../src/tools/lessons/campaign-program.ts';
 import { maxFaultsOf } from '../../../src/tools/search/fault-targets.ts';
 import { randomRounds } from '../../../src/tools/search/random/rounds.ts';
-import { caseCount } from '../../cases.ts';
+import { caseCount } from '../../support/cases.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const { write, run, campaign } = commandsOnScripts();

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { holds, plans } from 'swarmlab/testing';
 import { describe, expect, test } from 'vitest';
-import { cases } from '../../cases.ts';
+import { cases } from '../../support/cases.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const { write, run, campaign, search } = commandsOnScripts();

@@ -2,7 +2,7 @@
 
 import { holds, plans } from 'swarmlab/testing';
 import { expect, test } from 'vitest';
-import { caseCount, caseSeeds } from '../../cases.ts';
+import { caseCount, caseSeeds } from '../../support/cases.ts';
 
 const seeds = caseSeeds(1, 2);
 

@@ -10,9 +10,9 @@ import { formatTime } from '../../../src/lab/base/time.ts';
 import type { ToleranceReport } from '../../../src/testing.ts';
 import { workloadProperty } from '../../../src/tools/tolerance/plan.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
-import { cli } from '../../built.ts';
-import { needs } from '../../installed.ts';
-import { nodeFlags } from '../../node-flags.ts';
+import { cli } from '../../support/built.ts';
+import { needs } from '../../support/installed.ts';
+import { nodeFlags } from '../../support/node-flags.ts';
 import { hasRedis, killAll, startWorker, TestRedis } from '../jobs/queue/programs.ts';
 import { temporaryFolder } from './files.ts';
 

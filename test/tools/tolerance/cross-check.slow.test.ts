@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { scheduleText } from '../../../src/lab/session/faults/schedule.ts';
 import { tolerance } from '../../../src/testing.ts';
 import { runUnderFaults } from '../../../src/tools/search/random/run.ts';
-import { caseCount, cases, firstSeed, rotated } from '../../cases.ts';
+import { caseCount, cases, firstSeed, rotated } from '../../support/cases.ts';
 import { script } from '../campaign/harness.ts';
 import { temporaryFolder } from './files.ts';
 

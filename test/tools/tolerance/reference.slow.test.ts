@@ -13,7 +13,7 @@ import { Sweep } from '../../../src/tools/sweep/sweep.ts';
 import { answerOf } from '../../../src/tools/tolerance/answer.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../../src/tools/tolerance/search.ts';
-import { caseCount, isFullRun } from '../../cases.ts';
+import { caseCount, isFullRun } from '../../support/cases.ts';
 import { temporaryFolder } from './files.ts';
 import { fromScratch } from './naive.ts';
 

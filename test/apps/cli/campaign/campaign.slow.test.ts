@@ -6,9 +6,9 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { splitCommandLine } from '../../../../src/lab/base/shell-words.ts';
-import { cli } from '../../../built.ts';
-import { isFullRun } from '../../../cases.ts';
-import { nodeFlags } from '../../../node-flags.ts';
+import { cli } from '../../../support/built.ts';
+import { isFullRun } from '../../../support/cases.ts';
+import { nodeFlags } from '../../../support/node-flags.ts';
 import { inProcess } from '../in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-campaign-'));

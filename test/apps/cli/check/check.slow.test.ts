@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { cli } from '../../../built.ts';
-import { nodeFlags } from '../../../node-flags.ts';
+import { cli } from '../../../support/built.ts';
+import { nodeFlags } from '../../../support/node-flags.ts';
 import { inProcess } from '../in-process.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-check-'));

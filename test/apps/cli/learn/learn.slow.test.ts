@@ -8,8 +8,8 @@ import process from 'node:process';
 import { afterAll, expect, test } from 'vitest';
 import { course } from '../../../../src/apps/cli/learn/lesson-files.ts';
 import { drawTest } from '../../../../src/tools/lessons/final-test.ts';
-import { cli } from '../../../built.ts';
-import { isFullRun } from '../../../cases.ts';
+import { cli } from '../../../support/built.ts';
+import { isFullRun } from '../../../support/cases.ts';
 import { fence, lessonText } from '../../../tools/lessons/lessons.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-learn-'));

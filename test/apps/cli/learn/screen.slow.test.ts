@@ -11,7 +11,7 @@ import { messages } from '../../../../src/tools/lessons/catalogue/texts.ts';
 import { type Lesson, plainText, questionOf } from '../../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
 import type { LessonPlayer } from '../../../../src/tools/lessons/player.ts';
-import { isFullRun } from '../../../cases.ts';
+import { isFullRun } from '../../../support/cases.ts';
 import { fence, lessonText } from '../../../tools/lessons/lessons.ts';
 
 const [columns, rows] = [80, 24];

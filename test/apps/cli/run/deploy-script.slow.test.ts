@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { cli } from '../../../built.ts';
+import { cli } from '../../../support/built.ts';
 
 test('a script gets its variables and arguments, and a deploy that fails unnoticed is a caveat', () => {
   const cwd = mkdtempSync(join(tmpdir(), 'swarmlab-deploy-'));

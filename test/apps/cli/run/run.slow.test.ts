@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, test } from 'vitest';
-import { cli } from '../../../built.ts';
-import { needs } from '../../../installed.ts';
+import { cli } from '../../../support/built.ts';
+import { needs } from '../../../support/installed.ts';
 
 const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const command = [process.execPath, cli] as const;

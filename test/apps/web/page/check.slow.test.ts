@@ -5,7 +5,7 @@ import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
-import { isFullRun } from '../../../cases.ts';
+import { isFullRun } from '../../../support/cases.ts';
 import { folderWith } from '../../../tools/project/folders.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 

@@ -6,8 +6,8 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { type Browser, type BrowserContextOptions, chromium, type Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest';
-import { builds, root } from '../../../builds.ts';
-import { isInstalled } from '../../../installed.ts';
+import { builds, root } from '../../../support/builds.ts';
+import { isInstalled } from '../../../support/installed.ts';
 import { batchFrames } from './batched-frames.ts';
 import { findChromium, serveFolder } from './browser.ts';
 
@@ -61,7 +61,7 @@ export function describePage(
   tests: (open: Open, folder: string) => void,
 ): void {
   const build = builds.find(({ config }) => config === configFile);
-  if (build === undefined) throw new Error(`test/builds.ts has no build for ${configFile}`);
+  if (build === undefined) throw new Error(`test/support/builds.ts has no build for ${configFile}`);
   describe.skipIf(!hasBrowser)(name, () => {
     const folder = join(root, build.folder);
     let browser: Browser;

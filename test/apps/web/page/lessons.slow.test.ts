@@ -20,7 +20,7 @@ import {
   whatIfsOf,
 } from '../../../../src/tools/lessons/lesson.ts';
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
-import { cases, isFullRun, rotated } from '../../../cases.ts';
+import { cases, isFullRun, rotated } from '../../../support/cases.ts';
 import { exerciseText } from '../../../tools/lessons/lessons.ts';
 import { barriers, describePage } from './in-browser.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';

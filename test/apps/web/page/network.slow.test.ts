@@ -7,7 +7,7 @@ import { lessonTexts as lessonEn } from '../../../../src/apps/web/page/texts/en/
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
 import { lessonTexts as lessonZh } from '../../../../src/apps/web/page/texts/zh/lessons.ts';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
-import { isFullRun } from '../../../cases.ts';
+import { isFullRun } from '../../../support/cases.ts';
 import { barriers, describePage } from './in-browser.ts';
 
 const { SHOTS: shots } = process.env;

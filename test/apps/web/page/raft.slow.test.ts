@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { isFullRun } from '../../../cases.ts';
+import { isFullRun } from '../../../support/cases.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
 const laptop = { viewport: { width: 1366, height: 768 } };

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { Frame, ToPage, ToWorker } from '../../../../src/apps/web/protocol.ts';
-import { cases } from '../../../cases.ts';
+import { cases } from '../../../support/cases.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
 declare global {

@@ -20,7 +20,7 @@ import {
 import { subjectLine } from '../../../../src/tools/lessons/subject.ts';
 import { variantOf } from '../../../../src/tools/lessons/variant.ts';
 import type { Watched } from '../../../../src/tools/stack-check/grid/replay.ts';
-import { cases, rotated } from '../../../cases.ts';
+import { cases, rotated } from '../../../support/cases.ts';
 import { barriers, describePage } from './in-browser.ts';
 import { outOfSight, resize, sizes, smallTexts } from './in-sight.ts';
 import { answers, type Claim, drawingOf, goalClaims } from './subject-claims.ts';

@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import type { ToPage } from '../../../../src/apps/web/protocol.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
-import { cases } from '../../../cases.ts';
+import { cases } from '../../../support/cases.ts';
 import { barriers, describePage } from './in-browser.ts';
 import { compareAllPrograms } from './programs.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';

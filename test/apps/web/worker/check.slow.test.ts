@@ -11,7 +11,7 @@ import type { GridTable } from '../../../../src/tools/stack-check/grid/grid.ts';
 import { type GridCell, gridCellOf } from '../../../../src/tools/stack-check/grid/grid-cell.ts';
 import { replayPlan } from '../../../../src/tools/stack-check/grid/replay.ts';
 import type { ResultWithFixes } from '../../../../src/tools/stack-check/remedies/fixed-result.ts';
-import { isFullRun } from '../../../cases.ts';
+import { isFullRun } from '../../../support/cases.ts';
 import { folderWith } from '../../../tools/project/folders.ts';
 import { postgres } from '../../../tools/stack-check/checks.ts';
 import { captured } from '../../cli/captured.ts';

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { isFullRun } from '../../../cases.ts';
-import { runScript } from '../../../run-script.ts';
+import { isFullRun } from '../../../support/cases.ts';
+import { runScript } from '../../../support/run-script.ts';
 import { PROFILES } from './profiles.ts';
 import { generateScript, writeScript } from './script.ts';
 

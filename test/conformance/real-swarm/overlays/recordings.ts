@@ -3,7 +3,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runScript } from '../../../run-script.ts';
+import { runScript } from '../../../support/run-script.ts';
 import { compareDistributions } from '../distribution.ts';
 
 export const overlayNames = ['late', 'late3', 'late5', 'undrain', 'stop', 'cut-off-update'];

@@ -6,7 +6,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { has, isInstalled } from '../../../installed.ts';
+import { has, isInstalled } from '../../../support/installed.ts';
 import { runWith } from '../../shell/run.ts';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');

@@ -13,7 +13,7 @@ import { second } from '../../../../src/simulation/model/duration.ts';
 import { countTasks } from '../../../../src/simulation/model/service-counts.ts';
 import { isTerminal, TaskState } from '../../../../src/simulation/model/state.ts';
 import { reader } from '../../../../src/simulation/store/store.ts';
-import { caseCount } from '../../../cases.ts';
+import { caseCount } from '../../../support/cases.ts';
 import { checkHeadline, claims } from '../headline-oracle.ts';
 
 const managers = ['manager1', 'manager2', 'manager3'];

@@ -15,8 +15,8 @@ import { mirrorFolder } from '../../../../src/tools/io/folder.ts';
 import { runPlan } from '../../../../src/tools/run/plan.ts';
 import type { ScriptOptions, ScriptOutcome } from '../../../../src/tools/run/session-run.ts';
 import { writePlan } from '../../../../src/tools/run/write-plan.ts';
-import { caseCount } from '../../../cases.ts';
-import { runScript } from '../../../run-script.ts';
+import { caseCount } from '../../../support/cases.ts';
+import { runScript } from '../../../support/run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-export-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -8,9 +8,9 @@ import { OutputOption } from '../../../../src/apps/cli/output-option.ts';
 import { assertScenario, holds, type Lab, plans } from '../../../../src/testing.ts';
 import { forgetValues } from '../../../../src/tools/io/hiding/masks.ts';
 import { inProcess } from '../../../apps/cli/in-process.ts';
-import { needs } from '../../../installed.ts';
 import { filesOf } from '../../../released/files.ts';
 import { cliDefinition } from '../../../released/names.ts';
+import { needs } from '../../../support/installed.ts';
 import { folderWith } from '../../project/folders.ts';
 
 const mark = 'Qz7mark';

@@ -15,8 +15,8 @@ import { type QueuedSweep, runOnQueue } from '../../../../src/tools/jobs/queue/d
 import { runWorker } from '../../../../src/tools/jobs/queue/worker.ts';
 import { scenarioHash } from '../../../../src/tools/run/workload-file.ts';
 import { runSelfTestJob } from '../../../../src/tools/self-test/strategy.ts';
-import { cli } from '../../../built.ts';
-import { needs } from '../../../installed.ts';
+import { cli } from '../../../support/built.ts';
+import { needs } from '../../../support/installed.ts';
 import { defaults, noFiles } from '../../campaign/harness.ts';
 import { hasRedis, kill, killAll, startWorker, TestRedis } from './programs.ts';
 

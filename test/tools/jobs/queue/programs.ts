@@ -4,9 +4,9 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { createInterface } from 'node:readline';
-import { cli } from '../../../built.ts';
-import { has, isInstalled, needs } from '../../../installed.ts';
-import { nodeFlags } from '../../../node-flags.ts';
+import { cli } from '../../../support/built.ts';
+import { has, isInstalled, needs } from '../../../support/installed.ts';
+import { nodeFlags } from '../../../support/node-flags.ts';
 
 export const hasRedis = isInstalled('redis-server', spawnSync('redis-server', ['--version']).status === 0);
 

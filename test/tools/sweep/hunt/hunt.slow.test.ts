@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Caveat } from '../../../../src/tools/sweep/caveats.ts';
-import { caseCount, firstSeed } from '../../../cases.ts';
+import { caseCount, firstSeed } from '../../../support/cases.ts';
 import { temporaryFolder } from '../../tolerance/files.ts';
 import { type Flaw, flaws } from './flaws.ts';
 import { answersOf, failsWith, someOptions } from './front-ends.ts';

@@ -4,11 +4,11 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { nodeFlags } from './node-flags.ts';
-import { withoutTimeLimits } from './without-time-limits.ts';
+import { nodeFlags } from './test/support/node-flags.ts';
+import { withoutTimeLimits } from './test/support/without-time-limits.ts';
 
 /** With forward slashes on Windows too, as Vitest names modules. */
-const sources = fileURLToPath(new URL('../src/', import.meta.url)).replaceAll('\\', '/');
+const sources = fileURLToPath(new URL('src/', import.meta.url)).replaceAll('\\', '/');
 
 /** Files that take a minute or more. Vitest would order them by their size, which says little. */
 const longest = /\/test\/(?:apps\/web\/page|docs|scenarios|tools\/lessons)\/|\/stacks\.slow/;
@@ -36,8 +36,8 @@ export default defineConfig({
   },
   test: {
     include: ['test/**/*.test.ts'],
-    globalSetup: ['test/global-setup.ts'],
-    setupFiles: ['test/setup.ts'],
+    globalSetup: ['test/support/global-setup.ts'],
+    setupFiles: ['test/support/setup.ts'],
     sequence: { sequencer: SlowFirst },
     // These limits only end a test that hangs. No test sets its own, so that none depends on the speed of the machine.
     testTimeout: 600_000,
@@ -47,7 +47,7 @@ export default defineConfig({
     server: { deps: { external: [new RegExp(`^${sources.replace(/\W/g, '\\$&')}`)] } },
     watch: false,
     execArgv: [
-      `--import=${new URL('strip-types.js', import.meta.url)}`,
+      `--import=${new URL('test/support/strip-types.js', import.meta.url)}`,
       '--enable-source-maps',
       ...nodeFlags,
     ],

@@ -5,7 +5,7 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, expect } from 'vitest';
 
-const sources = fileURLToPath(new URL('../src/', import.meta.url));
+const sources = fileURLToPath(new URL('../../src/', import.meta.url));
 /** `swarmlab/testing` prints the caveats of a pass, as it does in users' tests. They are dropped. */
 const testingLibrary = join(sources, 'apps/testing/');
 

@@ -1,4 +1,4 @@
-// Lets Node.js import the TypeScript sources itself: `node --import ./test/strip-types.js`.
+// Lets Node.js import the TypeScript sources itself: `node --import ./test/support/strip-types.js`.
 //
 // Vitest's module runner takes several times as long to load them, and turns each use of an import into a
 // getter call. tsx wraps each closure in a call that sets its name, which slows the simulation down.
@@ -22,9 +22,9 @@ if (isMainThread) {
 }
 
 const thisFile = fileURLToPath(import.meta.url);
-const root = resolve(thisFile, '../..');
+const root = resolve(thisFile, '../../..');
 const cache = join(root, 'node_modules/.cache/strip-types');
-const folders = ['../src/', '../test/'].map((path) => new URL(path, import.meta.url).href);
+const folders = ['../../src/', '../'].map((path) => new URL(path, import.meta.url).href);
 
 const hash = (...texts) => createHash('sha256').update(texts.join('\0')).digest('hex');
 

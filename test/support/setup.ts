@@ -4,8 +4,8 @@ import process from 'node:process';
 import fc from 'fast-check';
 import './source-maps.ts';
 import { afterEach } from 'vitest';
-import { fixSearch } from '../src/tools/diagnosis/diagnose.ts';
-import { forgetValues } from '../src/tools/io/hiding/masks.ts';
+import { fixSearch } from '../../src/tools/diagnosis/fix-search.ts';
+import { forgetValues } from '../../src/tools/io/hiding/masks.ts';
 import { firstSeed } from './cases.ts';
 import { failOnStrayOutput } from './stray-output.ts';
 

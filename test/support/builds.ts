@@ -18,7 +18,7 @@ export interface Build {
   readonly unread: readonly string[];
 }
 
-export const root = fileURLToPath(new URL('..', import.meta.url));
+export const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /** The scripts in `.ci/` have just built `dist`, and test it as it is. */
 const packageFolder = process.env.TEST_DIST === undefined ? 'build' : 'dist';

@@ -11,7 +11,7 @@ function textsOf(testFiles: readonly string[]): string[] {
   const texts: string[] = [];
   for (const file of files) {
     // It describes the builds, and so contains the text that asks for each.
-    if (file === join(root, 'test/builds.ts')) continue;
+    if (file === join(root, 'test/support/builds.ts')) continue;
     const text = readFileSync(file, 'utf8');
     texts.push(text);
     for (const [, specifier = ''] of text.matchAll(/'(\.\.?\/[^']+\.tsx?)'/g)) {
