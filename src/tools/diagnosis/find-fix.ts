@@ -126,7 +126,7 @@ class AttemptRunner {
   /** Says which runs a fix has passed. */
   get scope(): string {
     if (this.#options === undefined) return 'Tested in this run only.';
-    const kinds = listOf(kindsOf(this.#options));
+    const kinds = listOf([...new Set(kindsOf(this.#options))]);
     return `Tested in the search of seed ${this.#seed}, with ${kinds} faults.`;
   }
 

@@ -17,9 +17,11 @@ import type { Session } from '../../lab/session/session.ts';
 import { type Layout, layoutOf, leadersOf } from '../../lab/setup/layout.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { majority } from '../../simulation/raft/quorum.ts';
+import { destinationsOf } from './destinations.ts';
 import { type FaultOptions, parseDurationRange } from './fault-options.ts';
 import { allowedMachines, mayFailTogether } from './fault-targets.ts';
 import { machineTraits } from './machine-classes.ts';
+import { kindsOf } from './random/rounds.ts';
 
 /** Something that a property needs, such as the tasks of a service or the backends of a load balancer. */
 export interface Need {
@@ -30,10 +32,14 @@ export interface Need {
   readonly spare: number;
   /** The machines on which the service may run. */
   readonly allowed?: readonly string[];
+  /** How a replacement task would fare on each of those machines (destinations.ts). */
+  readonly destinations?: ReadonlyMap<string, string>;
 }
 
 /** Where the tasks run that the properties depend on. */
 export interface Placement {
+  /** Identifies the run that has led to this placement. */
+  readonly digest: string;
   readonly layout: Layout;
   readonly needs: readonly Need[];
   /** The services that reserve resources or host ports, if a needed service does too. */
@@ -56,13 +62,14 @@ export interface Arrangement extends Placement {
   readonly hasOverlay: boolean;
 }
 
-export function placementOf({ swarm, properties }: Session): Placement {
+export function placementOf({ swarm, properties }: Session, losesRegistry = false): Placement {
   const layout = layoutOf(swarm);
   const results = properties.inForce
     .map(({ monitor }) => monitor.result)
     .filter(({ operator }) => operator !== 'sometimes');
-  const needs = results.flatMap((result) => needsOf(swarm, result));
+  const needs = results.flatMap((result) => needsOf(swarm, result, losesRegistry));
   return {
+    digest: swarm.world.digest,
     layout,
     needs,
     occupants: occupantsOf(swarm, needs),
@@ -73,7 +80,7 @@ export function placementOf({ swarm, properties }: Session): Placement {
 
 export function arrangementOf(session: Session, options: FaultOptions): Arrangement {
   const { swarm } = session;
-  const placement = placementOf(session);
+  const placement = placementOf(session, kindsOf(options).includes('registry'));
   const { layout } = placement;
   const obligations = openTargets(session, options);
   const mayHitLeader = allowedMachines(layout, options).some(({ name }) => name === layout.leader);
@@ -117,7 +124,7 @@ export function tasksOn({ hosts }: Need, machines: readonly string[]): number {
   return hosts.filter((host) => machines.includes(host)).length;
 }
 
-function needsOf(swarm: Swarm, result: PropertyResult): readonly Need[] {
+function needsOf(swarm: Swarm, result: PropertyResult, losesRegistry: boolean): readonly Need[] {
   const { condition } = result;
   const dependencies = dependenciesOf(condition, swarm) ?? [];
   if (condition?.kind === 'node') return [{ hosts: [condition.node], spare: 0 }];
@@ -139,7 +146,14 @@ function needsOf(swarm: Swarm, result: PropertyResult): readonly Need[] {
     const atLeast = service === result.service ? boundsOf(result).atLeast : 1;
     // `atLeast` is 0 for a property about an upper bound or about data. Losing any one task can break those.
     const spare = needsAll || atLeast === 0 ? 0 : Math.max(0, hosts.length - atLeast);
-    return { service, hosts, spare, allowed: allowedMachinesOf(swarm, service) };
+    const allowed = allowedMachinesOf(swarm, service);
+    return {
+      service,
+      hosts,
+      spare,
+      allowed,
+      destinations: destinationsOf(swarm, service, allowed, losesRegistry),
+    };
   });
   const backends = condition && isAboutRequests(condition) ? balancedMachines(condition, swarm) : [];
   return [

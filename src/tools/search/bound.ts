@@ -38,7 +38,7 @@ export function boundText(bound: Bound, random: string, allSeeds: number, runs: 
     ...(moments > 0 ? [`${count(moments, 'fault')} during the workload`] : []),
     random,
   ];
-  return `Tried ${listOf(parts)} (${count(runs, 'run')}). Timing is sampled`;
+  return `Tried ${listOf(parts)} (${count(runs, 'run')}). Timing is sampled${size > 0 ? ', and equivalent losses ran once' : ''}`;
 }
 
 /** Words the size as `1 machine`, `1 or 2 machines`, or from 3 on as `up to 3 machines`. */

@@ -27,8 +27,15 @@ const looks = [
   { limitShare: nearLimitShare, seeds: Number.POSITIVE_INFINITY, budgetShare: 1 },
 ] as const;
 
-/** The most runs that one search spends on near misses. */
+/** The most runs of one budget for near misses. */
 export const maxNearMissRuns = 200;
+
+/** Seeds for repeating runs that came near a time limit: the lowest numbers that are not in `seeds`. */
+export function nearMissSeedsBeside(seeds: readonly string[]): readonly string[] {
+  const numbers = Array.from({ length: seeds.length + maxNearMissRuns }, (_, i) => String(i + 1));
+  const taken = new Set(seeds);
+  return numbers.filter((seed) => !taken.has(seed)).slice(0, maxNearMissRuns);
+}
 
 /**
  * @param budget the most runs of all looks together

@@ -23,12 +23,13 @@ export class CaseSearch {
   /** For `Strategy.laterRuns`. */
   readonly phases: readonly Phase[];
 
-  constructor(plan: CasePlan, { number, of }: Shard = wholeSweep) {
+  /** @param spareSeeds repeat the near miss of a crash once the plan's further seeds are used up */
+  constructor(plan: CasePlan, { number, of }: Shard = wholeSweep, spareSeeds: readonly string[] = []) {
     let position = 0;
     this.#plan = plan;
     const own = plan.stages.map((stage) => stage.filter(() => position++ % of === number - 1));
-    // Enough to repeat two cases with every further seed, up to `maxNearMissRuns`.
-    const repeats = Math.min(2 * plan.furtherSeeds.length, maxNearMissRuns);
+    const pools = nearMissPools(plan, spareSeeds);
+    const repeats = pools.reduce((sum, { budget }) => sum + budget, 0);
     const shared = repeats > 0 ? plan.stages : own;
     this.budget = repeats + shared.flat().length - own.flat().length;
     this.size = own.flat().length + this.budget;
@@ -41,12 +42,16 @@ export class CaseSearch {
       ...shared.map(
         (stage): Phase =>
           (outcomes) =>
-            hasNearMiss(this.#candidates(outcomes), outcomes) ? this.#handOut(stage, outcomes) : [],
+            hasNearMiss(this.#candidates(plan.stages.flat(), outcomes), outcomes)
+              ? this.#handOut(stage, outcomes)
+              : [],
       ),
-      ...nearMissPasses(plan.furtherSeeds, repeats).map(
-        (look): Phase =>
-          (outcomes) =>
-            this.#handOut(look(this.#candidates(outcomes), outcomes), outcomes),
+      ...pools.flatMap(({ cases, seeds, budget }) =>
+        nearMissPasses(seeds, budget).map(
+          (look): Phase =>
+            (outcomes) =>
+              this.#handOut(look(this.#candidates(cases, outcomes), outcomes), outcomes),
+        ),
       ),
       () => {
         this.size = this.#handedOut.size;
@@ -95,14 +100,40 @@ export class CaseSearch {
     }
   }
 
-  #candidates(outcomes: readonly RunOutcome[]): readonly Candidate[] {
+  #candidates(cases: readonly PlannedCase[], outcomes: readonly RunOutcome[]): readonly Candidate[] {
     const { broken } = this.#read(outcomes);
-    return this.#plan.stages.flat().map((planned) => ({
+    return cases.map((planned) => ({
       name: planned.name,
       withSeed: (seed) => withSeed(planned, seed),
       isOpen: (property) => !broken.has(property),
     }));
   }
+}
+
+/** Cases whose near misses compete for one budget of runs. */
+interface Pool {
+  readonly cases: readonly PlannedCase[];
+  readonly seeds: readonly string[];
+  readonly budget: number;
+}
+
+/**
+ * Crashes have a budget of their own, as in a tolerance search. Otherwise the many other kinds of fault, whose
+ * recoveries take a second or two longer, would use it up before any set of machines is repeated.
+ */
+function nearMissPools({ stages, furtherSeeds }: CasePlan, spareSeeds: readonly string[]): readonly Pool[] {
+  if (furtherSeeds.length === 0) return [];
+  const isCrash = ({ elsewhere: [step] = [] }: PlannedCase): boolean =>
+    typeof step === 'object' && 'worst' in step && step.worst === 'crash';
+  return (
+    [
+      { cases: stages.flat().filter(isCrash), seeds: [...furtherSeeds, ...spareSeeds] },
+      { cases: stages.flat().filter((each) => !isCrash(each)), seeds: furtherSeeds },
+    ]
+      .filter(({ cases }) => cases.length > 0)
+      // Enough to repeat two cases with every seed.
+      .map((pool) => ({ ...pool, budget: Math.min(2 * pool.seeds.length, maxNearMissRuns) }))
+  );
 }
 
 function withSeed({ schedule, steps = [], elsewhere = steps }: PlannedCase, seed: string): Case {

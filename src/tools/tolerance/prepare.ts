@@ -10,7 +10,7 @@ import { openSource, readSource, type Source, type SourceSpec } from '../project
 import type { WorkloadFiles } from '../run/workload-files.ts';
 import { caseOfSteps } from '../search/case.ts';
 import { countAllSets, countRuns, type SeedPlan } from '../search/cases/named-sets.ts';
-import { maxNearMissRuns } from '../search/near-misses.ts';
+import { nearMissSeedsBeside } from '../search/near-misses.ts';
 import { outcomeOf } from '../sweep/outcome.ts';
 import type { Baseline } from './baseline.ts';
 import { defaultsOfProject, defaultsOfWorkload } from './default-properties.ts';
@@ -185,12 +185,6 @@ function seedPlanner(scope: Scope, options: SearchOptions, variesLeader: boolean
       isAfterWindow: moments !== undefined,
     },
   });
-}
-
-/** Seeds for repeating runs that came near a time limit: the lowest numbers that are not in `seeds`. */
-function nearMissSeedsBeside(seeds: readonly string[]): readonly string[] {
-  const numbers = Array.from({ length: seeds.length + maxNearMissRuns }, (_, i) => String(i + 1));
-  return numbers.filter((seed) => !seeds.includes(seed)).slice(0, maxNearMissRuns);
 }
 
 /** The first property that holds without faults, but not if another manager takes over. */

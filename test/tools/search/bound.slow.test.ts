@@ -13,7 +13,7 @@ import { planCases } from '../../../src/tools/search/plan.ts';
 import { CaseRunner } from '../../../src/tools/search/runner.ts';
 import { blocksOf, shareOf } from '../../../src/tools/tolerance/blocks.ts';
 import { captured } from '../../apps/cli/captured.ts';
-import { caseCount, firstSeed } from '../../support/cases.ts';
+import { caseCount, firstSeed, isFullRun } from '../../support/cases.ts';
 import { casesOf, script } from '../campaign/harness.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
@@ -49,23 +49,42 @@ const systems = fc.record({
   managers: fc.constantFrom(1, 3),
   workers: fc.integer({ min: 2, max: 3 }),
   concurrent: fc.integer({ min: 1, max: 2 }),
-  replicas: fc.integer({ min: 2, max: 6 }),
-  spare: fc.integer({ min: 1, max: 3 }),
+  replicas: fc.oneof(fc.constant(1), fc.integer({ min: 2, max: 6 })),
+  spare: fc.integer({ min: 0, max: 3 }),
   others: fc.integer({ min: 0, max: 3 }),
   flags: fc.constantFrom('', '', '--constraint node.role==worker', '--replicas-max-per-node 2'),
-  // A replacement takes 15 to 60 s.
-  within: fc.constantFrom('3s', '3s', '3m'),
+  // The machines of `other` have its image, so only the remaining machines pull it.
+  pull: fc.constantFrom('', '200s'),
+  // Without a slow pull, a replacement takes 15 to 60 s.
+  within: fc.constantFrom('3s', '3m'),
   spared: fc.constantFrom('manager1', 'managers', 'worker1'),
   seed: fc.integer({ min: 1, max: 1_000_000 }),
 });
 
-test.each(sample(systems, caseCount(2, 20)))(
+/** With one of its seeds, the replacement lands on the only worker that lacks the image. */
+const partlyCached = {
+  managers: 1,
+  workers: 3,
+  concurrent: 1,
+  replicas: 1,
+  spare: 0,
+  others: 2,
+  flags: '--constraint node.role==worker',
+  pull: '200s',
+  within: '3m',
+  spared: 'manager1',
+  seed: 3,
+};
+
+test.each([partlyCached, ...sample(systems, caseCount(1, 20))])(
   'the search finds what brute force finds: %j',
   async (system) => {
-    const { managers, workers, concurrent, replicas, spare, others, flags, within, spared } = system;
+    const { managers, workers, concurrent, replicas, spare, others, flags, pull, within, spared } = system;
     const workload = script(`lab cluster --managers ${managers} --workers ${workers}
-${create} other --replicas ${others} nginx
-${create} web --replicas ${replicas} ${flags} nginx
+lab image app:1 ${pull && `--pull ${pull}`}
+${create} log --replicas ${others} ${flags} fluentd
+${create} other --replicas ${others} ${flags} app:1
+${create} web --replicas ${replicas} ${flags} app:1
 lab property 'web.running >= ${Math.max(1, replicas - spare)} within ${within}'`);
     const seeds = seedsFrom(system.seed, 8);
     const targets = [
@@ -110,7 +129,7 @@ const nearLimits = fc.record({
   shards: fc.integer({ min: 2, max: 5 }),
 });
 
-test.each([{ workers: 2, limit: 21_500, seed: 22, shards: 4 }, ...sample(nearLimits, caseCount(1, 6))])(
+test.each([{ workers: 2, limit: 21_500, seed: 22, shards: 4 }, ...sample(nearLimits, caseCount(0, 6))])(
   'a campaign has the verdict of its merged shards: %j',
   async ({ workers, limit, seed, shards }) => {
     const lines = oneReplica(workers, limit);
@@ -164,4 +183,31 @@ test('an error in a source of faults ends the run', async () => {
     },
   );
   expect(broken?.found).toBe('a bug');
+});
+
+test.runIf(isFullRun)(
+  'the near miss of a set of machines is repeated, also with seeds outside the campaign',
+  async () => {
+    // About one seed in ten violates the property, and only if two machines crash.
+    const lines = [
+      'lab cluster --managers 5 --workers 0',
+      'lab image store:1 --healthy-after 5s',
+      'lab image shop:1 --needs store:5432',
+      'docker network create -d overlay back',
+      `${create} store --network back store:1`,
+      `${create} mail --replicas 2 --network back nginx`,
+      `${create} shop --replicas 2 --network back -p 8080:80 shop:1`,
+      "lab property 'shop responds within 1m'",
+    ];
+    const { code } = await campaign(lines, { seeds: ['1', '2'], faultKinds: ['crash', 'cut'], json: true });
+    expect(code).toBe(1);
+  },
+);
+
+test('a violation with a seed outside the campaign is reported, also by a merge', async () => {
+  const flags = { seeds: ['1001', '1002'], targets: ['workers'], faultKinds: ['crash'] } as const;
+  const lines = oneReplica(2, 21_500);
+  expect((await campaign(lines, flags)).text).toMatch(/--seed \d{1,3} /);
+  const file = await shardFile(2, (shard) => campaign(lines, { ...flags, shard, json: true }));
+  expect((await captured(() => mergeCommand([file], { json: true }))).code).toBe(1);
 });

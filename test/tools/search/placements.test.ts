@@ -8,6 +8,7 @@ const losses = [names.map((name) => ({ machines: [name], leader: undefined }))];
 /** Three machines of different classes, with tasks of `web`, and of a service that takes room. */
 function placement(web: readonly string[], other?: string): Placement {
   return {
+    digest: '',
     layout: {
       machines: names.map((name) => ({ name, role: 'worker', labels: [], isAlive: true })),
       leader: undefined,

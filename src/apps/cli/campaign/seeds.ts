@@ -13,6 +13,7 @@ import { summaryOf } from '../../../tools/campaign/summary.ts';
 import { printError, printReplayable } from '../../../tools/io/output.ts';
 import type { Job } from '../../../tools/jobs/job.ts';
 import type { TestDefinition } from '../../../tools/run/check-test.ts';
+import { nearMissSeedsBeside } from '../../../tools/search/near-misses.ts';
 import { emptyPlan, planCases } from '../../../tools/search/plan.ts';
 import { CaseSearch } from '../../../tools/search/search.ts';
 import { runName } from '../../../tools/sweep/run-name.ts';
@@ -44,7 +45,7 @@ export async function runSeeds(
   const caseShards = time === undefined ? Math.min(shard.of, requested.length) : shard.of;
   const casePlan =
     subject && shard.number <= caseShards ? await planCases(subject, requested, spec.faults) : emptyPlan;
-  const search = new CaseSearch(casePlan, { ...shard, of: caseShards });
+  const search = new CaseSearch(casePlan, { ...shard, of: caseShards }, nearMissSeedsBeside(requested));
   const stop = createStopControl();
   const randomSeeds = (): Iterable<string> => {
     if (time === undefined) return seeds;

@@ -4,7 +4,8 @@
 // Two losses are equivalent if their machines have the same classes (../machine-classes.ts) and run the same
 // number of tasks of each needed service, and both or neither include the leader. Only one of the two is run.
 // For example, with two replicas on two of five workers, there are two distinct single workers (with a
-// replica, without) instead of five, and three distinct pairs instead of ten.
+// replica, without) instead of five, and three distinct pairs instead of ten. A loss has no equivalent if it
+// matters where its replacement tasks land (../destinations.ts).
 
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { selections } from '../../../lab/base/subsets.ts';
@@ -98,7 +99,10 @@ export function lossKey(placement: Placement, loss: Loss): string {
   const signatures = (names: readonly string[]): readonly string[] =>
     names.map((name) => signatureOf(placement, name)).sort(compareStrings);
   const managers = layout.machines.filter(({ role }) => role === 'manager');
+  const destinations = destinationsAfter(placement, loss.machines);
+  if (destinations.some(({ length }) => length > 1)) return JSON.stringify([placement.digest, loss]);
   return JSON.stringify([
+    destinations,
     signatures(loss.machines),
     hitsLeader(loss),
     rooms.map((room) => room.every(isLost)),
@@ -106,6 +110,15 @@ export function lossKey(placement: Placement, loss: Loss): string {
     // If tasks compete for room, the machines that survive decide whether the replacements fit.
     occupants.length > 0 ? signatures(layout.machines.map(({ name }) => name)) : [],
   ]);
+}
+
+/** For each need that loses a task, the kinds of surviving machine on which its replacement may land. */
+function destinationsAfter({ needs }: Placement, lost: readonly string[]): readonly (readonly string[])[] {
+  return needs
+    .filter((need) => tasksOn(need, lost) > 0)
+    .map(({ destinations = [] }) => [
+      ...new Set([...destinations].flatMap(([machine, kind]) => (lost.includes(machine) ? [] : kind))),
+    ]);
 }
 
 function signatureOf({ classes, needs, occupants }: Placement, machine: string): string {
@@ -123,8 +136,15 @@ export function unitsOf({ layout, options }: Arrangement): readonly Unit[] {
 /** Groups interchangeable units. A machine that may be hit is never grouped with one that may not. */
 function equivalentUnits(arrangement: Arrangement): readonly (readonly Unit[])[] {
   return groupsOf(unitsOf(arrangement), (unit) =>
-    arrangement.options.by === undefined
-      ? [unit.map((name) => signatureOf(arrangement, name)), lossesOf(arrangement, unit).length]
+    arrangement.options.by === undefined &&
+    destinationsAfter(arrangement, unit).every(({ length }) => length < 2)
+      ? [
+          unit.map((name) => [
+            signatureOf(arrangement, name),
+            arrangement.needs.map(({ destinations }) => destinations?.get(name)),
+          ]),
+          lossesOf(arrangement, unit).length,
+        ]
       : unit,
   );
 }
