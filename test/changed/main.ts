@@ -1,4 +1,5 @@
-// `npm run test:changed -- [COMMIT] [--fast] [--list]`: runs the tests that the changes since a commit can affect.
+// `npm run test:changed -- [COMMIT] [--fast] [--list]`: runs the tests that the changes since a commit can affect,
+// and stops at the first failure.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -7,6 +8,7 @@ import { Command } from 'commander';
 import { startVitest } from 'vitest/node';
 import { root } from '../support/builds.ts';
 import { affectedTests } from './affected.ts';
+import { isSlow, stagesOf } from './stages.ts';
 
 const command: Command = new Command('npm run test:changed --')
   .argument('[commit]', 'compare with the point where the branch left this commit', 'HEAD')
@@ -36,12 +38,19 @@ const { tests, unused } = affectedTests([...changed, ...added], {
   files: [...git('ls-files', '-z'), ...added].filter(existsSync),
   read: (file) => readFileSync(file, 'utf8'),
 });
-const chosen = tests.filter((file) => !(fast && file.endsWith('.slow.test.ts')));
+const chosen = tests.filter((file) => !(fast && isSlow(file)));
 
 if (unused.length > 0) process.stderr.write(`Not tested, because no test names them: ${unused.join(', ')}\n`);
 process.stderr.write(
   `Changed files: ${changed.length + added.length}. Affected test files: ${tests.length}` +
     `${fast ? `, of which ${tests.length - chosen.length} slow ones are left out` : ''}.\n`,
 );
-if (list) process.stdout.write(chosen.map((file) => `${file}\n`).join(''));
-else if (chosen.length > 0) await startVitest('test', chosen, { root, reporters: ['minimal'] });
+for (const stage of stagesOf([...changed, ...added], chosen)) {
+  if (list) process.stdout.write(stage.tests.map((file) => `${file}\n`).join(''));
+  else {
+    process.stderr.write(`${stage.name}: ${stage.tests.length} of ${chosen.length} files\n`);
+    await startVitest('test', [...stage.tests], { root, reporters: ['minimal'], bail: 1 });
+    // Vitest has set it if a test has failed.
+    if (process.exitCode) break;
+  }
+}

@@ -109,7 +109,7 @@ export function pop(heap: Heap): RankedNode | undefined {
   return best;
 }
 
-/** Moves `contender` down from position `from` to its place. */
+/** Moves `ranked` down from position `from` to its place. */
 export function siftDown(heap: Heap, from: number, ranked: RankedNode): void {
   let at = from;
   for (;;) {
