@@ -1,11 +1,10 @@
 // The playground: static files for any web host and any path, with the world in a worker.
 
 import { defineConfig } from 'vite';
+import firstFrame from './bundling/first-frame.json' with { type: 'json' };
 import { lessonTexts } from './bundling/lesson-texts.ts';
 import { licenses } from './bundling/licenses.ts';
 import { ruleTexts } from './bundling/rule-texts.ts';
-import { scenarioPlans } from './bundling/scenario-plans.ts';
-import { firstFrame } from './src/apps/web/worker/first-frame.ts';
 
 const licensePlugins = licenses();
 
@@ -13,9 +12,9 @@ export default defineConfig({
   logLevel: 'warn',
   root: 'src/apps/web/page',
   base: './',
-  define: { FIRST_FRAME: JSON.stringify(firstFrame()) },
+  define: { FIRST_FRAME: JSON.stringify(firstFrame) },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
-  plugins: [licensePlugins.build, lessonTexts(), ruleTexts(), scenarioPlans()],
+  plugins: [licensePlugins.build, lessonTexts(), ruleTexts()],
   worker: {
     format: 'es',
     plugins: () => [licensePlugins.worker],

@@ -141,6 +141,7 @@ export const mayDoIo: readonly string[] = [
   'src/lab/shell/programs/optional-tools.ts', // runs commands of just-bash in a child process, with the world's clock and randomness
   'src/lab/shell/shell-loop.ts', // paces the interactive shell by the wall clock
   'src/apps/web/page/', // the user interface
+  'src/apps/web/worker/scenario-files.ts', // has the bundler read the included scenarios
   'src/apps/web/worker/server-run.ts', // receives the run of a server
   'src/apps/web/worker/worker.ts', // receives the messages of the page, and owns the clock
 ];

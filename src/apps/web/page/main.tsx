@@ -2,6 +2,7 @@
 
 import type { Frame, ToPage, WorldSource } from '../protocol.ts';
 import { start, take } from './start.tsx';
+import { startWorker } from './start-worker.ts';
 import { beforeReload } from './state/before-reload.ts';
 import { begin } from './state/begin.ts';
 import { firstWorld } from './state/first-world.ts';
@@ -13,7 +14,7 @@ import { openNamedView } from './state/views.ts';
 import { tell } from './state/worker-link.ts';
 import { speed, swarm } from './state/world.ts';
 
-/** The first frame of `firstWorld`. vite.web.config.ts defines it. */
+/** The first frame of `firstWorld`. vite.web.config.ts defines it, from bundling/first-frame.json. */
 declare const FIRST_FRAME: Frame;
 
 /** The world in the URL's fragment. The fragment is removed, so that a reload restores the user's later changes. */
@@ -44,7 +45,7 @@ async function firstOf({ open, watched, live }: DOMStringMap): Promise<WorldSour
 async function play(root: HTMLElement): Promise<void> {
   /** The speed before a link was opened. It is restored if the link cannot be read. */
   let before = 0;
-  const worker = new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module' });
+  const worker = startWorker();
   worker.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
     take(data);
     // If the first world cannot be opened, start the default one.

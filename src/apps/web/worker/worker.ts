@@ -2,6 +2,7 @@
 
 import { type CheckOrder, type CheckProgress, checkerName } from '../check-protocol.ts';
 import type { ToPage, ToWorker } from '../protocol.ts';
+import { type FromRecorder, type ListedScenario, recorderName } from '../scenario-protocol.ts';
 import { bugText } from './bug-text.ts';
 import type { Playground } from './playground.ts';
 import type { ExplainRequest, Finding, Thread } from './why.ts';
@@ -52,6 +53,23 @@ async function runCheck({ data }: MessageEvent<CheckOrder>): Promise<void> {
   }
 }
 
+function recordScenarios(): void {
+  const report = (message: FromRecorder): void => self.postMessage(message);
+  import('./scenario-files.ts').then(
+    ({ catalogue }) => {
+      self.addEventListener('message', ({ data }: MessageEvent<ListedScenario>) => {
+        try {
+          report({ kind: 'recorded', name: data.name, text: JSON.stringify(catalogue.record(data).plan) });
+        } catch (error) {
+          report({ kind: 'failed', reason: error instanceof Error ? error.message : String(error) });
+        }
+      });
+      report({ kind: 'list', topics: catalogue.topics });
+    },
+    () => report({ kind: 'not loaded' }),
+  );
+}
+
 function play(): void {
   self.addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
     waiting.push(data);
@@ -61,6 +79,7 @@ function play(): void {
 
 if (self.name === explainerName) void explain();
 else if (self.name === checkerName) self.addEventListener('message', runCheck, { once: true });
+else if (self.name === recorderName) recordScenarios();
 else play();
 
 async function run(): Promise<void> {

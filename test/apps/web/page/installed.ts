@@ -1,11 +1,13 @@
 // Checks that `swarmlab play` of an installed package serves a playground that works: `installed.ts COMMAND`.
+// It opens the first two listed scenarios, a module and a script. With FULL_RUN, it opens all of them.
 
 import { deepStrictEqual } from 'node:assert';
 import { spawn } from 'node:child_process';
 import process from 'node:process';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
-import { chromium } from 'playwright-core';
+import { chromium, type Page } from 'playwright-core';
+import { cases } from '../../../support/cases.ts';
 import { findChromium } from './browser.ts';
 
 async function addressIn(output: Readable): Promise<string> {
@@ -16,26 +18,47 @@ async function addressIn(output: Readable): Promise<string> {
   throw new Error('`swarmlab play` ended without printing an address');
 }
 
+/** Returns how many scenarios it has opened. */
+async function openScenarios(page: Page): Promise<number> {
+  const listed = page.locator('.scenario-list button');
+  let count = 1;
+  for (let i = 0; i < count; i++) {
+    await page.getByRole('button', { name: 'Scenarios', exact: true }).click();
+    const name = await listed.nth(i).evaluate(({ firstChild }) => firstChild?.textContent ?? '');
+    count = cases(2, await listed.count());
+    await listed.nth(i).click();
+    await page.getByRole('heading', { name, exact: true }).waitFor();
+  }
+  return count;
+}
+
 const executablePath = findChromium();
 const browser = await chromium.launch({ ...(executablePath !== undefined && { executablePath }) });
 const server = spawn(process.argv[2] ?? 'swarmlab', ['play', '--port', '0', '--no-open'], {
   stdio: ['ignore', 'pipe', 'inherit'],
 });
 try {
-  const page = await browser.newPage({ locale: 'en-GB', reducedMotion: 'reduce' });
-  page.setDefaultTimeout(120_000);
+  const address = await addressIn(server.stdout);
   const errors: string[] = [];
-  page.on('pageerror', ({ message }) => errors.push(message));
-  page.on('response', (response) => {
-    if (!response.ok()) errors.push(`${response.status()} ${response.url()}`);
-  });
-  await page.goto(await addressIn(server.stdout));
-  await page.locator('.screen').getByText('manager1:~$').first().waitFor();
+  const visit = async (): Promise<Page> => {
+    const page = await browser.newPage({ locale: 'en-GB', reducedMotion: 'reduce' });
+    page.setDefaultTimeout(120_000);
+    page.on('pageerror', ({ message }) => errors.push(message));
+    page.on('response', (response) => {
+      if (!response.ok()) errors.push(`${response.status()} ${response.url()}`);
+    });
+    await page.goto(address);
+    await page.locator('.screen').getByText('manager1:~$').first().waitFor();
+    return page;
+  };
+  const page = await visit();
   await page.getByRole('textbox', { name: 'Terminal input' }).focus();
   await page.keyboard.type('echo "$(docker node ls -q -f role=manager | wc -l) managers respond"\n');
   await page.locator('.screen').getByText('3 managers respond').first().waitFor();
+  await page.close();
+  const opened = await openScenarios(await visit());
   deepStrictEqual(errors, []);
-  process.stdout.write('the playground runs a command\n');
+  process.stdout.write(`the playground runs a command, and opens ${opened} scenarios\n`);
 } finally {
   server.kill();
   await browser.close();

@@ -76,9 +76,9 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
       [...paths].reduce((sum, path) => sum + gzipSync(read(path)).length, 0);
     expect([...first].filter((path) => path.endsWith('.js')).length).toBeGreaterThanOrEqual(2);
     expect(size(first)).toBeLessThanOrEqual(200_000);
-    // A scenario is downloaded only when it is opened.
-    const scenarios = assets.filter((path) => /\/scenario.*\.json$/.test(path));
-    expect(scenarios.filter((path) => size([path]) > 20_000)).toEqual([]);
+    // The scenarios and the lab object are downloaded only when their list is opened.
+    const scenarios = assets.filter((path) => path.startsWith('assets/scenario-files-'));
+    expect(size(scenarios)).toBeLessThanOrEqual(100_000);
     expect(size(assets.filter((path) => !first.has(path) && !scenarios.includes(path)))).toBeLessThanOrEqual(
       1_540_000,
     );

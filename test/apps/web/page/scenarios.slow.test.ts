@@ -1,26 +1,20 @@
 // The included scenarios in the built playground, served as a static site.
 
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { assert, expect, test } from 'vitest';
 import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
-import { type ScenarioTopic, scenarioListPath } from '../../../../src/apps/web/scenario-list.ts';
-import type { Narration } from '../../../../src/lab/session/plan/narration.ts';
+import { catalogue, included } from '../included.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const shows = (page: Page, text = '') =>
   expect.poll(() => page.locator('.chapter-text').textContent()).toBe(text);
 
-describePage('scenarios', 'vite.web.config.ts', (open, folder) => {
-  const read = (path: string) => JSON.parse(readFileSync(join(folder, path), 'utf8'));
-
+describePage('scenarios', 'vite.web.config.ts', (open) => {
   async function choose(name: string) {
-    const topics: ScenarioTopic[] = read(scenarioListPath);
-    const listed = topics.flatMap(({ scenarios }) => scenarios).find((each) => each.name === name);
+    const listed = included.find((each) => each.name === name);
     assert(listed !== undefined);
-    const { chapters }: Narration = read(listed.path).narration;
+    const { chapters } = catalogue.record(listed);
     const page = await open('', { reducedMotion: 'reduce' });
     await button(page, t.scenarios.title).click();
     await page.getByRole('button', { name: listed.title }).click();
@@ -39,6 +33,29 @@ describePage('scenarios', 'vite.web.config.ts', (open, folder) => {
   }
 
   const clickNext = (page: Page) => button(page, t.scenarios.next).click();
+
+  test('the list says when its download fails, shows progress, and cancels a recording when it is closed', async () => {
+    // The recorder never gets the choice, so the recording lasts until it is cancelled.
+    const page = await open('', { reducedMotion: 'reduce' }, () => {
+      const { postMessage } = Worker.prototype;
+      Worker.prototype.postMessage = function (message) {
+        if (message.name !== 'tour') postMessage.call(this, message);
+      };
+    });
+    const broken = { contentType: 'text/javascript', body: 'cut off {' };
+    await page.context().route('**/scenario-files-*', (route) => route.fulfill(broken), { times: 1 });
+    await button(page, t.scenarios.title).click();
+    await page.getByText(t.scenarios.notLoaded).waitFor();
+    await page.keyboard.press('Escape');
+
+    await button(page, t.scenarios.title).click();
+    await page.getByRole('button', { name: / tour$/ }).click();
+    await page.getByRole('progressbar', { name: t.scenarios.recording('tour') }).waitFor();
+    expect(await page.locator('.scenario-list button').count()).toBe(included.length);
+    expect(await barriers(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+    await expect.poll(() => page.workers().length).toBe(1);
+  });
 
   test('the arrow keys move through the chapters', async () => {
     const { page, texts } = await playAll('label-constraints', ({ keyboard }) =>

@@ -1,5 +1,6 @@
 // Drives `Playground` as the page does, with a fake clock.
 
+import { readFileSync } from 'node:fs';
 import { assert, expect, test } from 'vitest';
 import { firstPlan } from '../../../../src/apps/web/first-plan.ts';
 import type {
@@ -10,12 +11,12 @@ import type {
   ToWorker,
   Variation,
 } from '../../../../src/apps/web/protocol.ts';
-import { firstFrame } from '../../../../src/apps/web/worker/first-frame.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
 import { release } from '../../../../src/lab/base/release.ts';
 import type { RequestLeg } from '../../../../src/lab/observe/view-model/view-model.ts';
 import { linkText } from '../../../../src/lab/session/plan/link.ts';
 import { second } from '../../../../src/simulation/model/duration.ts';
+import { firstFramePath, firstFrameText } from '../first-frame.ts';
 import { Visit } from './visit.ts';
 
 type Question = Extract<ToWorker, { kind: 'ask' }>['question'];
@@ -457,11 +458,13 @@ test('files and a script that starts a new world are replayed from a link', asyn
   expect(await outputOf(other, 'cat new.sh')).toContain(script);
 });
 
-test('the frame that the build computes has the tasks of the first world', async () => {
+test('the stored first frame is current, and has the tasks of the first world', async () => {
+  const stored: Frame = JSON.parse(readFileSync(firstFramePath, 'utf8'));
+  expect(stored, 'run `npm run docs`').toEqual(JSON.parse(await firstFrameText()));
   const tasksIn = ({ machines = [] }: Partial<Frame>) =>
     machines.flatMap(([, { name, tasks }]) => tasks.map((task) => `${task.name} ${task.state} on ${name}`));
   const page = await Visit.of({ kind: 'plan', plan: firstPlan });
-  expect(tasksIn(firstFrame())).toEqual(tasksIn(page.frame));
+  expect(tasksIn(stored)).toEqual(tasksIn(page.frame));
   expect(tasksIn(page.frame)).toContainEqual(expect.stringMatching(/^hello.\d running on worker2$/));
 });
 

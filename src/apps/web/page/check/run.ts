@@ -15,6 +15,7 @@ import {
   type FileFix,
 } from '../../check-protocol.ts';
 import type { UserFile } from '../../protocol.ts';
+import { startWorker } from '../start-worker.ts';
 import { checkDialog } from '../state/check.ts';
 import { forget } from '../state/explanation.ts';
 import { language, part, prefersReducedMotion, tab } from '../state/preferences.ts';
@@ -55,10 +56,7 @@ export function startCheck(
   worker?.terminate();
   check.value = { request, language: language.value, applied, edited: [], phase: 'trials' };
   checkDialog.value = 'open';
-  const own = new Worker(new URL('../../worker/worker.ts', import.meta.url), {
-    type: 'module',
-    name: checkerName,
-  });
+  const own = startWorker(checkerName);
   worker = own;
   const take = (progress: CheckProgress): void => {
     if (worker !== own) return;

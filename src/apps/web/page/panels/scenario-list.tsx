@@ -1,47 +1,73 @@
-// The list of included scenarios. The list and each scenario are downloaded on demand.
+// The list of included scenarios. A worker of its own records the chosen one, so the current world keeps running, and
+// closing the list cancels the recording.
 
-import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { WorldSource } from '../../protocol.ts';
-import { type ScenarioTopic, scenarioListPath } from '../../scenario-list.ts';
+import {
+  type FromRecorder,
+  type ListedScenario,
+  recorderName,
+  type ScenarioTopic,
+} from '../../scenario-protocol.ts';
+import { startWorker } from '../start-worker.ts';
 import { texts } from '../texts/texts.ts';
 
-const topics = signal<readonly ScenarioTopic[]>([]);
-const hasFailed = signal(false);
+type Status =
+  | { readonly kind: 'loading' | 'ready' | 'not loaded' }
+  | { readonly kind: 'recording'; readonly scenario: ListedScenario }
+  | { readonly kind: 'failed'; readonly reason: string };
 
-async function download(path: string, use: (text: string) => void): Promise<void> {
-  try {
-    const response = await fetch(path);
-    hasFailed.value = !response.ok;
-    if (response.ok) use(await response.text());
-  } catch {
-    hasFailed.value = true;
-  }
+function statusText(status: Status): string {
+  const t = texts.value.scenarios;
+  if (status.kind === 'recording') return t.recording(status.scenario.name);
+  if (status.kind === 'failed') return t.notRecorded(status.reason);
+  return { loading: t.loading, ready: t.about, 'not loaded': t.notLoaded }[status.kind];
 }
 
 export function ScenarioList({ onChoose }: { readonly onChoose: (world: WorldSource) => void }): JSX.Element {
-  const t = texts.value.scenarios;
+  const [topics, setTopics] = useState<readonly ScenarioTopic[]>([]);
+  const [status, setStatus] = useState<Status>({ kind: 'loading' });
+  const recorder = useRef<Worker | undefined>(undefined);
   useEffect(() => {
-    void download(scenarioListPath, (text) => {
-      topics.value = JSON.parse(text);
+    const worker = startWorker(recorderName);
+    recorder.current = worker;
+    worker.addEventListener('error', () => setStatus({ kind: 'not loaded' }));
+    worker.addEventListener('message', ({ data }: MessageEvent<FromRecorder>) => {
+      if (data.kind === 'recorded') onChoose({ ...data, kind: 'file' });
+      else if (data.kind === 'list') {
+        setTopics(data.topics);
+        setStatus({ kind: 'ready' });
+      } else setStatus(data);
     });
-  }, []);
+    return () => worker.terminate();
+  }, [onChoose]);
+  const isBusy = status.kind === 'loading' || status.kind === 'recording';
+  const record = (scenario: ListedScenario): void => {
+    if (isBusy) return;
+    setStatus({ kind: 'recording', scenario });
+    recorder.current?.postMessage(scenario);
+  };
   return (
     <>
-      <p role="status">{hasFailed.value ? t.notLoaded : t.about}</p>
+      <div class="scenario-status">
+        <p role="status">{statusText(status)}</p>
+        {isBusy && <progress aria-label={statusText(status)} />}
+      </div>
       <div class="scenario-list" lang="en">
-        {topics.value.map(({ topic, scenarios }) => (
+        {topics.map(({ topic, scenarios }) => (
           <section key={topic}>
             <h3 class="label">{topic}</h3>
-            {scenarios.map(({ title, name, path }) => (
+            {scenarios.map((scenario) => (
               <button
-                key={path}
+                key={scenario.title}
                 type="button"
                 class="chapter-link"
-                onClick={() => void download(path, (text) => onChoose({ kind: 'file', name, text }))}
+                aria-disabled={isBusy}
+                aria-current={(status.kind === 'recording' && status.scenario === scenario) || undefined}
+                onClick={() => record(scenario)}
               >
-                {title} <small>{name}</small>
+                {scenario.title} <small>{scenario.name}</small>
               </button>
             ))}
           </section>

@@ -3,6 +3,9 @@
 export const scenarios = {
   title: 'Scenarios',
   about: 'Each scenario shows one behaviour of a swarm, chapter by chapter.',
+  loading: 'Loading the scenarios…',
+  recording: (name: string): string => `Simulating ${name}…`,
+  notRecorded: (reason: string): string => `This scenario failed, which is a bug in swarmlab: ${reason}`,
   notLoaded: 'The download failed. Check your connection, and try again.',
   chapters: 'Chapters',
   howToStart: 'Press Next to play the first chapter.',

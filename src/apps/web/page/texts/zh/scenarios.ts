@@ -5,6 +5,9 @@ import type { scenarios as english } from '../en/scenarios.ts';
 export const scenarios: typeof english = {
   title: '场景',
   about: '每个场景分章演示集群的一种行为。场景的解说为英文。',
+  loading: '正在加载场景…',
+  recording: (name) => `正在模拟 ${name}…`,
+  notRecorded: (reason) => `此场景运行失败，这是 swarmlab 的缺陷：${reason}`,
   notLoaded: '下载失败。请检查网络连接后重试。',
   chapters: '章节',
   howToStart: '点击“下一章”播放第一章。',
