@@ -3,7 +3,10 @@
 // `bundling/declarations.ts`.
 
 import { readFileSync, utimesSync } from 'node:fs';
-import { defineConfig, type Plugin } from 'vite';
+import { isBuiltin } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { defineConfig, normalizePath, type Plugin } from 'vite';
+import yamlManifest from 'yaml/package.json' with { type: 'json' };
 import { licenses } from './bundling/licenses.ts';
 import manifest from './package.json' with { type: 'json' };
 import { runnerFiles } from './src/tools/export/runner.ts';
@@ -36,9 +39,35 @@ const installedFastCheck: Plugin = {
     id === 'fast-check' && kind === 'dynamic-import' ? { id, external: true } : undefined,
 };
 
+/**
+ * The main entry must also load in a browser, so no shared chunk may import a module of Node.js. The bundler would
+ * import `createRequire` for the packages in CommonJS. They get their built-in modules from `process` instead.
+ */
+const builtinPrefix = '\0builtin:';
+const browserSafe: Plugin = {
+  name: 'browser-safe',
+  enforce: 'pre',
+  resolveId: {
+    filter: { id: /^[\w:]+$/ },
+    handler(id, _importer, { kind }) {
+      // The build of yaml for Node.js reads `process.env` while it parses.
+      if (id === 'yaml') {
+        const folder = import.meta.resolve('yaml/package.json');
+        return normalizePath(fileURLToPath(new URL(yamlManifest.exports['.'].default, folder)));
+      }
+      return kind === 'require-call' && isBuiltin(id) ? builtinPrefix + id : undefined;
+    },
+  },
+  load: {
+    filter: { id: new RegExp(`^${builtinPrefix}`) },
+    handler: (id) =>
+      `module.exports = globalThis.process?.getBuiltinModule?.('${id.slice(builtinPrefix.length)}');`,
+  },
+};
+
 export default defineConfig({
   logLevel: 'warn',
-  plugins: [licenses().build, exportRunner, buildTime, installedFastCheck],
+  plugins: [licenses().build, exportRunner, buildTime, installedFastCheck, browserSafe],
   // Everything is bundled that a user does not install.
   ssr: {
     noExternal: true,
@@ -50,6 +79,8 @@ export default defineConfig({
     target: 'node20',
     rolldownOptions: {
       checks: { bundlerTimings: false },
+      // For `node`, the bundler's helpers import `node:module` even if nothing uses it (`browserSafe`).
+      platform: 'neutral',
       input: {
         cli: 'src/cli.ts',
         index: 'src/index.ts',

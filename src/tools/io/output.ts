@@ -1,7 +1,6 @@
 // Writes to stdout and stderr: messages, outcomes and a progress bar. Color is used only on a terminal, and
-// never if NO_COLOR is set.
+// never if NO_COLOR is set. `process` is not imported, because `createLab` also prints its warnings in a browser.
 
-import process from 'node:process';
 import type { Outcome } from '../../lab/api/scenario.ts';
 import { colourCodes, type Paint } from '../../lab/base/screen.ts';
 import { formatTime } from '../../lab/base/time.ts';
@@ -88,7 +87,9 @@ export function printReplayable(text: string): void {
 }
 
 export function printError(text: string): void {
-  process.stderr.write(`${masked(text)}\n`);
+  // biome-ignore lint/suspicious/noConsole: a browser has no stderr
+  if (globalThis.process?.stderr === undefined) console.warn(masked(text));
+  else process.stderr.write(`${masked(text)}\n`);
 }
 
 const printed = new Set<string>();

@@ -11,6 +11,10 @@ import { textOfBytes } from '../../simulation/model/encoding/bytes.ts';
  * @throws FileError with Go's message
  */
 export function readScenarioFile(given: string, folder = '.', cwd?: string): string {
+  if (globalThis.process?.getBuiltinModule === undefined)
+    throw new FileError(
+      `open ${given}: a browser has no files: name the file "-", and pass its text as stdin`,
+    );
   // Not imported, so that a scenario without files also runs in a browser.
   const { existsSync, readFileSync, statSync } = process.getBuiltinModule('node:fs');
   const { posix } = process.getBuiltinModule('node:path');
