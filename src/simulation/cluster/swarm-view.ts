@@ -4,6 +4,7 @@ import type { Leadership, ManagerState } from '../manager/state.ts';
 import type { World } from '../sim/world.ts';
 import type { Reader } from '../store/reader.ts';
 import { reader } from '../store/store.ts';
+import { isDeposed } from './deposed.ts';
 import { ManagerHosts } from './manager-hosts.ts';
 import type { MachineShape } from './shape.ts';
 import type { NodeMemory, SwarmTypes } from './types.ts';
@@ -57,7 +58,7 @@ export class SwarmView {
 
   /**
    * The host of the announced leader. If several managers believe that they lead, the one with the highest
-   * term wins.
+   * term wins. A manager that has had a successor does not count.
    */
   leader(): string | undefined {
     let leader: string | undefined;
@@ -66,7 +67,8 @@ export class SwarmView {
       const manager = this.managerOf(name);
       // Raft steps down at once, but the leadership ends only when the new term is on the disk.
       const term = manager?.raft.role === 'leader' ? manager.leadership?.term : undefined;
-      if (term === undefined || term <= highest) continue;
+      if (manager === undefined || term === undefined || term <= highest || isDeposed(this, manager))
+        continue;
       leader = name;
       highest = term;
     }

@@ -1,0 +1,47 @@
+// A leader that is frozen or cut off does not learn that another manager has replaced it. The logs of the other
+// members show it, even after that successor has crashed: every leader commits an entry of its own term first.
+
+import type { ManagerState } from '../manager/state.ts';
+import { readStorage } from '../manager/storage.ts';
+import type { Member } from '../model/calls.ts';
+import { termAt } from '../raft/index.ts';
+import { majority } from '../raft/quorum.ts';
+import { readFile } from '../sim/disk.ts';
+import { isManagerRecord } from './boot.ts';
+import type { SwarmState } from './swarm-view.ts';
+
+/** Whether a manager that believes that it leads has had a successor. */
+export function isDeposed(swarm: SwarmState, { raft: { term }, members }: ManagerState): boolean {
+  // A wait asks after every event, so the usual case reads no log.
+  let missing = majority(members.size);
+  for (const { host, raftId } of members.values()) {
+    const raft = swarm.managerOf(host)?.raft;
+    if (raft?.id === raftId && raft.term <= term && --missing === 0) return false;
+  }
+  // The winner of an election is a successor only once it starts to act.
+  const starting = swarm
+    .managers()
+    .flatMap(([, { raft, leadership }]) => (raft.role === 'leader' && !leadership ? raft.term : []));
+  return [...members.values()].some((member) => lastTerm(swarm, member, starting) > term);
+}
+
+/** The last term in the stored log of a manager that does not run, by its disk. A fault or a sync changes that log. */
+const storedTerms = new WeakMap<object, { readonly version: string; readonly term: number }>();
+
+/** The term of a member's last log entry; 0 if its log is gone. */
+function lastTerm(swarm: SwarmState, { host, raftId }: Member, ignored: readonly number[]): number {
+  const counts = ({ term }: { readonly term: number }): boolean => !ignored.includes(term);
+  const raft = swarm.managerOf(host)?.raft;
+  if (raft?.id === raftId)
+    return raft.log.entries.findLast(counts)?.term ?? termAt(raft.log, raft.log.baseIndex);
+  if (!swarm.world.hasHost(host)) return 0;
+  const disk = swarm.world.diskStateOf(host);
+  const version = `${swarm.world.struck} ${disk.busyUntil} ${raftId} ${ignored}`;
+  const known = storedTerms.get(disk);
+  if (known?.version === version) return known.term;
+  const stored = readStorage((file) => readFile(disk, file).records.filter(isManagerRecord));
+  const last = stored?.member.raftId === raftId ? (stored.entries.findLast(counts) ?? stored.snapshot) : null;
+  const term = last?.term ?? 0;
+  storedTerms.set(disk, { version, term });
+  return term;
+}
