@@ -64,6 +64,18 @@ export function noteStaleRead({ swarm, notSimulated }: ReadingRun, read: Read): 
   }
 }
 
+/** The machines about whose tasks the managers' records can be wrong for more than a moment. */
+export function silentMachines(swarm: Swarm): readonly string[] {
+  const leader = swarm.leader();
+  const isSilent = (machine: string): boolean =>
+    !reportsTo(swarm, machine, leader) || swarm.memoryOf(machine)?.agent === undefined;
+  return swarm.machines.map(({ name }) => name).filter(isSilent);
+}
+
+function reportsTo(swarm: Swarm, machine: string, leader: string | undefined): boolean {
+  return leader !== undefined && hasDaemon(swarm, machine) && !swarm.world.isCut(machine, leader);
+}
+
 function claimsOf(swarm: Swarm, read: Read): readonly Claim[] {
   switch (read.kind) {
     case 'tasks':
@@ -118,9 +130,7 @@ function differenceFrom(swarm: Swarm, claim: Claim): string | undefined {
       return hasDaemon(swarm, machine) ? undefined : 'the engine of a ready node was not running';
     case 'task runs': {
       // A node that can report the end of a task does so within moments, so that difference does not count.
-      const leader = swarm.leader();
-      if (leader !== undefined && hasDaemon(swarm, machine) && !swarm.world.isCut(machine, leader))
-        return undefined;
+      if (reportsTo(swarm, machine, swarm.leader())) return undefined;
       if (!runsOn(swarm.world, machine, claim.task)) return 'a dead task was listed as running';
       return swarm.memoryOf(machine)?.shutdown === undefined
         ? undefined
@@ -139,7 +149,7 @@ function differenceFrom(swarm: Swarm, claim: Claim): string | undefined {
   }
 }
 
-function isCutFromManagers(swarm: Swarm, machine: string): boolean {
+export function isCutFromManagers(swarm: Swarm, machine: string): boolean {
   const electable = electableManagers(swarm);
   const others = electable.length > 0 ? electable : swarm.managers().filter(([host]) => host !== machine);
   const isConnected = (manager: string): boolean =>

@@ -13,6 +13,7 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
 import { leaderBlocker } from '../../observe/blockers.ts';
 import { eligibleNodesOf, shouldRun } from '../../observe/converged.ts';
+import { isCutFromManagers } from '../../observe/stale-records.ts';
 import { keepsFailing } from './failing-tasks.ts';
 
 export function* workloadDifferences(led: LedSwarm): Generator<Difference> {
@@ -27,7 +28,7 @@ export function* workloadDifferences(led: LedSwarm): Generator<Difference> {
     for (const difference of ofService(led, service))
       yield { ...difference, text: `service ${service.spec.name}: ${difference.text}` };
   }
-  const text = checkVolumes(led) ?? checkContainers(led) ?? checkWriter(led);
+  const text = checkReadyNodes(led) ?? checkVolumes(led) ?? checkContainers(led) ?? checkWriter(led);
   if (text !== undefined) yield { ...led, kind: 'other', text };
 }
 
@@ -106,6 +107,21 @@ function* ofSlots(led: LedSwarm, service: Service, tasks: readonly Task[]): Gene
       service,
       text: `it has ${tasks.length} tasks in ${slotsOf(tasks)} slots`,
     };
+}
+
+/** The managers have yet to notice the loss of a machine whose node is still ready, and to replace its tasks. */
+function checkReadyNodes({ swarm, state }: LedSwarm): string | undefined {
+  const { world } = swarm;
+  const hasCutLink = world.hasCutLink();
+  for (const { description, status } of state.list('node')) {
+    const name = description?.hostname ?? '';
+    if (status.state !== 'ready' || !world.hasHost(name)) continue;
+    const text = `the managers have not noticed that ${name} is`;
+    if (!world.isUp(name) && !world.willRestart(name)) return `${text} off`;
+    if (world.isPaused(name)) return `${text} frozen`;
+    if (hasCutLink && isCutFromManagers(swarm, name)) return `${text} cut off`;
+  }
+  return undefined;
 }
 
 /** A node releases the cluster volumes that it no longer needs, unless their plugin fails to (R-S30). */
