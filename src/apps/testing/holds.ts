@@ -19,6 +19,7 @@ import { allInvariants } from '../../simulation/invariants/all.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { fromSaved, savedOutcome } from '../../tools/campaign/saved.ts';
 import { masked } from '../../tools/io/hiding/masks.ts';
+import { printErrorOnce } from '../../tools/io/output.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
 import { stackOptionsIn } from '../../tools/project/system.ts';
 import type { Deployments } from '../../tools/project/workload.ts';
@@ -138,6 +139,7 @@ class PlanTests {
   runs = 0;
   /** What the latest call of `assertEveryRequest` has not tested. */
   leftOut: Pick<Judgement, 'problems' | 'notes'> = { problems: [], notes: [] };
+  readonly warnings = new Set<string>();
   readonly #expectations: Omit<Expectations, 'progress'>;
   /** The progress of direct calls of the predicate. Created on the first call, which starts its clock. */
   #progress: TestProgress | undefined;
@@ -160,8 +162,8 @@ class PlanTests {
   readonly #reports = new Map<string, Error>();
   /** The setups whose saved counterexamples have passed. */
   readonly #replayed = new Set<string>();
-  /** A gap for each saved counterexample whose faults no longer touch its property. */
-  readonly #staleGaps: Gap[] = [];
+  /** Saved counterexamples whose faults no longer touch their property, and plans left out at the time limit. */
+  readonly #gaps: Gap[] = [];
   /** What was assumed about each project, by its options. Cached, because finding out takes a deployment. */
   readonly #guesses = new Map<string, readonly Assumption[]>();
 
@@ -247,9 +249,13 @@ class PlanTests {
       if (verdict.describe === undefined) passed.push(verdict.outcome);
       return verdict;
     };
-    await searchPlans(plans, parameters, new Systems(this.#setups), run, (system, limits) =>
-      this.#searchSystem(system, passed, progress, limits),
-    );
+    const search = (system: System, limits: SearchLimits) =>
+      this.#searchSystem(system, passed, progress, limits);
+    const warn = (text: string): void => {
+      this.warnings.add(`warning: ${text}`);
+      printErrorOnce(`swarmlab: warning: ${text}`);
+    };
+    this.#gaps.push(...(await searchPlans(plans, parameters, new Systems(this.#setups), run, search, warn)));
     requireEvidence(this.#withCaveats(judgeRuns(passed, hasFaults)));
   }
 
@@ -306,7 +312,7 @@ class PlanTests {
       const subject = await subjectOf(plan, expectations);
       const checked = await checkDefinition(subject, { seed: saved.seed, faults: fromSaved(saved) });
       if (checked.broken !== undefined) return verdictOf(plan, subject, checked);
-      this.#staleGaps.push(...staleCounterexamples([savedOutcome(saved, checked)]));
+      this.#gaps.push(...staleCounterexamples([savedOutcome(saved, checked)]));
     }
     this.#replayed.add(setup);
     return undefined;
@@ -334,7 +340,7 @@ class PlanTests {
 
   #withCaveats<J extends Judgement>(judgement: J): J & Review {
     const byText = new Map([...this.#guesses.values()].flat().map((guess) => [guess.text, guess]));
-    const notes = [...judgement.notes, ...this.search.gaps, ...this.#staleGaps];
+    const notes = [...judgement.notes, ...this.search.gaps, ...this.#gaps];
     return reviewed(judgement, caveatsOf({ ...judgement, notes }, [...byText.values()]), this.#caveatOptions);
   }
 }
@@ -359,6 +365,7 @@ function summaryText(tests: PlanTests, checksInvariants: boolean): string {
       : []),
     ...new Set([...problems, ...tests.leftOut.problems].map(({ message }) => message)),
     ...caveatLines(caveats),
+    ...tests.warnings,
   ].join('\n');
 }
 

@@ -4,7 +4,8 @@
 
 import type { Arbitrary, Parameters } from 'fast-check';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { boolean, rejectMisspelt } from '../../lab/base/validate.ts';
+import { boolean, duration, rejectMisspelt } from '../../lab/base/validate.ts';
+import { millisecond } from '../../simulation/model/duration.ts';
 import { systemChecks } from '../../tools/project/system.ts';
 import { caveatChecks } from '../../tools/sweep/caveat-options.ts';
 import type { Gap } from '../../tools/sweep/gaps.ts';
@@ -22,6 +23,11 @@ export type AssertParameters = Parameters<[TestPlan]> &
   AbortOptions & {
     /** False leaves out the runs with chosen faults, so that `numRuns` is the number of runs. Default: true. */
     readonly search?: boolean;
+    /**
+     * No run starts after this wall-clock time, such as `30s` or a number of milliseconds, except to report a failure.
+     * A pass then has a caveat. Default: no limit.
+     */
+    readonly timeLimit?: string | number;
   };
 
 type RunPlan = (plan: TestPlan) => Promise<PlanVerdict>;
@@ -39,34 +45,52 @@ class FailedPlan extends Error {
   }
 }
 
-/** Rejects as `fc.assert` does, with the report as the cause. */
+/**
+ * Rejects as `fc.assert` does, with the report as the cause.
+ * @returns what the time limit has left out of the random plans
+ */
 export async function searchPlans(
   given: Arbitrary<TestPlan>,
-  { signal, search: searches = true, ...parameters }: AssertParameters,
+  { signal, search: searches = true, timeLimit, ...parameters }: AssertParameters,
   systems: Systems,
   run: RunPlan,
   search: SearchSystem,
-): Promise<void> {
+  warn: (text: string) => void,
+): Promise<readonly Gap[]> {
   await fastCheckLoaded;
   checkParameters(parameters);
   if (signal !== undefined) checkSignal('assert.signal', signal);
   boolean('assert.search', searches);
   const plans = withChainedValues(given);
-  const isTimeUp = timeLimitOf(parameters);
+  const ownLimit = millisecondsOf(timeLimit);
+  const isOwnTimeUp = deadlineAfter(ownLimit);
+  const isTimeUp = timeLimitOf(parameters, ownLimit);
+  let planCount = 0;
+  let hasSkippedPlans = false;
   let latestRun: Promise<PlanVerdict> | undefined;
+  let isRunning = false;
   let failedSetup: string | undefined;
   const property = fc.asyncProperty(plans, async (plan) => {
     // This error interrupts fast-check. Any other error would count as a failure and start shrinking.
     if (signal?.aborted) throw new fc.PreconditionFailure(true);
+    hasSkippedPlans = planCount > 0 && isOwnTimeUp();
+    if (hasSkippedPlans) throw new fc.PreconditionFailure(true);
+    planCount += 1;
     // Skip plans with the setup that has just failed. The report shrinks the swarm and the faults itself
     // (shrink.ts), so fast-check only has to shrink the user's values.
     const setup = planToRun(plan).faults && systems.setups.of(plan);
     if (setup !== undefined && setup === failedSetup) return;
     latestRun = run(plan);
+    isRunning = true;
     const { describe, fork } = await latestRun;
-    if (describe === undefined) return void systems.add(plan, fork);
+    if (describe === undefined) {
+      isRunning = false;
+      return void systems.add(plan, fork);
+    }
     failedSetup = setup;
-    throw needsReportEarly(parameters) ? await describe() : new FailedPlan(describe);
+    const error = needsReportEarly(parameters) ? await describe() : new FailedPlan(describe);
+    isRunning = false;
+    throw error;
   });
   try {
     await fc.assert(property, parameters);
@@ -76,8 +100,11 @@ export async function searchPlans(
   }
   signal?.throwIfAborted();
   // At its time limit, fast-check does not wait for the plan that is running.
+  const wasRunning = isRunning;
   const { describe } = (await latestRun) ?? {};
-  if (describe !== undefined && isTimeUp()) throw await describe();
+  if (describe !== undefined && (wasRunning || isTimeUp())) throw await describe();
+  if (searches && timeLimit === undefined && !isTimeUp() && hasPlugins(parameters, planCount))
+    warn(pluginWarning);
   let wasInterrupted = false;
   const reasonToStop = (): Gap | undefined => {
     if (!searches) return searchOff;
@@ -87,6 +114,27 @@ export async function searchPlans(
   for (const system of systems.all) await searchAndShrink(system, plans, search, { reasonToStop });
   if (wasInterrupted && settingOf(parameters, 'markInterruptAsFailure') === true)
     throw new Error(`Property interrupted during the runs with chosen faults: ${timeUp.remedy}.`);
+  return hasSkippedPlans
+    ? [{ ...timeUp, message: `further random plans: the time limit has passed after ${planCount}` }]
+    : [];
+}
+
+const pluginWarning =
+  "the plugins of fast-check cover only the random plans, not the chosen faults after them: for a time limit on both, pass timeLimit: '30s' to assert";
+
+/** A global plugin cannot be read. It shows only if it has ended the random plans early. */
+function hasPlugins(parameters: object, planCount: number): boolean {
+  const plugins = settingOf(parameters, 'plugins');
+  if (Array.isArray(plugins) && plugins.length > 0) return true;
+  const skipsPlans = ['path', 'ignoreEqualValues'].some((name) => settingOf(parameters, name));
+  return !skipsPlans && planCount < Number(settingOf(parameters, 'numRuns') ?? 100);
+}
+
+function millisecondsOf(timeLimit: string | number = Number.POSITIVE_INFINITY): number {
+  const time =
+    typeof timeLimit === 'number' ? timeLimit : duration('assert.timeLimit', timeLimit) / millisecond;
+  if (time > 0) return time;
+  throw new ScenarioFailure(`assert.timeLimit must be positive, such as '30s', not ${timeLimit}`);
 }
 
 const searchOff = {
@@ -108,12 +156,12 @@ function settingOf(parameters: object, name: string): unknown {
   return new Map(Object.entries({ ...fc.readConfigureGlobal(), ...parameters })).get(name);
 }
 
-/** Returns a function that tells whether fast-check's time limit has passed since this call. */
-function timeLimitOf(parameters: object): () => boolean {
+/** Returns a function that tells whether `ownLimit` or a time limit of fast-check has passed since this call. */
+function timeLimitOf(parameters: object, ownLimit: number): () => boolean {
   const limits = ['interruptAfterTimeLimit', 'skipAllAfterTimeLimit'].map((name) =>
     settingOf(parameters, name),
   );
-  return deadlineAfter(Math.min(...limits.filter((limit) => typeof limit === 'number')));
+  return deadlineAfter(Math.min(ownLimit, ...limits.filter((limit) => typeof limit === 'number')));
 }
 
 /** Whether fast-check quotes a plan's error, or passes it to the user's code, before `fc.assert` rejects. */
@@ -184,5 +232,5 @@ function checkParameters(parameters: object): void {
     throw new ScenarioFailure(
       `assert has no option ${misplaced}: it takes those of fc.assert, such as numRuns and seed`,
     );
-  rejectMisspelt('assert', parameters, ['numRuns', 'seed', 'endOnFailure', 'signal', 'search']);
+  rejectMisspelt('assert', parameters, ['numRuns', 'seed', 'endOnFailure', 'signal', 'search', 'timeLimit']);
 }

@@ -44,12 +44,27 @@ function slowSetup() {
   };
 }
 
-test.each(['interruptAfterTimeLimit', 'skipAllAfterTimeLimit'])('%s also ends the search', async (name) => {
-  const { faults, caveats } = await asserted(slowSetup(), { [name]: 3_000_000 });
-  expect([faults.total, caveats.map(({ id }) => id)]).toEqual([
-    3,
-    expect.arrayContaining(['search-cut-short']),
-  ]);
+test.each(['interruptAfterTimeLimit', 'skipAllAfterTimeLimit', 'timeLimit'])(
+  '%s also ends the search',
+  async (name) => {
+    const { faults, caveats } = await asserted(slowSetup(), { [name]: 3_000_000 });
+    expect([faults.total, caveats.map(({ id }) => id)]).toEqual([
+      3,
+      expect.arrayContaining(['search-cut-short']),
+    ]);
+  },
+);
+
+test('timeLimit ends the random plans too', async () => {
+  const { runs, summary } = await asserted(slowSetup(), { timeLimit: '50m', numRuns: 9, search: false });
+  expect([runs, summary]).toEqual([3, expect.stringContaining('the time limit has passed after 3')]);
+  await expect(asserted(deploy(4), { timeLimit: 0 })).rejects.toThrow('must be positive');
+});
+
+test('a plugin of fast-check gets a warning, unless the search has its own limit', async () => {
+  const plugins = [fc.interruptAfterTimeLimit(3_000_000)];
+  expect((await asserted(deploy(4), { plugins })).summary).toContain('cover only the random plans');
+  expect((await asserted(slowSetup(), { plugins, timeLimit: '50m' })).summary).not.toContain('plugin');
 });
 
 test('an interrupted search can be a failure', async () => {
