@@ -31,6 +31,7 @@ export type {
 } from './lab/explain/explanation.ts';
 export { explanationText } from './lab/explain/text.ts';
 export type {
+  ChangeEvent,
   CommitEvent,
   FaultEvent,
   LabEvent,

@@ -3,9 +3,9 @@
 // until the fiber ends, and throws `ScenarioFailure` if the run reaches its limit of time or events first.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { formatDuration } from '../../simulation/model/duration.ts';
+import { formatDuration, hour } from '../../simulation/model/duration.ts';
 import type { Sender } from '../../simulation/sim/event.ts';
-import { NotReadOnly, ScenarioFailure } from '../base/failure.ts';
+import { LimitFailure, NotReadOnly, ScenarioFailure } from '../base/failure.ts';
 import type { Limits } from '../base/fibers.ts';
 import { LimitReached, noLimits } from '../base/fibers.ts';
 import { formatTime } from '../base/time.ts';
@@ -13,11 +13,14 @@ import type { Caller } from '../operations/wait.ts';
 import type { ScenarioRecorder } from '../session/plan/scenario-recorder.ts';
 import type { Session } from '../session/session.ts';
 import { waitingTexts } from '../session/waiting.ts';
+import { EventStream } from './event-stream.ts';
 
 /** Settings and hooks from the creator of a lab object, such as the scenario runner or the server. */
 export interface LabContext {
   /** The limits of virtual time and events. Default: none. */
   readonly limits?: Limits;
+  /** Whether the time limit only guards against endless runs. A wait of an hour or more then extends it. */
+  readonly hasDefaultTimeLimit?: boolean;
   /** Records the method calls in the session's plan, the timed list of commands that repeats the run. */
   readonly recorder?: ScenarioRecorder;
   /**
@@ -39,7 +42,8 @@ export const changedSwarmText =
 export class Driver implements Caller {
   readonly session: Session;
   readonly context: LabContext;
-  readonly #limits: Limits;
+  readonly events: EventStream;
+  #limits: Limits;
   /** Set during `recordAs`: the `lab` command that is equivalent to the current method call. */
   #sender: Sender | undefined;
   /** Set while an invariant or a listener runs. Every operation is then rejected. */
@@ -48,6 +52,7 @@ export class Driver implements Caller {
   constructor(session: Session, context: LabContext) {
     this.session = session;
     this.context = context;
+    this.events = new EventStream(session);
     this.#limits = context.limits ?? noLimits;
   }
 
@@ -86,7 +91,14 @@ export class Driver implements Caller {
   #limitFailure(reason: string, remedy = ''): ScenarioFailure {
     const waits = waitingTexts(this.session);
     const text = waits.length > 0 ? [`${reason}.`, ...waits].join(' ') : reason + remedy;
-    return new ScenarioFailure(`at ${formatTime(this.session.swarm.world.now)}: ${text}`);
+    return new LimitFailure(`at ${formatTime(this.session.swarm.world.now)}: ${text}`);
+  }
+
+  /** @param time in microseconds */
+  sleep(time: number): void {
+    if (this.context.hasDefaultTimeLimit === true && time >= hour)
+      this.#limits = { ...this.#limits, time: this.#limits.time + time };
+    this.events.whileWaiting(() => this.runUntil(() => false, time));
   }
 
   /** @returns false if the condition is not true within `limit` microseconds */
@@ -145,6 +157,7 @@ export class Driver implements Caller {
   #around<R>(action: () => R, takesTime: boolean): R {
     if (this.isObserving) throw new NotReadOnly(changedSwarmText);
     const { around } = this.context;
-    return around === undefined ? action() : around(action, takesTime);
+    const act = (): R => this.events.whileActing(action);
+    return around === undefined ? act() : around(act, takesTime);
   }
 }

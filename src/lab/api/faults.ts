@@ -147,7 +147,10 @@ export class LabFaults extends Waiter {
 
   get faults(): FaultTiming {
     const { driver } = this;
-    return { begin: () => driver.session.faults.begin(), outlast: () => driver.run(outlast, driver) };
+    return {
+      begin: () => driver.session.faults.begin(),
+      outlast: () => driver.events.whileWaiting(() => driver.run(outlast, driver)),
+    };
   }
 }
 

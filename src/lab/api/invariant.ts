@@ -8,12 +8,22 @@ import type { PropertyCaveat } from '../properties/result.ts';
 import { requireBoolean } from './custom-property.ts';
 import type { ConditionCall, DockerClients } from './docker-clients.ts';
 import type { Driver } from './driver.ts';
+import type { Lab } from './lab.ts';
 import { isFailedQuery, observe, verdictOfError } from './observer.ts';
 import { unhealthyCaveat } from './task-reads.ts';
 
+/** Keeps a check from compiling if it is async, or returns a count or a list. */
+export type CheckResult<Result> = [Result] extends [never]
+  ? unknown
+  : Result extends PromiseLike<unknown> | number | string | readonly unknown[]
+    ? 'must return a boolean or throw, and must not be async'
+    : unknown;
+
+/** @internal */
 export function invariantProbe(
   name: string,
-  check: () => unknown,
+  check: (lab: Lab) => unknown,
+  lab: Lab,
   driver: Driver,
   clients: DockerClients,
 ): Probe {
@@ -22,6 +32,8 @@ export function invariantProbe(
   const addCaveat = (caveat: PropertyCaveat): unknown => caveats.set(caveat.text, caveat);
   let violation: string | undefined;
   let wasChecked = false;
+  let needsResult = onlyCompares(check);
+  let lackedResult = false;
 
   /** @returns why the invariant cannot be checked yet */
   const onError = (error: unknown): string | undefined => {
@@ -41,11 +53,13 @@ export function invariantProbe(
     const call: ConditionCall = { countsUnhealthy: false };
     let result: unknown;
     try {
-      result = clients.evaluate(call, () => observe(driver, check));
+      result = clients.evaluate(call, () => observe(driver, () => check(lab)));
     } catch (error) {
       return onError(error);
     }
     wasChecked = true;
+    needsResult ||= result === true;
+    lackedResult ||= result === undefined;
     if (call.surplusOf !== undefined) addCaveat(unhealthyCaveat(call.surplusOf));
     if (!isResultOfAssertion(result) && !requireBoolean(result)) violation = 'its check returned false';
     return undefined;
@@ -66,13 +80,34 @@ export function invariantProbe(
     holds: () => violation === undefined,
     found: () => violation ?? 'its check passes',
     reads: () => reads,
-    caveats: () => [...caveats.values()],
+    caveats: () => [...caveats.values(), ...(needsResult && lackedResult ? [noResultCaveat(name)] : [])],
   };
 }
 
 /** An assertion returns nothing, or in Vitest and Chai an object for further assertions. */
 function isResultOfAssertion(result: unknown): boolean {
   return result === undefined || (isRecord(result) && 'assert' in result);
+}
+
+/**
+ * A check that asserts returns nothing, and so does a check that lacks its `return`. Only the source tells them apart:
+ * the second has a comparison, and nothing that could report its result.
+ */
+function onlyCompares(check: (lab: Lab) => unknown): boolean {
+  const source = String(check).replace(/^[^{]*?(?:=>|\{)|=>|\/\/.*/g, '');
+  const compares = /[<>]|[=!]=|\.(?:every|some|includes|startsWith|endsWith|converged)\(/.test(source);
+  const mayReport = /return|throw|assert|expect|should|\.(?:ok|true)\(|(?:(?<![.\w$])[\w$]+ ?|\))\(/i.test(
+    source,
+  );
+  return compares && !mayReport;
+}
+
+function noResultCaveat(name: string): PropertyCaveat {
+  return {
+    id: 'no-result',
+    text: `the check of ${JSON.stringify(name)} returned undefined, which counted as true`,
+    remedy: 'return true or false on every path, also after `?.`',
+  };
 }
 
 function skippedCaveat(name: string): PropertyCaveat {

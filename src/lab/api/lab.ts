@@ -63,7 +63,7 @@ export class Lab extends LabAssertions {
     return new RequestSender(
       this.#session.swarm,
       (who, line) => this.#session.addStoryLine('request', who, line),
-      (what, condition, limit) => this.until(what, condition, limit),
+      (what, condition, limit) => this.driver.events.whileActing(() => this.until(what, condition, limit)),
     );
   }
 
@@ -87,7 +87,7 @@ export class Lab extends LabAssertions {
 
   /** Waits for a stable leader, and runs commands on it: `lab.atLeader().service.scale('web', 3)`. */
   atLeader(): Operator {
-    return this.at(this.untilStableLeader());
+    return this.at(this.driver.events.whileActing(() => this.untilStableLeader()));
   }
 
   /**

@@ -132,7 +132,7 @@ export class Operator {
         // versions expect the message without it.
         const prefix = `${name}: Error response from daemon: `;
         if (!(error instanceof Rejection && error.message.startsWith(prefix))) throw error;
-        throw new Rejection(error.message.slice(name.length + 2));
+        throw Object.assign(new Rejection(error.message.slice(name.length + 2)), { remedy: error.remedy });
       }
     },
     /** `docker service rollback --detach NAME`. */

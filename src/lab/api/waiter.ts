@@ -12,11 +12,13 @@ import {
   pausedUpdateBlocker,
 } from '../observe/blockers.ts';
 import { blockingTaskError, convergenceBlocker } from '../observe/cause/convergence.ts';
-import { type AliveTask, aliveTasks, Inspector, isListedAsRunning } from '../observe/inspector.ts';
+import { namesRead } from '../observe/cause/reads.ts';
+import { Inspector, isListedAsRunning } from '../observe/inspector.ts';
 import { noRestart, type PendingRestart, restartOfNode, restartUnder } from '../observe/restarts.ts';
 import { ContainerTracker } from '../observe/running.ts';
 import { stableLeader } from '../observe/stable-leader.ts';
-import { noteStaleRead, type Read } from '../observe/stale-records.ts';
+import { noteStaleRead, type Read, silentMachines } from '../observe/stale-records.ts';
+import { type AliveTask, aliveTasks } from '../observe/task-views.ts';
 import { type NodeView, nodeStates, type TaskView, updateStates } from '../observe/views.ts';
 import { waitForCondition } from '../operations/conditions.ts';
 import type { Session } from '../session/session.ts';
@@ -58,16 +60,28 @@ export class Waiter extends Inspector {
 
   override tasks(service: string): readonly TaskView[] {
     const tasks = super.tasks(service);
-    if (this.clients.isPolling) return tasks;
-    this.#warnIfStale({ kind: 'tasks', service, tasks });
-    return withWatchedStates(tasks, service, this.driver.session);
+    const doubtful = this.#checkTasks(service, tasks);
+    if (doubtful.length === 0) return tasks;
+    const watched = new Map(
+      withWatchedStates(doubtful, service, this.driver.session).map((task) => [task.id, task]),
+    );
+    return tasks.map((task) => watched.get(task.id) ?? task);
   }
 
   override running(service: string): readonly TaskView[] {
     const tasks = super.tasks(service).filter(isListedAsRunning);
     this.#recordAsAssertion('running', service);
-    if (!this.clients.isPolling) this.#warnIfStale({ kind: 'tasks', service, tasks });
+    this.#checkTasks(service, tasks);
     return tasks;
+  }
+
+  /** Adds a caveat for stale tasks. Returns the tasks that may be stale. */
+  #checkTasks(service: string, tasks: readonly TaskView[]): readonly TaskView[] {
+    const silent = new Set(this.clients.isPolling ? [] : silentMachines(this.#swarm));
+    if (silent.size === 0) return [];
+    const doubtful = tasks.filter(({ node }) => silent.has(node));
+    this.#warnIfStale({ kind: 'tasks', service, tasks: doubtful });
+    return doubtful;
   }
 
   override alive(service: string): readonly AliveTask[] {
@@ -81,7 +95,7 @@ export class Waiter extends Inspector {
       condition.unhealthyOf = service;
       if (exceedsReplicas(this.driver.session, service, all.length)) condition.surplusOf = service;
     }
-    return condition?.countsUnhealthy === true ? aliveTasks(all) : healthy;
+    return condition?.countsUnhealthy === true ? aliveTasks(all, 'all') : healthy;
   }
 
   /** Adds a caveat if what the script has read from the managers' records differs from what really runs. */
@@ -128,7 +142,7 @@ export class Waiter extends Inspector {
 
   /** Advances virtual time: `lab.wait('10s')`. */
   wait<T extends string>(time: Duration<T>): void {
-    this.driver.runUntil(() => false, duration('wait', time));
+    this.driver.sleep(duration('wait', time));
   }
 
   /**
@@ -150,7 +164,10 @@ export class Waiter extends Inspector {
       );
     text('the first argument of lab.until', what);
     if (typeof conditionOrLimit === 'string') {
-      this.driver.run(waitForCondition, [what], { timeout: conditionOrLimit, caller: this.driver });
+      const { driver } = this;
+      driver.events.whileWaiting(() =>
+        driver.run(waitForCondition, [what], { timeout: conditionOrLimit, caller: driver }),
+      );
       return;
     }
     if (typeof conditionOrLimit !== 'function')
@@ -176,9 +193,13 @@ export class Waiter extends Inspector {
     // Do not give up early while a fault schedule runs, because it repairs its faults by itself.
     const blocker = () => (this.driver.session.faults.isRunning ? undefined : cachedNever());
     const isOver = () => restart() === undefined && (this.clients.poll(condition) || blocker() !== undefined);
-    this.clients.readOnly(() => this.driver.runUntil(isOver, duration('until', limit)));
+    const { driver, clients } = this;
+    const timeout = duration('until', limit);
+    driver.events.whileWaiting(() => clients.readOnly(() => driver.runUntil(isOver, timeout)));
     if (restart() !== undefined) throw new WaitFailure(this.time, what, limit, restart());
     if (this.clients.readOnly(condition)) return;
+    // A report looks for the cause among the names that the condition reads.
+    namesRead(this.#swarm.world, () => clients.readOnly(condition));
     const reason = blocker();
     throw new WaitFailure(this.time, what, reason === undefined ? limit : undefined, reason ?? lacking?.());
   }
@@ -225,10 +246,11 @@ export class Waiter extends Inspector {
   untilNode<T extends string>(name: string, status: NodeState, limit: Duration<T> | '2m' = '2m'): void {
     this.check([name]);
     checkNodeState('the state of a node', status);
-    const hasStatus = () => this.nodes().find((node) => node.name === name)?.status === status;
+    const current = () => this.nodes().find((node) => node.name === name)?.status;
     const never = () => nodeBlocker(this.#swarm, name, status);
-    this.#waitUntil(`node ${name} to be ${status}`, hasStatus, limit, {
+    this.#waitUntil(`node ${name} to be ${status}`, () => current() === status, limit, {
       never,
+      lacking: () => `it is ${current() ?? 'not in the swarm'}`,
       restart: restartOfNode(this.#swarm, name, status),
     });
     this.#warnIfStale({ kind: 'nodes', nodes: [{ name, status }] });
@@ -246,6 +268,10 @@ export class Waiter extends Inspector {
       leaderBlocker(this.#swarm) ??
       pausedUpdateBlocker(this.inspect(service), state) ??
       finishedUpdateBlocker(current(), state);
-    this.#waitUntil(`the update of ${service} to be ${state}`, () => current() === state, limit, { never });
+    const lacking = () => (current() === undefined ? 'no update has started' : `it is ${current()}`);
+    this.#waitUntil(`the update of ${service} to be ${state}`, () => current() === state, limit, {
+      never,
+      lacking,
+    });
   }
 }

@@ -32,6 +32,9 @@ export class WaitFailure extends ScenarioFailure {
   }
 }
 
+/** A command has reached its timeout, or the run its limit of time or events. */
+export class LimitFailure extends ScenarioFailure {}
+
 /** A flag or an option has a bad value. The command exits with 2. */
 export class UsageError extends ScenarioFailure {}
 

@@ -105,6 +105,10 @@ export function invalidChoice(what: string, words: readonly string[], value: unk
 /** Parses a duration such as `10s` into microseconds. */
 export function duration(what: string, value: unknown): number {
   if (typeof value !== 'string') throw invalid(what, 'a duration like 500ms, 10s or 1m30s', value);
+  if (/^\d+d$/.test(value))
+    throw new ScenarioFailure(
+      `${what}: a duration has no unit for days: write ${value} as ${24 * Number.parseInt(value, 10)}h`,
+    );
   return parsed(what, value, parseDuration);
 }
 

@@ -7,7 +7,6 @@ import { second } from '../../simulation/model/duration.ts';
 import { decodeBase64 } from '../../simulation/model/encoding/base64.ts';
 import type { Service, UpdateStatus } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
-import { taskName } from '../../simulation/model/task-name.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
@@ -18,22 +17,14 @@ import { NodeViews } from './node-views.ts';
 import { committedState } from './raft/committed-state.ts';
 import { type LogEntryView, raftLog } from './raft/log.ts';
 import { type RaftStateView, raftStates } from './raft/raft-state.ts';
-import { ContainerTracker, type RunningContainer } from './running.ts';
+import { ContainerTracker } from './running.ts';
+import { type AliveTask, aliveTasks, listedTasks } from './task-views.ts';
 import type { SwarmSource } from './views.ts';
-import {
-  type ContainerView,
-  containersOn,
-  type NodeView,
-  runningContainer,
-  type TaskView,
-  taskView,
-} from './views.ts';
+import { type ContainerView, containersOn, type NodeView, runningContainer, type TaskView } from './views.ts';
 import { Volume } from './volume.ts';
 
 /** More queries than this at one instant mean that the script is in a busy loop. */
 const maxQueries = 200_000;
-
-export type AliveTask = Pick<TaskView, 'name' | 'id' | 'slot' | 'node' | 'image'>;
 
 export class Inspector {
   readonly #source: SwarmSource;
@@ -72,7 +63,7 @@ export class Inspector {
     return this.#source.swarm.world.now / second;
   }
 
-  /** The name of the leader; undefined if there is none. Of two that both believe to lead, it has the higher term. */
+  /** The name of the leader; undefined if there is none. A frozen leader counts until it has had a successor. */
   leader(): string | undefined {
     this.#countQuery();
     return this.#source.swarm.leader();
@@ -138,10 +129,7 @@ export class Inspector {
 
   /** All tasks of a service, old ones included, by slot or node, the newest first. */
   tasks(service: string): readonly TaskView[] {
-    const state = this.#state();
-    return [...state.tasksOfService(this.#service(service).id)]
-      .sort((a, b) => a.slot - b.slot || b.meta.createdAt - a.meta.createdAt)
-      .map((task) => taskView(state, task));
+    return listedTasks(this.#state(), this.#service(service).id);
   }
 
   /**
@@ -155,7 +143,7 @@ export class Inspector {
     const containers = ContainerTracker.of(swarm).list(service);
     // Throws if there is no such service, to catch a misspelled name.
     if (containers.length === 0 && swarm.state() !== undefined) this.#service(service);
-    return aliveTasks(containers.filter(({ isHealthy }) => isHealthy));
+    return aliveTasks(containers, 'healthy');
   }
 
   /**
@@ -269,16 +257,6 @@ export class Inspector {
 
 export function isListedAsRunning({ state, desired }: TaskView): boolean {
   return state === 'running' && desired === 'running';
-}
-
-/** The tasks of these containers, sorted by slot. */
-export function aliveTasks(containers: readonly RunningContainer[]): readonly AliveTask[] {
-  return containers
-    .map(({ task, machine }) => {
-      const image = shortImage(task.spec.container.image);
-      return { name: taskName(task), id: task.id, slot: task.slot, node: machine, image };
-    })
-    .sort((a, b) => a.slot - b.slot);
 }
 
 function withShortImage(spec: ServiceSpec): ServiceSpec {

@@ -12,7 +12,9 @@ export class NodeViews {
 
   /** Sorted by name. */
   of(swarm: Swarm, records: readonly Node[]): NodeView[] {
-    if (records.length !== this.#records.length || records.some((node, i) => node !== this.#records[i])) {
+    const hasChanged =
+      records.length !== this.#records.length || records.some((node, i) => node !== this.#records[i]);
+    if (hasChanged || this.#byName.some(({ node, view }) => !hasLabelsOf(node, view))) {
       this.#records = records;
       this.#byName = records
         .map((node) => ({ node, view: nodeView(node, '') }))
@@ -21,6 +23,16 @@ export class NodeViews {
     const leader = swarm.leader();
     return this.#byName.map(({ node, view }) => ({ ...view, manager: managerStatus(swarm, leader, node) }));
   }
+}
+
+/** False once a caller has modified the labels of a view. */
+function hasLabelsOf({ spec }: Node, { labels }: NodeView): boolean {
+  let count = 0;
+  for (const [key, value] of spec.labels) {
+    if (labels.get(key) !== value) return false;
+    count += 1;
+  }
+  return labels.size === count;
 }
 
 export function managerStatus(swarm: Swarm, leader: string | undefined, node: Node): NodeView['manager'] {

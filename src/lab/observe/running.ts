@@ -111,8 +111,12 @@ export class ContainerTracker {
   list(service: string): readonly RunningContainer[] {
     this.#refresh();
     const containers = this.#containersOf(service);
-    containers.list ??= [...this.#byMachine.values()].flat().filter((each) => containers.members.has(each));
-    return containers.list;
+    if (containers.list !== undefined) return containers.list;
+    const list: RunningContainer[] = [];
+    for (const onMachine of this.#byMachine.values())
+      for (const each of onMachine) if (containers.members.has(each)) list.push(each);
+    containers.list = list;
+    return list;
   }
 
   /** The containers on a machine. */

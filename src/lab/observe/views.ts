@@ -12,7 +12,6 @@ import {
   type UpdateState,
 } from '../../simulation/model/state.ts';
 import { taskName } from '../../simulation/model/task-name.ts';
-import type { Reader } from '../../simulation/store/reader.ts';
 import { mountText } from './mounts.ts';
 
 export const nodeStates: readonly NodeState[] = ['ready', 'down', 'unknown', 'disconnected'];
@@ -72,22 +71,19 @@ export interface NodeView {
   readonly labels: ReadonlyMap<string, string>;
 }
 
-export function taskView(reader: Reader, task: Task): TaskView {
+/** @param node undefined if the task has none yet, or it was removed */
+export function taskView(task: Task, node: Node | undefined): TaskView {
   return {
     name: taskName(task),
     id: task.id,
     slot: task.slot,
-    node: nodeName(reader, task.nodeId),
+    node: node?.description?.hostname ?? task.nodeId,
     image: shortImage(task.spec.container.image),
     desired: taskStateName(task.desiredState),
     state: taskStateName(task.status.state),
     message: task.status.message,
     error: task.status.err,
   };
-}
-
-function nodeName(reader: Reader, nodeId: string): string {
-  return reader.get('node', nodeId)?.description?.hostname ?? nodeId;
 }
 
 export function nodeView(node: Node, manager: NodeView['manager']): NodeView {

@@ -5,6 +5,7 @@ import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { AssertionFailure, NotReadOnly, NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { cachedUntilChange } from '../observe/blockers.ts';
+import { noteRead } from '../observe/cause/reads.ts';
 import { noteForgottenFailure } from '../observe/forgotten-failures.ts';
 import {
   noRestart,
@@ -15,13 +16,14 @@ import {
 } from '../observe/restarts.ts';
 import { noteStaleRead } from '../observe/stale-records.ts';
 import type { Condition } from '../properties/conditions/condition.ts';
-import { isAboutRequests } from '../properties/conditions/condition.ts';
+import { isAboutRequests, serviceOf } from '../properties/conditions/condition.ts';
 import { commandProbe } from '../properties/conditions/in-command.ts';
 import { parseCondition, parseProperty } from '../properties/conditions/parse.ts';
 import { isTrue, whyFalse } from '../properties/conditions/probe.ts';
 import { noteStaleRecords } from '../properties/conditions/recorded.ts';
 import { propertyFailureText } from '../properties/failure.ts';
 import { hiddenCauses } from '../properties/hidden-causes.ts';
+import type { ProbedCondition } from '../properties/properties.ts';
 import { partlyTrueCaveat } from '../properties/result.ts';
 import type { Session } from '../session/session.ts';
 import type { Caller, WaitLimit } from './wait.ts';
@@ -33,11 +35,21 @@ export interface Expectation {
   readonly description?: string;
 }
 
+/** The condition of each failed assertion or wait, for its report. A test runner would print a field of the error. */
+export const unmetConditions = new WeakMap<Error, ProbedCondition>();
+
+function unmet(error: Error, probed: ProbedCondition): Error {
+  unmetConditions.set(error, probed);
+  return error;
+}
+
 /** Asserts a condition without letting time pass, and without recording the assertion. */
 export function expectInstantly(session: Session, text: string, isNegated: boolean): void {
-  if (isAboutRequests(parseCondition([text])))
+  const condition = parseCondition([text]);
+  if (isAboutRequests(condition))
     throw new NotReadOnly(`"${text}" sends requests, which takes time: state it with lab.property`);
   const probe = commandProbe([text], session);
+  noteRead(session.swarm.world, [serviceOf(condition) ?? []].flat());
   const unavailable = probe.unavailable?.();
   if (unavailable !== undefined) throw new NotTested(unavailable);
   if (probe.holds() === isNegated)
@@ -79,7 +91,8 @@ export function* expectCondition(
   const { swarm } = session;
   const causes = isNegated ? [] : hiddenCauses(swarm, parseCondition(words), swarm.world.now);
   const message = `at ${formatTime(swarm.world.now)}: expected ${description}, but ${[found, ...causes].join('; ')}`;
-  throw unavailable === undefined ? new ScenarioFailure(message) : new NotTested(message);
+  if (unavailable !== undefined) throw new NotTested(message);
+  throw unmet(new AssertionFailure(message), { condition: parseCondition(words), probe });
 }
 
 /** @throws WaitFailure at the timeout, or as soon as the condition can no longer become true */
@@ -112,7 +125,10 @@ export function* waitForCondition(session: Session, words: readonly string[], li
     return;
   }
   const reason = impossible() ?? stuck() ?? whyFalse(probe);
-  throw new WaitFailure(inspector.time, what, isHopeless() ? undefined : timeout, reason);
+  throw unmet(new WaitFailure(inspector.time, what, isHopeless() ? undefined : timeout, reason), {
+    condition,
+    probe,
+  });
 }
 
 /** Adds a caveat if a condition is true only because it does not show a fault yet. */

@@ -447,6 +447,13 @@ export class Properties {
     for (const text of this.#held) this.#host.addStoryLine('kept', '', text);
   }
 
+  /** For a caller that has received the violations of one world, and continues in another. */
+  forgetViolations(): void {
+    const untested = this.#failures.filter(({ verdict }) => verdict === 'not tested');
+    this.#failures.splice(0, this.#failures.length, ...untested);
+    if (untested.length === 0) this.thrown = undefined;
+  }
+
   /** Forgets all properties and their verdicts. Call it just before the world is replaced. */
   clear(): void {
     for (const { monitor } of this.#stated) if (monitor.isActive) monitor.stop();

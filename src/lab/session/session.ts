@@ -253,9 +253,13 @@ export class Session implements PropertyHost {
     this.#enter(swarm);
   }
 
-  /** Registers a listener that is called after the world is replaced. */
-  onWorldReplaced(listener: () => void): void {
-    this.#worldListeners.push(listener);
+  /**
+   * Registers a listener that is called after the world is replaced.
+   * @param isFirst whether it comes before the earlier listeners, and so before the properties are checked again
+   */
+  onWorldReplaced(listener: () => void, isFirst = false): void {
+    if (isFirst) this.#worldListeners.unshift(listener);
+    else this.#worldListeners.push(listener);
   }
 
   /** Serializes the session. `load` can read the result in this and every later release. */

@@ -29,6 +29,7 @@ export function openLab(session: Session, io: WorkloadIo, settings: LabSettings)
   let commands = 0;
   const lab = new Lab(session, {
     limits: limitsOf(limits),
+    hasDefaultTimeLimit: limits?.time === undefined,
     recorder: new ScenarioRecorder(session, { isActive: isRunning, recordsWaits }),
     around,
     // A stack trace is slow, so the location of each command is cached for all runs of a sweep, by the

@@ -15,7 +15,7 @@ import { stepErrorText } from './optional-step.ts';
 
 /** The current cause. Undefined if the condition is about no service, and the managers are not to blame. */
 export function violationCause(
-  failure: PropertyFailure,
+  failure: Partial<PropertyFailure>,
   { condition, probe }: ProbedCondition,
   session: Session,
 ): Cause | undefined {

@@ -62,25 +62,40 @@ function managersOf(record: RunRecord): readonly string[] {
   return [...roles].flatMap(([id, role]) => (role === 'manager' ? record.nodeName(id) : []));
 }
 
-/** Oldest first. If several faults set one `resource`, such as a clock, only the last fault counts. */
-export function faultsInForce(record: RunRecord): readonly Event[] {
-  const latest = new Map<string, { readonly event: Event; readonly fault: Fault }>();
+/** Oldest first. */
+export function faultsInForce({ events, hits, world }: RunRecord): readonly Event[] {
+  const faults = events.flatMap((event) =>
+    event.kind === 'fault' && isFault(event.body)
+      ? { event, fault: event.body, isHit: hits.has(event.seq) }
+      : [],
+  );
+  return stillInForce(faults, world)
+    .map(({ event }) => event)
+    .sort((one, other) => one.seq - other.seq);
+}
+
+/**
+ * If several faults set one `resource`, such as a clock, only the last fault counts.
+ * @param faults all faults and repairs of a world, oldest first. `isHit` is false for one that did no harm
+ */
+export function stillInForce<Entry extends { readonly fault: Fault; readonly isHit: boolean }>(
+  faults: readonly Entry[],
+  world: SwarmWorld,
+): readonly Entry[] {
+  const latest = new Map<string, Entry>();
   let previous: Fault | undefined;
-  for (const event of record.events) {
-    if (event.kind !== 'fault' || !isFault(event.body)) continue;
-    const fault = event.body;
+  for (const [i, entry] of faults.entries()) {
+    const { fault, isHit } = entry;
     const [resource = `${fault.kind}/${'host' in fault && fault.host}`] =
       recordOf(fault).repair?.(fault) ?? [];
     if (fault.kind === 'heal')
       for (const key of latest.keys()) if (key.startsWith('cuts')) latest.delete(key);
     // Give each cut its own key, because a cut does not replace earlier cuts.
-    const key = resource === 'cuts' ? `cuts/${event.seq}` : resource;
-    if (record.hits.has(event.seq) && !isReverse(fault, previous)) latest.set(key, { event, fault });
+    const key = resource === 'cuts' ? `cuts/${i}` : resource;
+    if (isHit && !isReverse(fault, previous)) latest.set(key, entry);
     previous = fault;
   }
-  return [...latest.values()]
-    .flatMap(({ event, fault }) => (isInForce(fault, record.world) ? event : []))
-    .sort((one, other) => one.seq - other.seq);
+  return [...latest.values()].filter(({ fault }) => isInForce(fault, world));
 }
 
 function isInForce(fault: Fault, world: SwarmWorld): boolean {

@@ -53,9 +53,10 @@ export function votesOf(swarm: SwarmState, members: readonly Member[]): Votes {
   const whyAbsent = (member: Member): AbsentMember['why'] => {
     if (running.includes(member) && !isAtItsAddress(swarm, member)) return 'misaddressed';
     if (running.includes(member)) return isFirewalled(member) ? 'firewalled' : 'cut off';
+    const { shutdown, startup } = swarm.memoryOf(member.host) ?? {};
     return hasLeft(swarm, member.host, member.nodeId)
       ? 'left'
-      : (machineOutage(swarm, member.host) ?? 'failing');
+      : (machineOutage(swarm, member.host) ?? ((shutdown ?? startup) === undefined ? 'failing' : 'stopped'));
   };
   return {
     group: group.map((member) => machineOfMember(swarm, member)),

@@ -48,11 +48,38 @@ export interface FaultEvent extends EventOfKind<'fault'> {
   readonly fault: Fault['kind'];
   /** The machines that it names, on all sides of a link. Empty for `heal`. */
   readonly machines: readonly string[];
+  /** Set for a `stop` or `restart` of only the Docker Engine, while its machine stays on. */
+  readonly engineOnly?: true;
   /** The line of the story, such as `worker1 loses power`. */
   readonly text: string;
 }
 
-/** The type of each kind of event. */
+/** The fields of a `change` event for each view. They have the names that the other kinds use. */
+interface ViewFields {
+  readonly leader: Pick<LeaderEvent, 'name' | 'term'>;
+  readonly node: Pick<NodeEvent, 'node'>;
+  /** A service is `updated` when its spec changes. */
+  readonly service: Pick<TaskEvent, 'service'>;
+  readonly task: Pick<TaskEvent, 'service' | 'task'>;
+  readonly update: Pick<UpdateEvent, 'service' | 'state' | 'message'>;
+}
+
+type ViewKey = { [View in keyof ViewFields]: keyof ViewFields[View] }[keyof ViewFields];
+
+/** The fields of the other views are absent, so that `event.task` can be tested without `event.view`. */
+export type ChangedView = {
+  [View in keyof ViewFields]: { readonly view: View } & ViewFields[View] & {
+      readonly [Key in Exclude<ViewKey, keyof ViewFields[View]>]?: undefined;
+    };
+}[keyof ViewFields];
+
+/**
+ * The result of `lab.leader`, `lab.nodes`, `lab.tasks` or `lab.updateStatus` has changed, or a service has. The event
+ * has the new value, or the last one if it is `removed`.
+ */
+export type ChangeEvent = EventOfKind<'change'> & Pick<NodeEvent, 'change'> & ChangedView;
+
+/** The type of each kind of event but `change`, which has to be asked for by its name. */
 export interface LabEvents {
   readonly leader: LeaderEvent;
   readonly commit: CommitEvent;
@@ -64,14 +91,18 @@ export interface LabEvents {
 
 export type LabEventKind = keyof LabEvents;
 
-/** An event of one kind, or of any. */
-export type LabEvent<Kind extends LabEventKind = LabEventKind> = LabEvents[Kind];
+export type AnyEventKind = LabEventKind | 'change';
+
+/** An event of one kind. Default: of any kind but `change`. */
+export type LabEvent<Kind extends AnyEventKind = LabEventKind> = (LabEvents & {
+  readonly change: ChangeEvent;
+})[Kind];
 
 export const eventKinds: readonly LabEventKind[] = ['leader', 'commit', 'node', 'task', 'update', 'fault'];
 
-export function isOfKind<Kind extends LabEventKind>(
-  event: LabEvent,
+export function isOfKind<Kind extends AnyEventKind>(
+  event: LabEvent<AnyEventKind>,
   kind: Kind | undefined,
 ): event is LabEvent<Kind> {
-  return kind === undefined || event.kind === kind;
+  return kind === undefined ? event.kind !== 'change' : event.kind === kind;
 }

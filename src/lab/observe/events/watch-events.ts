@@ -15,21 +15,31 @@ import { nodeView, taskView } from '../views.ts';
 import { ChangeFeed } from './change-feed.ts';
 import type { LabEvent } from './lab-event.ts';
 
-/** @param onEvents receives the events of one step of the world, once all effects of that step are visible */
-export function watchEvents(swarm: Swarm, onEvents: (events: readonly LabEvent[]) => void): void {
+/**
+ * @param onStep receives the events of each step of the world, once all effects of that step are visible
+ * @param isWanted while it returns false, no events are built
+ */
+export function watchEvents(
+  swarm: Swarm,
+  onStep: (events: readonly LabEvent[]) => void,
+  isWanted = (): boolean => true,
+): void {
   const pending: LabEvent[] = [];
   const now = (): number => swarm.world.now / second;
   const feed = new ChangeFeed(swarm.world, {
     onFault: (fault) =>
+      isWanted() &&
       pending.push({
         kind: 'fault',
         seconds: now(),
         fault: fault.kind,
         machines: machinesOf(fault),
+        ...(isEngineOnly(fault, swarm) && { engineOnly: true }),
         text: faultText(fault),
       }),
-    onLeader: (name, term) => pending.push({ kind: 'leader', seconds: now(), name, term }),
+    onLeader: (name, term) => isWanted() && pending.push({ kind: 'leader', seconds: now(), name, term }),
     onCommit: ({ manager, entry, events }) => {
+      if (!isWanted()) return;
       const { index, term } = entry;
       pending.push({ kind: 'commit', seconds: now(), index, term, changes: changesOf(manager, entry) });
       pending.push(...events.flatMap((event) => eventOf(event, swarm, reader(manager.store)) ?? []));
@@ -39,10 +49,11 @@ export function watchEvents(swarm: Swarm, onEvents: (events: readonly LabEvent[]
   swarm.world.watch({
     isFirst: true,
     event: (event) => feed.event(event),
+    noteKinds: ['store.changed', 'raft.announced'],
     note: (host, note) => feed.note(host, note),
     handled: (event, state) => {
       feed.handled(event, state);
-      if (pending.length > 0) onEvents(pending.splice(0));
+      if (isWanted()) onStep(pending.splice(0));
     },
   });
 }
@@ -62,7 +73,12 @@ function eventOf(event: StoreEvent, swarm: Swarm, state: Reader): LabEvent | und
   if (event.kind === 'task' && event.action !== 'remove' && event.after.spec.attachment === undefined) {
     const { after } = event;
     if (event.action === 'update' && event.before.status.state === after.status.state) return undefined;
-    return { kind: 'task', seconds, service: after.serviceAnnotations.name, task: taskView(state, after) };
+    return {
+      kind: 'task',
+      seconds,
+      service: after.serviceAnnotations.name,
+      task: taskView(after, state.get('node', after.nodeId)),
+    };
   }
   if (event.kind !== 'service' || event.action !== 'update') return undefined;
   const { spec, updateStatus: status } = event.after;
@@ -72,6 +88,11 @@ function eventOf(event: StoreEvent, swarm: Swarm, state: Reader): LabEvent | und
 
 function shownFields({ description, status, spec, role }: Node): unknown {
   return [description?.hostname, status.state, spec.availability, spec.labels, role];
+}
+
+function isEngineOnly(fault: Fault, { world }: Swarm): boolean {
+  if (fault.kind === 'restart') return world.hostOf(fault.host).exited === true;
+  return fault.kind === 'stop' && fault.exited === true;
 }
 
 function machinesOf(fault: Fault): readonly string[] {
