@@ -4,6 +4,7 @@ import { masked } from '../../tools/io/hiding/masks.ts';
 import { printErrorOnce } from '../../tools/io/output.ts';
 import { caveatLines } from '../../tools/report/caveats.ts';
 import { withCaveatCount } from '../../tools/sweep/caveat-text.ts';
+import type { Caveat } from '../../tools/sweep/caveats.ts';
 import type { Review } from '../../tools/sweep/review.ts';
 
 /** @param remedy follows the problems */
@@ -17,4 +18,15 @@ export function printCaveats(title: string, { caveats, warnings }: Review): void
   const lines = [...caveatLines(caveats), ...warnings];
   if (lines.length > 0)
     printErrorOnce([withCaveatCount(`swarmlab: ${title}: passed`, caveats), ...lines].join('\n'));
+}
+
+const printedCaveats = new Set<string>();
+
+/** For a loop over many labs, whose caveats differ only in times and machines. It prints each caveat once. */
+export function printNewCaveats(title: string, review: Review): void {
+  const keyOf = ({ id, subject, properties, remedy, text }: Caveat): string =>
+    JSON.stringify([id, subject, properties, remedy ?? text]);
+  const caveats = review.caveats.filter((caveat) => !printedCaveats.has(keyOf(caveat)));
+  for (const caveat of caveats) printedCaveats.add(keyOf(caveat));
+  printCaveats(title, { ...review, caveats });
 }

@@ -112,6 +112,7 @@ describe('events', () => {
     });
     lab.crash('manager1');
     expect(lab.next('leader').name).toBe(known);
+    lab.finish();
   });
 });
 

@@ -115,6 +115,7 @@ test('queries, events and waits agree in generated runs', () => {
       lab.atLeader().service.remove('web');
       lab.until('all settled');
     }
+    lab.endProperty('Raft');
   });
   fc.assert(property, { numRuns: caseCount(6, 60) });
 });

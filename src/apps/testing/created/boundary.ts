@@ -1,0 +1,62 @@
+// The boundary between a user's code and a created lab. An error that crosses it gets the stack of the user's call:
+// JavaScript keeps ten frames, and a wait has more than ten of its own.
+
+import { Operator } from '../../../lab/api/operator.ts';
+import { Rejection, ScenarioFailure } from '../../../lab/base/failure.ts';
+import { Traffic } from '../../../lab/observe/traffic.ts';
+import { isRecord } from '../../../simulation/model/is-record.ts';
+
+/** The hooks are called only for the outermost call, not for the queries of an invariant or a listener. */
+interface CallHooks {
+  readonly onError: (error: ScenarioFailure | Rejection) => void;
+  readonly onEnd: () => void;
+}
+
+/** Returns `root` with hooks around its methods, and around the methods of parts such as `lab.at(machine).service`. */
+export function withBoundary<Root extends object>(root: Root, { onError, onEnd }: CallHooks): Root {
+  let isInside = false;
+
+  const guardedCall = (method: (args: readonly unknown[]) => unknown) =>
+    function call(...args: readonly unknown[]): unknown {
+      if (isInside) return method(args);
+      isInside = true;
+      try {
+        const result = method(args);
+        return result instanceof Operator || result instanceof Traffic ? guarded(result) : result;
+      } catch (error) {
+        if (error instanceof ScenarioFailure || error instanceof Rejection) {
+          onError(error);
+          Error.captureStackTrace?.(error, call);
+        }
+        throw error;
+      } finally {
+        isInside = false;
+        onEnd();
+      }
+    };
+
+  const guarded = <Target extends object>(target: Target): Target => {
+    const calls = new WeakMap<object, unknown>();
+    return new Proxy(target, {
+      get(_, key) {
+        const value: unknown = Reflect.get(target, key);
+        if (typeof value !== 'function') return isMethodGroup(value) ? guarded(value) : value;
+        // A function with fields of its own is a spy of the test runner.
+        if (key === 'constructor' || 'mock' in value) return value;
+        if (!calls.has(value))
+          calls.set(
+            value,
+            guardedCall((args) => Reflect.apply(value, target, args)),
+          );
+        return calls.get(value);
+      },
+    });
+  };
+
+  return guarded(root);
+}
+
+function isMethodGroup(value: unknown): value is object {
+  const members = isRecord(value) ? Object.values(value) : [];
+  return members.length > 0 && members.every((member) => typeof member === 'function');
+}

@@ -1,0 +1,70 @@
+// Builds the errors of a created lab. No runner stands between such a lab and its test, so the error has the report.
+
+import {
+  AssertionFailure,
+  LimitFailure,
+  Rejection,
+  ScenarioFailure,
+  WaitFailure,
+} from '../../../lab/base/failure.ts';
+import { unmetConditions } from '../../../lab/operations/conditions.ts';
+import { propertyFailureText } from '../../../lab/properties/failure.ts';
+import type { Session } from '../../../lab/session/session.ts';
+import { masked } from '../../../tools/io/hiding/masks.ts';
+import type { Row } from '../../../tools/report/report.ts';
+import { causeRows, labReport, quorumRows } from './report.ts';
+
+export class LabErrors {
+  readonly #session: Session;
+  readonly #setupLength: number;
+  /** The report of the first violation. The swarm goes on changing, so it is written at once. */
+  #report: string | undefined;
+
+  constructor(session: Session) {
+    this.#session = session;
+    this.#setupLength = session.swarm.world.journal.length;
+    session.properties.onFailure = (failure, probed) => {
+      if (failure.verdict !== 'not tested')
+        this.#report ??= this.#reportWith(causeRows(session, probed, failure));
+    };
+    // The caller has caught the violations of the former world.
+    session.onWorldReplaced(() => {
+      session.properties.forgetViolations();
+      this.#report = undefined;
+    }, /* isFirst */ true);
+  }
+
+  /** The error for the properties that have failed. */
+  ofRun(text = this.#session.properties.failures.map(propertyFailureText).join('\n')): Error {
+    const { thrown } = this.#session.properties;
+    return new ScenarioFailure(
+      this.#message(text, this.#report),
+      thrown === undefined ? {} : { cause: thrown },
+    );
+  }
+
+  /** Adds the seed and the report to the error of a call, unless the call itself was wrong. */
+  complete(error: ScenarioFailure | Rejection): void {
+    const session = this.#session;
+    if (error instanceof Rejection) {
+      // Tests compare the message with docker's, so the report is its cause.
+      const text = `at ${session.inspector.time}: the command failed`;
+      const cause = new ScenarioFailure(this.#message(text, this.#reportWith(quorumRows(session.swarm))));
+      cause.stack = String(cause);
+      Object.defineProperty(error, 'cause', { value: cause, writable: true, configurable: true });
+      if (error.remedy !== undefined) error.message += `\n${error.remedy}`;
+    } else if ([WaitFailure, AssertionFailure, LimitFailure].some((kind) => error instanceof kind))
+      error.message = this.#message(
+        error.message,
+        this.#reportWith(causeRows(session, unmetConditions.get(error))),
+      );
+  }
+
+  #reportWith(causes: readonly Row[]): string {
+    return labReport(this.#session.swarm, this.#setupLength, causes);
+  }
+
+  #message(text: string, report: string | undefined): string {
+    return [masked(`${text} (seed ${this.#session.beginning.seed})`)].concat(report ?? []).join('\n');
+  }
+}
