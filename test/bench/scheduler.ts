@@ -180,6 +180,7 @@ function schedule(store: Store): number {
     cancel: () => {},
     random: () => 0,
     endedLeaderships: 0,
+    race: () => false,
     simplified: () => {},
     mapOrder: () => () => 0,
     newId: () => '',

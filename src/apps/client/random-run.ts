@@ -7,6 +7,7 @@ import { emptySchedule } from '../../lab/session/faults/schedule.ts';
 import { Streams } from '../../simulation/sim/random.ts';
 import { type CheckedRun, checkDefinition, type TestDefinition } from '../../tools/run/check-test.ts';
 import type { FaultOptions } from '../../tools/search/fault-options.ts';
+import { tryHarmfulSides } from '../../tools/search/harmful-sides.ts';
 import { type Round, randomRounds } from '../../tools/search/random/rounds.ts';
 import { runUnderFaults } from '../../tools/search/random/run.ts';
 import { fromRounds } from '../../tools/search/random/source.ts';
@@ -61,5 +62,5 @@ async function runRounds(
     yield* injector.requests.waitFor(place);
     yield* fromRounds(rounds, options, { length: 0, commands: [injector.elapsed] })(injector, session);
   };
-  return await checkDefinition(subject, { seed, faults });
+  return await tryHarmfulSides(subject, await checkDefinition(subject, { seed, faults }));
 }

@@ -11,6 +11,7 @@ import { assert } from '../../simulation/sim/assert.ts';
 import { type CheckedRun, checkDefinition } from '../../tools/run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../../tools/run/failed-commands.ts';
 import { checkTargets } from '../../tools/search/fault-targets.ts';
+import { tryHarmfulSides } from '../../tools/search/harmful-sides.ts';
 import type { Gap } from '../../tools/sweep/gaps.ts';
 import { type Judgement, judge } from '../../tools/sweep/judge.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
@@ -175,7 +176,7 @@ export class ClientSearch implements Strategy<ClientOutcome> {
     const faults = fromSchedule(schedule, { mayMiss: request !== undefined });
     const checked = requireTestable(await checkDefinition(subject, { seed, faults }));
     // The run without faults has shown already that the setup works.
-    if (request !== undefined) return checked;
+    if (request !== undefined) return await tryHarmfulSides(subject, checked);
     const command = await firstUnexplained({ workload: subject.workload, seed, faults }, checked.failed);
     if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
     if (checked.run.error instanceof ScenarioFailure) throw checked.run.error;

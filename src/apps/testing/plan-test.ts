@@ -5,10 +5,12 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { count } from '../../lab/base/wording.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
+import { raceLine } from '../../lab/session/races.ts';
 import { underSchedule } from '../../tools/report/rerun.ts';
 import type { CheckedRun, TestDefinition } from '../../tools/run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../../tools/run/failed-commands.ts';
 import type { Workload } from '../../tools/run/workload.ts';
+import { luckyRaces } from '../../tools/search/harmful-sides.ts';
 import { Sweep } from '../../tools/sweep/sweep.ts';
 import type { Finding } from '../client/findings.ts';
 import { ClientSearch, type SearchResult } from '../client/search.ts';
@@ -46,7 +48,29 @@ export async function testPlan(given: TestPlan, expectations: Expectations): Pro
   const problem = await whyNotTested(plan, subject, checked);
   if (problem !== undefined)
     return { checked, deployments, describe: async () => new Error(`The plan was not tested: ${problem}.`) };
+  if (checked.broken === undefined && !checked.run.session.faults.hasSource)
+    return await tryHarmfulLines(plan, subject, checked);
   return { ...verdictOf(plan, subject, checked), fork: forks[0] };
+}
+
+/** As `tryHarmfulSides`, for a plan without a schedule. Its report repeats only lines, so a line sets the race. */
+async function tryHarmfulLines(
+  plan: TestPlan,
+  subject: PlanSubject,
+  checked: CheckedRun,
+): Promise<PlanVerdict> {
+  const repeats: CheckedRun[] = [];
+  for (const name of luckyRaces(checked.run.session.metRaces)) {
+    const forced = {
+      ...plan,
+      lines: [{ at: '0s', type: raceLine({ name, mode: 'always' }) }, ...plan.lines],
+    };
+    const forcedSubject = await subjectOf(forced, subject.expectations);
+    const repeat = await runPlanOnce(forced, forcedSubject);
+    if (repeat.broken !== undefined) return verdictOf(forced, forcedSubject, repeat);
+    repeats.push(repeat);
+  }
+  return verdictOf(plan, subject, { ...checked, repeats });
 }
 
 export function verdictOf(plan: TestPlan, subject: PlanSubject, checked: CheckedRun): PlanVerdict {

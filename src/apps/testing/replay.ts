@@ -14,6 +14,7 @@ import {
 } from '../../lab/base/validate.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
+import { racesMember } from '../../lab/session/races.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { wholeNumber } from '../../tools/search/fault-options.ts';
 import type { TestPlan } from './plan-options.ts';
@@ -65,6 +66,7 @@ export function planOfReplay({ seed, lines, ...rest }: LinesReplay): Plan {
     version: 1,
     seed: String(seed),
     ...rest,
+    ...racesMember({ seed: String(seed) }),
     lines: lines.map((line) => (typeof line === 'string' ? { at: '0s', type: line } : line)),
   };
 }

@@ -1,5 +1,7 @@
 // The part of the lab object that injects and repairs faults.
 
+import type { RaceName } from '../../simulation/model/races.ts';
+import type { RaceMode } from '../../simulation/sim/races.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import * as machine from '../operations/machine-faults.ts';
 import * as network from '../operations/network-faults.ts';
@@ -77,9 +79,17 @@ export class LabFaults extends Waiter {
     this.driver.call(machine.slowDisk, [host], latency);
   }
 
-  /** From now on, nodes wait 30 s to join an overlay whenever real ones can. Otherwise the seed decides. */
+  /**
+   * From now on, the run `always` or `never` takes the harmful side of one of Docker's races. With `random`,
+   * which is the default, the seed decides.
+   */
+  race(name: RaceName, mode: RaceMode): void {
+    this.driver.recordAs(['race', name, mode], () => this.driver.call(machine.race, name, mode));
+  }
+
+  /** The same as `lab.race('slow-joins', 'always')`. */
   slowJoins(): void {
-    this.driver.call(machine.slowJoins);
+    this.race('slow-joins', 'always');
   }
 
   /**

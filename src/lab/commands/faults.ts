@@ -169,14 +169,6 @@ export const faults = [
     run: ({ args, flags, session }) => machine.slowDisk(session, args, flags.text('latency')),
   },
   {
-    name: 'slow-joins',
-    usage: '',
-    short: 'Make nodes wait 30 s to join an overlay whenever real ones can',
-    long: 'That is after the restart of an engine, and when a node joins several overlays at once. Without this command, the seed decides. It is no fault, and `lab repair` does not undo it.',
-    arity: exactly(0),
-    run: ({ session }) => machine.slowJoins(session),
-  },
-  {
     name: 'tear-write',
     usage: 'NODE',
     short: 'Power off a machine in the middle of its next disk write',

@@ -46,7 +46,7 @@ const status = {
   },
 } as const satisfies LabCommand;
 
-function table(rows: readonly (readonly string[])[]): string {
+export function table(rows: readonly (readonly string[])[]): string {
   return alignColumns(rows.map((cells) => `${cells.join('\t')}\n`).join(''), listStyle);
 }
 

@@ -21,6 +21,7 @@ import { image } from './image.ts';
 import { readOnlyCommands } from './inspect.ts';
 import { load } from './load.ts';
 import { program } from './program.ts';
+import { raceCommands } from './races.ts';
 import { raftCommands } from './raft.ts';
 import { readOnlyDocker } from './read-only-docker.ts';
 import { restartCommands } from './restarts.ts';
@@ -40,6 +41,7 @@ const definitions = [
   load,
   ...faults,
   ...restartCommands,
+  ...raceCommands,
   ...raftCommands,
   faultSchedule,
   ...readOnlyCommands,

@@ -7,6 +7,7 @@ import { clearFaults } from '../../simulation/faults/repair.ts';
 import { vxlanDeviceOf } from '../../simulation/model/networking/network.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { duration, nonNegativeDuration, number, oneOf, options, text, time } from '../base/validate.ts';
+import { parseRace } from '../session/races.ts';
 import type { Session } from '../session/session.ts';
 import type { WaitLimit } from './wait.ts';
 import { waitFor } from './wait.ts';
@@ -118,8 +119,9 @@ export function slowDisk(session: Session, hosts: readonly string[], latency: st
   for (const host of session.hosts(hosts)) session.swarm.fault({ kind: 'slow-disk', host, syncLatency });
 }
 
-export function slowJoins(session: Session): void {
-  session.swarm.slowJoins();
+export function race(session: Session, name: string, mode: string): void {
+  const setting = parseRace(name, mode);
+  session.swarm.setRace(setting.name, setting.mode);
 }
 
 /** Waits until a machine writes to its disk, and cuts the power in the middle of that write. */

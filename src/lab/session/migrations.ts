@@ -33,7 +33,16 @@ export const migrations: readonly Migration[] = [
   () => {},
   // Format 12 only adds: changed addresses, and whether a task's service had an endpoint spec.
   () => {},
+  moveSlowJoins,
 ];
+
+/** Format 13 stores the sides of races in the world. Before, `lab slow-joins` set a flag of each machine. */
+function moveSlowJoins(session: Fields): void {
+  const lasting = fieldsOf(fieldsOf(fieldsOf(session, 'swarm'), 'world'), 'lasting');
+  const configs = rowsOf(lasting, 'hosts').map((host) => fieldsOf(host, 'config'));
+  if (configs.some(({ slowJoins }) => slowJoins === true))
+    lasting.races = { modes: new Map([['slow-joins', 'always']]), met: [] };
+}
 
 /** Format 10 stores the command of a story line in a field of its own. Its other changes only add. */
 function separateCommands(session: Fields): void {

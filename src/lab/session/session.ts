@@ -35,6 +35,7 @@ import type { Check } from './checks.ts';
 import { FaultInjector, type FaultSource } from './faults/injector.ts';
 import { CommandHistory } from './plan/command-history.ts';
 import type { Plan } from './plan/plan.ts';
+import { harmlessExcept, type MetRace, racesMetIn } from './races.ts';
 import { RunningCommands } from './running-commands.ts';
 import { openSession, sessionText } from './saved-session.ts';
 import type { ValueWatcher } from './value-watcher.ts';
@@ -93,6 +94,7 @@ export class Session implements PropertyHost {
   #storyLines: StoryLine[] = [];
   #history: CommandHistory | undefined = new CommandHistory();
   #isPastConcealed = false;
+  #racesOfEarlierWorlds: readonly MetRace[] = [];
   /**
    * While `refusal` is set, as in an exercise, a request for an explanation fails with that message. Copies
    * of the session share this object.
@@ -138,10 +140,16 @@ export class Session implements PropertyHost {
     this.#fibers = new Fibers(this.#swarm);
     this.#subjects = new Subjects(this.#swarm);
     this.machinesChanged();
+    this.faults.setInitialRaces();
   }
 
   get swarm(): Swarm {
     return this.#swarm;
+  }
+
+  /** The races that the run has met, in all worlds of the session. */
+  get metRaces(): readonly MetRace[] {
+    return [...this.#racesOfEarlierWorlds, ...racesMetIn(this.#swarm)];
   }
 
   get inspector(): Inspector {
@@ -237,7 +245,7 @@ export class Session implements PropertyHost {
   /** Replaces the world with a new one. */
   reset(setup: WorldSetup): void {
     const { seed } = this.#keepsSeed ? this.#beginning : setup;
-    const beginning = { ...setup, seed, cluster: this.amendCluster(setup.cluster) };
+    const beginning = { ...this.#beginning, ...setup, seed, cluster: this.amendCluster(setup.cluster) };
     const [storyLines, story] = [this.#storyLines, this.#story];
     let swarm: Swarm;
     try {
@@ -444,12 +452,13 @@ export class Session implements PropertyHost {
     });
   }
 
-  #create({ seed, cluster, fresh }: WorldSetup): Swarm {
+  #create({ seed, cluster, fresh, races }: WorldSetup): Swarm {
     const shape = clusterShape(cluster);
     const swarm = Swarm.create(seed, shape, this.#watchers());
     this.#story.follow(swarm.world);
     this.#onStart?.(swarm.world);
     this.#watch(swarm);
+    for (const { name, mode } of harmlessExcept(races)) swarm.setRace(name, mode);
     if (!fresh) formSwarm(swarm, cluster);
     return swarm;
   }
@@ -470,6 +479,7 @@ export class Session implements PropertyHost {
   #enter(swarm: Swarm): void {
     this.#fibers.abortAll();
     this.describedImages.clear();
+    this.#racesOfEarlierWorlds = this.metRaces;
     this.#swarm = swarm;
     this.#inspector = new Inspector({ swarm });
     this.#random = new Streams(swarm.world.seed, () => {});

@@ -183,9 +183,6 @@ export function imageBehaviour(script: ImageScript): ImageBehaviour {
     ...(oneOffExit !== undefined && { oneOffExit }),
     ...(exits && { run: runBehaviour(exits) }),
     ...(health !== undefined && { healthCheck: imageHealthCheck, health: healthBehaviour(health) }),
-    // The image has no check of its own, but a service's check fails until the program serves requests.
-    ...(health === undefined &&
-      serves?.after !== undefined && { health: healthBehaviour({ after: serves.after }) }),
     ...(stop !== undefined && { stop: stopBehaviour(stop) }),
     ...(serves && { serves: serveBehaviour(serves) }),
     ...(needs.length > 0 && { needs: { services: needs.map(parseNeed), without: without ?? 'exits' } }),

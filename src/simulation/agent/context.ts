@@ -16,6 +16,7 @@ import type {
 import type { GossipMessage, Hop, TrafficMessage } from '../model/networking/traffic.ts';
 import type { Node, NodeDescription, Task } from '../model/objects.ts';
 import type { VolumeSettings } from '../model/volume-options.ts';
+import type { Race } from '../sim/races.ts';
 import type { CommandNote } from './commands/state.ts';
 import type { Layer } from './container.ts';
 import type { ContainerRecord } from './container-record.ts';
@@ -150,14 +151,14 @@ export interface AgentContext {
   cancel(timerId: number): void;
   /** A random integer from the named stream, uniform in [0, bound). */
   random(stream: string, bound: number): number;
+  /** Whether the run takes the harmful side of a race. Call it only where both sides are possible. */
+  race(race: Race, subject: string): boolean;
   /** The node's current description: hardware, engine and labels. */
   description(): NodeDescription;
   /** Whether this host runs a manager. If so, its agent opens its sessions with that one (R-R187). */
   runsManager(): boolean;
   /** Whether that manager has just restarted, and the daemon does not count as part of the swarm yet (R-R241). */
   isManagerStarting(): boolean;
-  /** Whether this node loses every race in joining an overlay. */
-  hasSlowJoins(): boolean;
   /** Whether only the containers of a killed daemon are left. Its embedded DNS server has died with it. */
   isDaemonKilled(): boolean;
   /** Sends a call to the manager on a host. It may be lost silently. */

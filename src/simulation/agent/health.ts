@@ -105,16 +105,16 @@ export function nextProbeDelay(check: HealthCheck, health: Health, uptime: numbe
   return inStartPeriod(check, health, uptime) ? check.startInterval : check.interval;
 }
 
-/** The result of a probe. One that hangs fails after the check's timeout. */
+/** The result of a probe whose command cannot be run. A probe that hangs fails after the check's timeout. */
 export function probeResult(
-  script: ImageBehaviour['health'],
+  { health: script, serves }: ImageBehaviour,
   health: Health,
   startedAt: number,
   now: number,
 ): 'passes' | 'fails' | 'hangs' {
   if (health.hungAt !== undefined && now >= health.hungAt) return 'hangs';
-  if (script === undefined) return 'passes';
   const uptime = now - startedAt;
+  if (script === undefined) return uptime < (serves?.after ?? 0) ? 'fails' : 'passes';
   if (script.kind === 'never' || uptime < script.after) return 'fails';
   return script.until !== undefined && uptime >= script.until ? 'hangs' : 'passes';
 }

@@ -11,6 +11,7 @@ import {
   randomDuration,
 } from '../model/images/image-behaviour.ts';
 import { serverOf } from '../model/images/image-config.ts';
+import { ignoresProgram } from '../model/images/service-program.ts';
 import type { LogLine } from '../model/messages.ts';
 import { isTerminationSignal, killSignal } from '../model/signal.ts';
 import type { HealthCheck } from '../model/spec.ts';
@@ -402,12 +403,12 @@ function probe(context: AgentContext, container: Container): void {
     return;
   }
   const result =
-    container.lacks === undefined ? probeResult(behaviour.health, health, startedAt, context.now()) : 'fails';
+    container.lacks === undefined ? probeResult(behaviour, health, startedAt, context.now()) : 'fails';
   if (result === 'hangs') setTimer(context, container, 'probe-timeout', healthCheck.timeout);
   else finishProbe(context, container, result === 'passes' ? 'passed' : 'failed');
 }
 
-/** Whether the check's command decides. An image's profile or a fault takes precedence. */
+/** Whether the check's command decides. An image's profile or a fault decides for a check that tests the program. */
 function runsProbeCommand({
   behaviour,
   config,
@@ -417,13 +418,16 @@ function runsProbeCommand({
   lacks,
   probes,
 }: Container): boolean {
+  if (probes.isScripted || health.hungAt !== undefined) return false;
+  const isAssumedToWork = behaviour.health !== undefined && behaviour.healthCheck === undefined;
+  if (!isAssumedToWork && ignoresProgram(config.healthCheck?.test ?? [])) return true;
   // The check of a well-known server needs programs that are not simulated.
   const isOfServer = serverOf(image)?.healthCheck?.test.join() === healthCheck?.test.join();
   const isScripted =
     isOfServer ||
     behaviour.health !== undefined ||
     (behaviour.healthCheck !== undefined && !config.healthCheck?.test.length);
-  return !isScripted && !probes.isScripted && health.hungAt === undefined && lacks === undefined;
+  return !isScripted && lacks === undefined;
 }
 
 export function finishProbe(

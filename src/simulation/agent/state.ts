@@ -76,6 +76,8 @@ export interface LocalTask {
    * Otherwise undefined.
    */
   forgottenAt: number | undefined;
+  /** For a program that has exited at once: how long after its start the engine reports that. */
+  exitReportAfter?: number;
   /** Once it is prepared on overlays: when, which of them it joins for its node, and whether their syncs are out. */
   join?: { readonly at: number; readonly overlays: readonly string[]; isSent: boolean };
 }

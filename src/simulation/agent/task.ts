@@ -4,6 +4,8 @@
 import { millisecond, second } from '../model/duration.ts';
 import { equalAssignments } from '../model/equal.ts';
 import { ParseFailure } from '../model/failure.ts';
+import { randomDuration } from '../model/images/image-behaviour.ts';
+import { earliestExitReport } from '../model/measured.ts';
 import type { Task, TaskStatus } from '../model/objects.ts';
 import { isTerminal, TaskState } from '../model/state.ts';
 import { expandContainerSpec } from '../model/template/expand.ts';
@@ -324,10 +326,28 @@ function wait(context: AgentContext, state: AgentState, local: LocalTask): Step 
     if (container.health.status === 'unhealthy') stopContainer(context, container);
     return 'busy';
   }
+  const delay = container === undefined ? 0 : exitReportDelay(context, local, container);
+  if (delay > 0) {
+    continueAfter(context, local, delay);
+    return 'busy';
+  }
   const exitCode = container?.exitCode ?? state.leftExitCodes?.get(local.task.id);
   if (exitCode === undefined) return fail(context, state, local, noSuchContainerError(local.task));
   if (exitCode !== 0) return fail(context, state, local, exitError(exitCode, container));
   return move(context, state, local, TaskState.Complete, 'finished');
+}
+
+/**
+ * How much longer the engine needs to report the exit of a container that has only just started. The dispatcher
+ * writes a batch in that time, so the managers see even a program that exits at once as running.
+ */
+function exitReportDelay(context: AgentContext, local: LocalTask, { startedAt }: Container): number {
+  const uptime = context.now() - startedAt;
+  if (uptime < 0 || uptime >= earliestExitReport.min + earliestExitReport.spread) return 0;
+  local.exitReportAfter ??= randomDuration(earliestExitReport, (bound) =>
+    context.random(`exit/${context.host}`, bound),
+  );
+  return local.exitReportAfter - uptime;
 }
 
 /** Passes an attachment's address to its container, which can then start. */

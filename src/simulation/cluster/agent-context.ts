@@ -17,6 +17,7 @@ import type { VolumeSettings } from '../model/volume-options.ts';
 import { assert } from '../sim/assert.ts';
 import type { Context } from '../sim/context.ts';
 import { extended } from '../sim/extended.ts';
+import type { Race } from '../sim/races.ts';
 import { reader } from '../store/store.ts';
 import { storeImage } from './daemon/images.ts';
 import { ensureVolume, hasPath, openFiles, removeVolume, syncSoon } from './daemon/volumes.ts';
@@ -99,6 +100,10 @@ export class HostAgentContext implements AgentContext {
     return this.#context.random(stream, bound);
   }
 
+  race(race: Race, subject: string): boolean {
+    return this.#context.race(race, subject);
+  }
+
   description(): NodeDescription {
     return this.#config.description;
   }
@@ -109,10 +114,6 @@ export class HostAgentContext implements AgentContext {
 
   isManagerStarting(): boolean {
     return this.#memory.managerStarting === true;
-  }
-
-  hasSlowJoins(): boolean {
-    return this.#config.slowJoins === true;
   }
 
   isDaemonKilled(): boolean {

@@ -24,6 +24,7 @@ export function mutedContext(
     later: (delay, body) => context.later(delay, body),
     cancel: (timerId) => context.cancel(timerId),
     random: (stream, bound) => context.random(stream, bound),
+    race: (race, subject) => context.race(race, subject),
     append: (file, record) => context.append(file, record),
     replace: (file, records) => context.replace(file, records),
     sync: (body) => context.sync(body),

@@ -11,10 +11,12 @@ import {
   setBehaviour,
 } from '../model/images/image-behaviour.ts';
 import type { ServiceProgram } from '../model/images/service-program.ts';
+import type { RaceName } from '../model/races.ts';
 import { assert } from '../sim/assert.ts';
 import type { DiskContent } from '../sim/disk.ts';
 import type { Intervention } from '../sim/event.ts';
 import type { Fault } from '../sim/fault.ts';
+import type { RaceMode } from '../sim/races.ts';
 import { type SavedWorld, type Watcher, World } from '../sim/world.ts';
 import { memoryForm } from './memory-form.ts';
 import { NodeCommands } from './node-commands.ts';
@@ -43,8 +45,9 @@ export interface SavedSwarm {
 /** Maps a `memoryForm` hash to the earlier schemas that it only adds to, whose saved state still loads. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    '9cb966f3ac4c',
+    '67a46f9fc08b',
     [
+      '9cb966f3ac4c',
       'a25367e2f170',
       '87938e5fe1ab',
       '61870b95281b',
@@ -266,13 +269,9 @@ export class Swarm extends NodeCommands {
     this.#apply({ kind: 'write-files', host, files });
   }
 
-  /** Makes the existing machines lose every later race in joining an overlay (network/bulk-sync.ts). */
-  slowJoins(): void {
-    for (const { name: host } of this.shapes) {
-      const config = this.world.configOf(host);
-      if (config.role === 'node')
-        this.#apply({ kind: 'configure', host, config: { ...config, slowJoins: true } });
-    }
+  /** Chooses the side that the run takes in a race from now on. */
+  setRace(name: RaceName, mode: RaceMode): void {
+    this.#intervene({ kind: 'race', name, mode });
   }
 
   /** Sets the script of an image on all machines and in the registry, or only on one machine. */

@@ -59,8 +59,6 @@ export interface NodeConfig {
   readonly registry: string;
   /** How long the machine is off in a reboot, in microseconds. Default: `bootTime` in daemon/shutdown.ts. */
   readonly bootTime?: number;
-  /** Set if it loses every race in joining an overlay (agent/network/bulk-sync.ts). */
-  readonly slowJoins?: true;
 }
 
 /** The machine that images are pulled from. */

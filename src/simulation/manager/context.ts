@@ -6,6 +6,7 @@ import type { CallMessage, ReplyMessage } from '../model/messages.ts';
 import type { NotSimulatedNote } from '../model/not-simulated.ts';
 import type { Entry } from '../raft/index.ts';
 import type { AddressBook } from '../sim/addresses.ts';
+import type { Race } from '../sim/races.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { EntryData, ManagerRecord, ManagerTimer, PeerMessage } from './peer.ts';
 import type { ReactorTimer } from './reactors.ts';
@@ -62,6 +63,8 @@ export interface ManagerContext {
   later(delay: number, body: ManagerBody): number;
   cancel(timerId: number): void;
   random(stream: string, bound: number): number;
+  /** Whether the run takes the harmful side of a race. Call it only where both sides are possible. */
+  race(race: Race, subject: string): boolean;
   append(file: string, record: ManagerRecord): void;
   replace(file: string, records: readonly ManagerRecord[]): void;
   sync(body: ManagerTimer): void;

@@ -10,6 +10,7 @@ import type { ManagerPeer } from '../model/messages.ts';
 import { isLoopback } from '../model/networking/ip.ts';
 import type { Simplification } from '../model/not-simulated.ts';
 import { NONE, proposeConfigurationChange, transferLeadership } from '../raft/index.ts';
+import type { Race } from '../sim/races.ts';
 import type { Reader } from '../store/reader.ts';
 import { reader } from '../store/store.ts';
 import type { ManagerContext } from './context.ts';
@@ -100,6 +101,10 @@ export class HostLeaderContext<Name extends ReactorName>
 
   random(stream: string, bound: number): number {
     return this.#context.random(stream, bound);
+  }
+
+  race(race: Race, subject: string): boolean {
+    return this.#context.race(race, subject);
   }
 
   mapOrder(): MapOrder {

@@ -6,6 +6,7 @@
 import type { EngineChange } from '../model/engine-versions.ts';
 import type { CallFailure } from '../model/failure.ts';
 import type { Simplification } from '../model/not-simulated.ts';
+import type { Race } from '../sim/races.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
 import type { Transaction } from '../store/transaction.ts';
@@ -32,6 +33,8 @@ export interface ReactorContext<Timer, Job> {
   cancel(timerId: number): void;
   /** A random integer from the named stream, uniform in [0, bound). */
   random(stream: string, bound: number): number;
+  /** Whether the run takes the harmful side of a race. Call it only where both sides are possible. */
+  race(race: Race, subject: string): boolean;
   /** A source of orders for one step, where SwarmKit iterates over a Go map (R-S45). */
   mapOrder(): MapOrder;
   /** A new object ID: 25 characters, base 36. */

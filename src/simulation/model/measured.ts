@@ -1,4 +1,4 @@
-// What depends on the speed of real machines. All of it was recorded on Docker Engine 28.5.2, on a machine with
+// What depends on the speed of real machines. Most of it was recorded on Docker Engine 28.5.2, on a machine with
 // two cores (test/conformance/real-swarm/overlays): the odds while it was idle, and the times while it was busy.
 
 import type { Ratio } from '../sim/fault.ts';
@@ -20,3 +20,9 @@ export const newNameTime = second;
 export const unheardNameOdds: Ratio = { num: 6, den: 8 };
 /** That two overlays that a node joins at once have their syncs with a given common peer at the same time. */
 export const syncCollisionOdds: Ratio = { num: 17, den: 144 };
+
+/**
+ * From the start of a container until its engine can report an exit, however soon the program ends. Recorded on
+ * Docker Engine 26.1.5, as the time between the events `start` and `die`.
+ */
+export const earliestExitReport: DurationRange = { min: 100 * millisecond, spread: 70 * millisecond };

@@ -8,6 +8,7 @@ import { type DiskFile, fileNames, readFile } from './disk.ts';
 import type { SimEvent, WorldTypes } from './event.ts';
 import type { Host } from './host.ts';
 import type { HostEntry } from './host-cache.ts';
+import type { Race } from './races.ts';
 
 /** The directories of file servers, by name. Each holds strings by key. No fault affects them. */
 export type SharedStorage = Map<string, Map<string, string>>;
@@ -51,6 +52,8 @@ export interface Context<T extends WorldTypes> {
   cancel(timerId: number): void;
   /** A random number from the named stream, uniform in [0, bound). */
   random(stream: string, bound: number): number;
+  /** Whether the run takes the harmful side of a race. Call it only where both sides are possible. */
+  race(race: Race, subject: string): boolean;
   /** Adds a record to a file. It survives a crash only once a later sync has ended. */
   append(file: string, record: T['record']): void;
   /** Replaces a whole file atomically. The new content survives a crash only once a later sync has ended. */
@@ -121,6 +124,7 @@ export interface WorldOperations<T extends WorldTypes> {
   exit(host: string, exit: Exit): void;
   sync(host: Host<T>, cause: number, body: T['body']): void;
   random(stream: string, bound: number, cause: number): number;
+  race(race: Race, subject: string, cause: number): boolean;
   note(host: string, note: T['note'], cause: number): void;
   mix(value: number): void;
 }
@@ -206,6 +210,10 @@ export class WorldContext<T extends WorldTypes> implements Context<T> {
 
   random(stream: string, bound: number): number {
     return this.#world.random(stream, bound, this.#cause);
+  }
+
+  race(race: Race, subject: string): boolean {
+    return this.#world.race(race, subject, this.#cause);
   }
 
   append(file: string, record: T['record']): void {

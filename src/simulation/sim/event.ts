@@ -2,6 +2,7 @@
 
 import type { DiskContent } from './disk.ts';
 import type { Fault } from './fault.ts';
+import type { RaceMode } from './races.ts';
 
 /** The plain-data types of one kind of world. They make everything typed from end to end without casts. */
 export interface WorldTypes {
@@ -73,8 +74,18 @@ interface WriteFiles<T extends WorldTypes> {
   readonly files: DiskContent<T['record']>;
 }
 
+/**
+ * Chooses the side of a race. Unless it is scheduled for later, it takes effect without an event. The run
+ * therefore stays the same, with the same digest, until a race ends differently.
+ */
+interface SetRace {
+  readonly kind: 'race';
+  readonly name: string;
+  readonly mode: RaceMode;
+}
+
 /** Everything that can be done to machines and links from outside. */
-export type Intervention<T extends WorldTypes> = Fault | AddHost<T> | Configure<T> | WriteFiles<T>;
+export type Intervention<T extends WorldTypes> = Fault | AddHost<T> | Configure<T> | WriteFiles<T> | SetRace;
 
 /** An intervention in the queue. */
 export interface FaultEvent<T extends WorldTypes> extends Pending {

@@ -10,6 +10,7 @@ import { withOpenPort } from './firewall.ts';
 import { clearStop, createHost, goDown, type Host } from './host.ts';
 import type { Network } from './network.ts';
 import type { PendingEvents } from './pending-events.ts';
+import type { Races } from './races.ts';
 import type { Streams } from './random.ts';
 
 /** The part of a world that a fault can change. */
@@ -20,6 +21,7 @@ export interface FaultTarget<T extends WorldTypes> {
   readonly network: Network;
   readonly agenda: PendingEvents<T>;
   readonly streams: Streams;
+  readonly races: Races;
   boot(host: Host<T>, event: FaultEvent<T>): void;
 }
 
@@ -35,6 +37,9 @@ export function applyFault<T extends WorldTypes>(target: FaultTarget<T>, event: 
       return;
     case 'configure':
       hostOf(target, fault.host).config = fault.config;
+      return;
+    case 'race':
+      target.races.setMode(fault.name, fault.mode);
       return;
     case 'address': {
       const host = hostOf(target, fault.host);

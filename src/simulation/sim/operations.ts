@@ -9,12 +9,13 @@ import type { WorldTypes } from './event.ts';
 import type { Host } from './host.ts';
 import { epochOf, type HostCache, type HostEntry } from './host-cache.ts';
 import type { PendingEvents } from './pending-events.ts';
+import type { Race, Races } from './races.ts';
 import type { Streams } from './random.ts';
 import type { Watchers } from './watcher.ts';
 
 /** The part of a world that programs can reach. */
 interface ProgramReach<T extends WorldTypes> {
-  readonly world: { readonly now: number };
+  readonly world: { readonly now: number; readonly seed: string; readonly races: Races };
   readonly program: Program<T>;
   readonly hosts: ReadonlyMap<string, Host<T>>;
   readonly hostCache: HostCache<T>;
@@ -32,6 +33,15 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
     const drawn = streams.stream(stream).draw(bound);
     for (const watcher of watchers.draw) watcher.draw?.(stream, bound, drawn, cause);
     return drawn;
+  }
+
+  function race({ name, odds, stream, harmlessSeed }: Race, subject: string, event: number): boolean {
+    // Draw in every mode, so that a fixed side shifts no later number.
+    const isDrawn = random(stream ?? `race/${name}`, odds.den, event) < odds.num;
+    return world.races.meet(
+      { name, subject, odds, at: world.now, event },
+      isDrawn && world.seed !== harmlessSeed,
+    );
   }
 
   function send(site: HostEntry<T>, to: string, cause: number, body: T['body']): void {
@@ -87,6 +97,7 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
     later,
     sync,
     random,
+    race,
     addresses: addressBook(program, hosts),
     hosts: () => [...hosts.keys()],
     indexOf: (host) => [...hosts.keys()].indexOf(host),

@@ -9,13 +9,14 @@ import type { Delivery, JournalEntry, SimEvent, WorldTypes } from './event.ts';
 import type { Host } from './host.ts';
 import type { LinkState } from './network.ts';
 import type { PendingEventsState } from './pending-events.ts';
+import type { SavedRaces } from './races.ts';
 import type { StreamState } from './random.ts';
 
 /** The complete state of a world: everything that can affect its future. */
 export interface WorldParts<T extends WorldTypes>
   extends Pick<
     LastingWorld<T>,
-    'seed' | 'now' | 'handled' | 'digest' | 'links' | 'streams' | 'journal' | 'shared'
+    'seed' | 'now' | 'handled' | 'digest' | 'links' | 'streams' | 'journal' | 'shared' | 'races'
   > {
   readonly hosts: readonly Host<T>[];
   readonly agenda: PendingEventsState<T>;
@@ -42,6 +43,8 @@ interface LastingWorld<T extends WorldTypes> {
   readonly journal: readonly JournalEntry<T>[];
   /** Absent if it is empty. */
   readonly shared?: SharedStorage;
+  /** Absent if no race was met or set. */
+  readonly races?: SavedRaces;
   /** Inputs that are not due yet. */
   readonly inputs: readonly SimEvent<T>[];
 }

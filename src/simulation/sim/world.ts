@@ -23,6 +23,7 @@ import { epochOf, type Route } from './host-cache.ts';
 import { Network } from './network.ts';
 import { createOperations } from './operations.ts';
 import { PendingEvents } from './pending-events.ts';
+import { Races } from './races.ts';
 import { Streams } from './random.ts';
 import {
   copyWorld,
@@ -51,6 +52,7 @@ const noHostHash = hashText('');
 
 export class World<T extends WorldTypes> extends WorldView<T> {
   readonly seed: string;
+  readonly races = new Races();
   readonly #shared: SharedStorage = new Map();
   readonly #pendingEvents = new PendingEvents<T>();
   readonly #streams: Streams;
@@ -185,8 +187,10 @@ export class World<T extends WorldTypes> extends WorldView<T> {
   }
 
   #enqueue(at: number, input: Input<T>): void {
-    if (input.kind === 'fault') this.#pendingEvents.addFault(at, input.fault);
-    else this.#pendingEvents.add(at, 0, input.host, '', 'command', 0, input.body);
+    if (input.kind === 'command') this.#pendingEvents.add(at, 0, input.host, '', 'command', 0, input.body);
+    else if (input.fault.kind === 'race' && at === this.#now)
+      this.races.setMode(input.fault.name, input.fault.mode);
+    else this.#pendingEvents.addFault(at, input.fault);
   }
 
   /** Handles the next event, if there is one not later than `limit`. */
@@ -301,6 +305,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
       network: this.network,
       agenda: this.#pendingEvents,
       streams: this.#streams,
+      races: this.races,
       boot: (host, event) => world.#boot(host, event),
     };
   }
@@ -340,6 +345,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
   }
 
   #parts(): WorldParts<T> {
+    const races = this.races.save();
     return {
       seed: this.seed,
       now: this.#now,
@@ -351,6 +357,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
       streams: this.#streams.save(),
       journal: this.#journal,
       ...(this.#shared.size > 0 && { shared: this.#shared }),
+      ...(races && { races }),
     };
   }
 
@@ -363,6 +370,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
     world.#pendingEvents.load(parts.agenda);
     for (const host of parts.hosts) world.hosts.set(host.name, host);
     for (const [name, entries] of parts.shared ?? []) world.#shared.set(name, entries);
+    if (parts.races) world.races.load(parts.races);
     world.network.load(parts.links);
     world.#streams.load(parts.streams);
     for (const entry of parts.journal) world.#journal.push(entry);

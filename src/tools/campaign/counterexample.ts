@@ -6,6 +6,7 @@ import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { type FaultSchedule, parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
+import { updateRaces } from '../../simulation/model/races.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
@@ -110,7 +111,7 @@ export async function confirm(
   };
 }
 
-/** Runs a counterexample once more, and records in `hit` which service ran on each target machine. */
+/** Runs a counterexample once more, and records its `races`, and in `hit` which service ran on each target machine. */
 export async function withMeaning(
   subject: TestDefinition,
   saved: SavedCounterexample,
@@ -118,8 +119,15 @@ export async function withMeaning(
   const hit = new Map<string, string>();
   const faults = fromSchedule(parseSchedule('a counterexample', saved.faults));
   const onSession = (session: Session): void => noteHits(session, saved.property, hit);
-  await checkDefinition(subject, { seed: saved.seed, faults }, { onSession });
-  return hit.size === 0 ? saved : { ...saved, hit: Object.fromEntries(hit) };
+  const { run } = await checkDefinition(subject, { seed: saved.seed, faults }, { onSession });
+  const races = updateRaces.filter((name) =>
+    run.session.metRaces.some((met) => met.name === name && met.isHarmful),
+  );
+  return {
+    ...saved,
+    ...(hit.size > 0 && { hit: Object.fromEntries(hit) }),
+    ...(races.length > 0 && { races }),
+  };
 }
 
 /** When the property's current outage began; undefined if it has none. */

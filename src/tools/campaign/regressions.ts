@@ -7,6 +7,7 @@ import { fileText } from '../../lab/base/file-text.ts';
 import { groupsOf } from '../../lab/base/groups.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
+import { isUpdateRace } from '../../simulation/model/races.ts';
 import { OutputFile } from '../io/output-file.ts';
 import { outputKinds } from '../io/output-kinds.ts';
 import { messageOf } from '../io/session-file.ts';
@@ -71,7 +72,7 @@ function parse(text: string, name: string): readonly Regression[] {
     throw problem(`it has format ${String(data.format)}, and this release reads ${format}: upgrade swarmlab`);
   if (!Array.isArray(data.counterexamples)) throw problem('"counterexamples" must be a list');
   return data.counterexamples.map((entry: unknown, i) => {
-    const { file, property = '', seed, faults, hit, managers, workers } = isRecord(entry) ? entry : {};
+    const { file, property = '', seed, faults, hit, races, managers, workers } = isRecord(entry) ? entry : {};
     const place = `counterexample ${i + 1}`;
     if (typeof file !== 'string' || typeof faults !== 'string' || !['string', 'number'].includes(typeof seed))
       throw problem(`${place} needs "file", "seed" and "faults"`);
@@ -83,6 +84,7 @@ function parse(text: string, name: string): readonly Regression[] {
       property: String(property),
       seed: String(seed),
       faults,
+      ...(Array.isArray(races) && { races: races.filter(isUpdateRace) }),
       ...(services && { hit: services }),
       ...(typeof managers === 'number' && typeof workers === 'number' && { managers, workers }),
     };

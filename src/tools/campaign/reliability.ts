@@ -11,7 +11,7 @@ import { quietPeriod } from '../../lab/observe/quiescence.ts';
 import { runningContainersOn } from '../../lab/observe/running.ts';
 import { isSameFailure } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
-import { type FaultSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
+import { delayedRaces, type FaultSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { TargetedFault } from '../../simulation/faults/inject.ts';
 import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
@@ -216,7 +216,7 @@ async function leaderSentence(
   const delayed = {
     faults: schedule.faults.map((fault) => ({ ...fault, start: fault.start + quietPeriod })),
     until: (schedule.until ?? 0) + quietPeriod,
-    ...(schedule.slowJoinsAt !== undefined && { slowJoinsAt: schedule.slowJoinsAt + quietPeriod }),
+    races: delayedRaces(schedule, quietPeriod),
   };
   if (faults.isDuringWorkload || !(await reruns.run(delayed, seed)).fails)
     return [`It may depend on who leads: ${leader} does here, and no other leader was tried.`];

@@ -8,11 +8,13 @@ import { conditionOf, type Property } from '../../lab/properties/conditions/cond
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { servicesBehind } from '../../lab/properties/dependencies.ts';
 import { limitOf } from '../../lab/properties/properties.ts';
-import type { FaultSource } from '../../lab/session/faults/injector.ts';
+import { type FaultSource, withRaces } from '../../lab/session/faults/injector.ts';
 import { parseSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
+import { harmlessExcept } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { equalData } from '../../simulation/model/equal.ts';
+import type { UpdateRace } from '../../simulation/model/races.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { type RunIdentity, runName } from '../sweep/run-name.ts';
 import { type SeedOutcome, seedOutcome } from './outcome.ts';
@@ -25,6 +27,8 @@ export interface SavedCounterexample extends RunIdentity {
    * 0.5.0 did not save this.
    */
   readonly hit?: Readonly<Record<string, string>>;
+  /** The races of updates whose harmful side the run took. A replay takes the harmless side of the others. */
+  readonly races?: readonly UpdateRace[];
   /** With `workers`, the size of the swarm that `plans` has generated. */
   readonly managers?: number;
   readonly workers?: number;
@@ -47,7 +51,11 @@ export function noteHits(session: Session, property: string, hit: Map<string, st
 export function fromSaved(saved: SavedCounterexample): FaultSource {
   const schedule = parseSchedule('a saved counterexample', saved.faults);
   const savedProperty = propertyOf(saved.property);
-  return function* (injector, session) {
+  const { races = [] } = schedule;
+  const harmless = harmlessExcept(saved.races ?? []).filter(({ name }) =>
+    races.every((set) => set.name !== name),
+  );
+  return withRaces([...harmless, ...races], function* (injector, session) {
     const retarget = targetMapper(session.swarm, new Map(Object.entries(saved.hit ?? {})), schedule.faults);
     const extraTime = savedProperty === undefined ? 0 : raiseOfLimit(savedProperty, session);
     const planned = schedule.faults.map((fault) => ({
@@ -55,10 +63,9 @@ export function fromSaved(saved: SavedCounterexample): FaultSource {
       targets: () => fault.targets.flatMap(retarget),
       ...(fault.duration !== undefined && { duration: fault.duration + extraTime }),
     }));
-    if (schedule.slowJoinsAt !== undefined) injector.slowJoins(schedule.slowJoinsAt);
     yield* injector.play(planned, schedule.leaders);
     yield* injector.waitUntil(schedule.until ?? 0);
-  };
+  });
 }
 
 /**

@@ -1,6 +1,6 @@
 // Shrinks the fault schedule of a failing run until no fault can be removed or shortened. The workload and the
 // seed stay as they are. Besides faults, a schedule has changes of leader (`leaders`), the earliest end of
-// the run (`until`), and the time from which overlay joins are slow (`slowJoinsAt`). These are shrunk too.
+// the run (`until`), and the sides of races (`races`). These are shrunk too.
 
 import {
   endOf,
@@ -44,16 +44,18 @@ const handOverTime = 10 * second;
 
 /** Yields the schedules to try in place of this one. The largest reductions come first. */
 export function* smallerSchedules(schedule: FaultSchedule): Generator<FaultSchedule, void, void> {
-  const { faults, leaders = [], until } = schedule;
+  const { faults, leaders = [], races = [], until } = schedule;
   const replaced = (old: ScheduledFault, ...others: readonly ScheduledFault[]): FaultSchedule => ({
     ...schedule,
     faults: faults.flatMap((fault) => (fault === old ? others : fault)),
   });
   yield { faults: [] };
-  if (until !== undefined) yield { faults };
-  const { slowJoinsAt, ...withUsualJoins } = schedule;
-  if (slowJoinsAt !== undefined) yield withUsualJoins;
-  if (slowJoinsAt !== undefined && slowJoinsAt > 0) yield { ...schedule, slowJoinsAt: 0 };
+  if (races.length > 0) yield { faults: [], races };
+  if (until !== undefined) yield { faults, ...(races.length > 0 && { races }) };
+  for (const [i, race] of races.entries()) {
+    yield { ...schedule, races: races.toSpliced(i, 1) };
+    if ((race.start ?? 0) > 0) yield { ...schedule, races: races.with(i, { ...race, start: 0 }) };
+  }
   for (const fault of faults.toReversed()) yield { ...schedule, faults: [fault] };
   for (const fault of faults) yield replaced(fault);
   for (const change of leaders) yield { ...schedule, leaders: leaders.filter((other) => other !== change) };

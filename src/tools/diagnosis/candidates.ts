@@ -3,10 +3,12 @@
 
 import { count } from '../../lab/base/wording.ts';
 import type { Cause, NoNode, ServiceCause, Shortfall } from '../../lab/observe/cause/cause.ts';
+import type { MetRace } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
 import { second } from '../../simulation/model/duration.ts';
+import { isUpdateRace } from '../../simulation/model/races.ts';
 import { type Candidate, type ServiceCandidates, serviceCandidates } from './service-candidates.ts';
 
 const maxManagers = 5;
@@ -25,6 +27,14 @@ export function changesFor(cause: Cause, session: Session): readonly Candidate[]
       cluster: (cluster) => ({ ...cluster, managers }),
     },
   ];
+}
+
+export function changesAgainst({ name, subject }: MetRace, session: Session): readonly Candidate[] {
+  const service = session.swarm.state()?.findByName('service', subject);
+  if (service === undefined || !isUpdateRace(name)) return [];
+  return serviceCandidates(service.spec, session)
+    .against(name)
+    .filter((change) => change !== false);
 }
 
 /** `false` stands for an edit that does not apply. */

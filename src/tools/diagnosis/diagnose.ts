@@ -1,10 +1,13 @@
 // Investigates a failed run for its report. It looks first for a culprit, the command of a script whose
 // failure led to the violation. If there is none, it looks for a fix, a change with which the test passes.
 
+import { groupsOf } from '../../lab/base/groups.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong } from '../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
+import type { MetRace } from '../../lab/session/races.ts';
+import { isUpdateRace } from '../../simulation/model/races.ts';
 import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
 import { optionalStep, type StepErrors } from '../run/optional-step.ts';
 import type { CommandError } from '../run/workload.ts';
@@ -39,8 +42,9 @@ export async function diagnose(
 ): Promise<RunFailure> {
   return await optionalStep<RunFailure>('look for a fix', { failure, checked }, async () => {
     const culprit = await findCulprit(subject, checked, failure);
-    if (culprit !== undefined || !fixSearch.isEnabled || causeOfFailure(checked, failure) === undefined)
-      return { failure, checked, culprit };
+    const hasCause =
+      causeOfFailure(checked, failure) !== undefined || racesBehind(checked, failure).length > 0;
+    if (culprit !== undefined || !fixSearch.isEnabled || !hasCause) return { failure, checked, culprit };
     // Imported late, because find-fix.ts loads the search code, which a passing run does not need.
     const { findFix } = await import('./find-fix.ts');
     return { failure, checked, fix: await findFix(subject, checked, failure, search) };
@@ -68,4 +72,19 @@ export function causeOfFailure(
       ...(command?.words.flatMap((word) => word.split(/[ .]/)) ?? namesRead(swarm.world)),
     ]),
   );
+}
+
+/** The harmful sides that came before a failure, in updates of its service or because its schedule forced them. */
+export function racesBehind(checked: CheckedRun, failure: PropertyFailure): readonly MetRace[] {
+  const { metRaces, faults } = checked.run.session;
+  const cause = causeOfFailure(checked, failure);
+  if (failure.verdict === 'not tested' || cause?.kind === 'no quorum') return [];
+  const service = cause?.service.spec.name;
+  const harms = metRaces.filter(({ name, subject, isHarmful, at }) => {
+    const isRelated = isUpdateRace(name)
+      ? subject === (service ?? subject)
+      : faults.schedule.races?.some((each) => each.name === name);
+    return isHarmful && at <= failure.at && isRelated;
+  });
+  return groupsOf(harms.toReversed(), ({ name }) => name).map(([latest]) => latest);
 }

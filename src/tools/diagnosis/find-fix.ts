@@ -9,7 +9,6 @@
 // breadth-first, so that ever more replicas cannot use up the attempts.
 
 import { listOf } from '../../lab/base/wording.ts';
-import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeOf } from '../../lab/observe/cause/cause-of.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
@@ -19,12 +18,13 @@ import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { type CheckedRun, checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
 import { type Workload, withCluster } from '../run/workload.ts';
+import { tryHarmfulSides } from '../search/harmful-sides.ts';
 import { planCases } from '../search/plan.ts';
 import { kindsOf } from '../search/random/rounds.ts';
 import { runUnderFaults } from '../search/random/run.ts';
 import { CaseRunner } from '../search/runner.ts';
-import { changesFor } from './candidates.ts';
-import { causeOfFailure, type Search } from './diagnose.ts';
+import { changesAgainst, changesFor } from './candidates.ts';
+import { causeOfFailure, racesBehind, type Search } from './diagnose.ts';
 import { type Candidate, replicasSetting } from './service-candidates.ts';
 
 /** The most simulated events that all runs may use together while looking for one fix. */
@@ -51,10 +51,13 @@ export async function findFix(
   const seen = new Set<string>();
   const queueFollowUps = (
     { changes, schedules }: Attempt,
-    { run: { session } }: CheckedRun,
-    cause: Cause | undefined,
+    { checked, failure: found }: AttemptFailure,
   ): void => {
-    for (const change of cause === undefined ? [] : changesFor(cause, session)) {
+    if (found === undefined) return;
+    const { session } = checked.run;
+    const cause = causeOfFailure(checked, found);
+    const againstRaces = racesBehind(checked, found).flatMap((race) => changesAgainst(race, session));
+    for (const change of [...againstRaces, ...(cause === undefined ? [] : changesFor(cause, session))]) {
       const isKept = ({ setting, service }: Candidate) =>
         setting !== change.setting || service?.name !== change.service?.name;
       const next = [...changes.filter(isKept), change];
@@ -64,14 +67,14 @@ export async function findFix(
       queue.push({ changes: next, schedules: withSchedule(schedules, session.faults.schedule) });
     }
   };
-  queueFollowUps({ changes: [], schedules: [] }, first, causeOfFailure(first, failure));
+  queueFollowUps({ changes: [], schedules: [] }, { checked: first, failure });
   for (let attempts = 0; attempts < maxAttempts && runner.hasBudget; attempts++) {
     const attempt = queue.shift();
     if (attempt === undefined) break;
     const failed = await runner.firstFailure(attempt);
     if (failed === undefined)
       return runner.hasBudget ? `${sentenceOf(attempt.changes)} ${runner.scope}` : undefined;
-    queueFollowUps(attempt, failed.checked, failed.cause);
+    queueFollowUps(attempt, failed);
   }
   return undefined;
 }
@@ -89,7 +92,8 @@ function sentenceOf(changes: readonly Candidate[]): string {
 
 interface AttemptFailure {
   readonly checked: CheckedRun;
-  readonly cause: Cause | undefined;
+  /** Absent if the change has done other harm, so that no further change is tried on top of it. */
+  readonly failure?: PropertyFailure;
 }
 
 /** Runs the test with the changes of each attempt, until `eventBudget` is used up. */
@@ -150,10 +154,9 @@ class AttemptRunner {
         ({ property, verdict }) =>
           !this.#unrelated.includes(property) && (verdict !== 'not tested' || this.#options === undefined),
       );
-      if (failure !== undefined) return { checked, cause: causeOfFailure(checked, failure) };
-      if (changes.some((change) => blocksItsService(checked, change))) return { checked, cause: undefined };
-      if (isCounterexample && (await this.#breaksOthers(checked, schedules)))
-        return { checked, cause: undefined };
+      if (failure !== undefined) return { checked, failure };
+      if (changes.some((change) => blocksItsService(checked, change))) return { checked };
+      if (isCounterexample && (await this.#breaksOthers(checked, schedules))) return { checked };
       isCounterexample = false;
       if (!this.hasBudget) break;
     }
@@ -179,7 +182,10 @@ class AttemptRunner {
 
   #replay(subject: TestDefinition, schedule: FaultSchedule | undefined): Promise<CheckedRun> {
     // A fault may miss: a change may have moved a task off the machine on which it was to be killed.
-    const faults = schedule?.faults.length ? fromSchedule(schedule, { mayMiss: true }) : undefined;
+    const faults =
+      schedule?.faults.length || schedule?.races?.length
+        ? fromSchedule(schedule, { mayMiss: true })
+        : undefined;
     return checkDefinition(subject, { seed: this.#seed, faults }, this.#limit());
   }
 
@@ -189,7 +195,8 @@ class AttemptRunner {
 
   async *#runs(subject: TestDefinition, schedules: readonly FaultSchedule[]): AsyncGenerator<CheckedRun> {
     const [seed, options] = [this.#seed, this.#options];
-    for (const schedule of schedules) yield await this.#replay(subject, schedule);
+    for (const schedule of schedules)
+      yield await tryHarmfulSides(subject, await this.#replay(subject, schedule), this.#limit());
     if (options === undefined) return;
     const runner = new CaseRunner(subject, options);
     const { stages } = await planCases(subject, [seed], options);

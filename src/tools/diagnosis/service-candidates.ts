@@ -3,6 +3,7 @@
 
 import { edits, type SpecEdit } from '../../lab/fixes/catalogue.ts';
 import { createFlags, fileChanges, fileKeys, typedOptions, updateCommand } from '../../lab/fixes/forms.ts';
+import { editsAgainst } from '../../lab/fixes/races.ts';
 import type { Typo } from '../../lab/observe/cause/cause.ts';
 import type { SettingKey } from '../../lab/observe/service-settings.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -14,6 +15,7 @@ import { minute, second } from '../../simulation/model/duration.ts';
 import { unmountedData } from '../../simulation/model/images/known-images.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { Node } from '../../simulation/model/objects.ts';
+import type { UpdateRace } from '../../simulation/model/races.ts';
 import type { ContainerSpec, Mount, ServiceSpec } from '../../simulation/model/spec.ts';
 import { profileOf } from '../project/services/images.ts';
 import { storageOf } from '../project/services/storage.ts';
@@ -77,6 +79,8 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
       delay < (task.restart?.delay ?? defaultRestartDelay) &&
       offer(`shorten the restart delay of ${name}`, edits.restart({ delay })),
     startFirst: isMovable && offer(`update ${name} start-first`, edits.update({ order: 'start-first' })),
+    against: (race: UpdateRace) =>
+      editsAgainst(race, spec).map((edit) => offer(`keep ${name} out of the race ${race}`, edit)),
     stopFirst: offer(`update ${name} stop-first`, edits.stopFirst()),
     oneAtATime: offer(`update one task of ${name} at a time`, edits.update({ parallelism: 1 })),
     noUpdateDelay: offer(`update ${name} without a delay`, edits.update({ delay: 0 })),

@@ -1,9 +1,9 @@
-import { scheduleText, timeText } from '../../lab/session/faults/schedule.ts';
+import { raceText, scheduleText, timeText } from '../../lab/session/faults/schedule.ts';
 import { bootTime } from '../../simulation/cluster/daemon/shutdown.ts';
 import { faultKindRecords, usualName } from '../../simulation/faults/kinds.ts';
 import { workloadSucceeds } from '../run/check-test.ts';
 import type { Spreads, TranslatedTest } from './declarations.ts';
-import { noHandOver } from './lab-steps.ts';
+import { noFixedRace, noHandOver } from './lab-steps.ts';
 import { sizeNotes } from './machines.ts';
 import { startupNotes, whyUnmeasured } from './properties.ts';
 
@@ -35,8 +35,7 @@ export function differences(test: TranslatedTest, hasLongerCrashes: boolean): re
 
   for (const { manager } of schedule.leaders ?? [])
     notes.push(`"lead ${manager}" is left out: ${noHandOver}`);
-  if (schedule.slowJoinsAt !== undefined)
-    notes.push('"slow-joins" is left out: real nodes wait to join an overlay only in some runs');
+  for (const race of schedule.races ?? []) notes.push(`"${raceText(race)}" is left out: ${noFixedRace}`);
   if (kinds.some((kind) => faultKindRecords[kind].isAway !== undefined))
     notes.push(
       `swarmlab's machines boot in ${boot} by default, and its engines start within 3s: the real ones take their own time`,

@@ -24,6 +24,7 @@ export interface StepContext {
 }
 
 export const noHandOver = 'Docker cannot choose its leader, so the script only checks who leads';
+export const noFixedRace = 'real engines take each side of a race only in some runs';
 
 const skip = ['skip'];
 const faultCommands: Readonly<Record<string, FaultKind>> = {
@@ -63,6 +64,7 @@ export function labStep(args: readonly string[], context: StepContext): LabStep 
   if (command === 'registry')
     return { action: [rest[0] === 'down' ? 'inject' : 'release', 'registry_down'], kind: 'registry' };
   if (command === 'lead') return { action: skip, note: `${line} is left out: ${noHandOver}` };
+  if (command === 'race') return { action: skip, note: `${line} is left out: ${noFixedRace}` };
   if (command === 'faults')
     return { action: rest[0] === 'begin' ? ['begin'] : ['sleep', secondsWord(context.outlastingTime)] };
   if (command === 'property' || command === 'promise') return propertyStep(rest, context);

@@ -22,11 +22,14 @@ export interface LessonHost {
 /** The programs that a lesson's terminals need in addition to the usual ones. */
 const lessonPrograms = { swarmlab: campaignProgram };
 
-/** The world before a lesson's setup: that of a script, or the cheapest one if the setup replaces it at once. */
+/**
+ * The world before a lesson's setup: that of a script, or the cheapest one if the setup replaces it at once.
+ * A lesson describes one course of events, so its updates take the harmless side of each race.
+ */
 export function lessonWorld({ intro }: Lesson, seed = '1'): Session['beginning'] {
   const isReplaced = /^lab\s+cluster\b/.test(commandBlocks(intro)[0]?.commands[0]?.text ?? '');
-  if (isReplaced) return { seed, cluster: { managers: 1, workers: 0 }, fresh: true };
-  return { seed, cluster: { managers: 3, workers: 3 }, fresh: false };
+  if (isReplaced) return { seed, cluster: { managers: 1, workers: 0 }, fresh: true, races: [] };
+  return { seed, cluster: { managers: 3, workers: 3 }, fresh: false, races: [] };
 }
 
 export function firstMachine({ swarm }: Session): string {

@@ -104,6 +104,8 @@ export class Deployments {
     const deployed = await this.#deploy(session.beginning.seed, session);
     const lines = [...new Set([...this.#project.settings.properties, ...given])];
     session.copy(deployed.session);
+    // The deployment is not under test, and no run can repeat it with another side of a race.
+    session.swarm.world.races.forgetMeetings();
     for (const { fullName } of deployed.services) session.subjects.state.described.add(fullName);
     return userProperties(lines, deployed.services, mayGrow);
   }

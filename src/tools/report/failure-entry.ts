@@ -12,9 +12,10 @@ import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { requestFaultText, requestText } from '../../lab/session/faults/request-place.ts';
 import { type FaultSchedule, type ScheduledFault, timeText } from '../../lab/session/faults/schedule.ts';
 import { faultKindRecords } from '../../simulation/faults/kinds.ts';
+import { percentOf, races } from '../../simulation/model/races.ts';
 import { taskStateName } from '../../simulation/model/state.ts';
 import { taskName } from '../../simulation/model/task-name.ts';
-import { causeOfFailure, type RunFailure } from '../diagnosis/diagnose.ts';
+import { causeOfFailure, type RunFailure, racesBehind } from '../diagnosis/diagnose.ts';
 import { type CheckedRun, workloadSucceeds } from '../run/check-test.ts';
 import type { CommandError } from '../run/workload.ts';
 import { shortReplay } from './repeat.ts';
@@ -50,7 +51,9 @@ export function failureEntry(
     ...codeRow('repeat', repeat && shortReplay(repeat)),
   ];
   const circumstances =
-    checked === undefined ? [] : [...faultRowsOf(checked, found.failure), ...clientRows(checked)];
+    checked === undefined
+      ? []
+      : [...faultRowsOf(checked, found.failure), ...raceRows(checked, found.failure), ...clientRows(checked)];
   return {
     title: diagnosis.title,
     rows: [...observed, ...circumstances, ...causeRows(found, diagnosis), ...ending],
@@ -182,6 +185,14 @@ function faultText(fault: ScheduledFault, leader: string | undefined): string {
   if (request !== undefined) parts.push(`${request.when} ${requestText(request)}`);
   if (duration !== undefined) parts.push(`for ${timeText(duration)}`);
   return parts.join(' ');
+}
+
+function raceRows(checked: CheckedRun, failure: PropertyFailure): readonly Row[] {
+  const texts = racesBehind(checked, failure).map(
+    (met) =>
+      `${met.name} at ${formatTime(met.at)}: ${races[met.name].harm(met.subject)}. Real engines take this side of the race about ${percentOf(met)}% of the time.`,
+  );
+  return listRows('race', texts);
 }
 
 function clientRows({ run: { requests = [], output = [] } }: CheckedRun): readonly Row[] {

@@ -52,6 +52,8 @@ export interface CheckedRun extends RunResult {
    * began, and `usual` is that time in a run without faults, in microseconds. Only campaigns record it.
    */
   readonly waitedForRepair?: { readonly took: number; readonly usual: number };
+  /** The same run on the harmful side of each race that it met. Only a search makes them, and all have passed. */
+  readonly repeats?: readonly CheckedRun[];
   /** What was observed when a property failed, and for a service what kept Swarm from restoring it. */
   causeOf(failure: PropertyFailure): ReportedCause;
 }

@@ -4,6 +4,7 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { CommandFailure } from '../../lab/bash/shell.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { maxPlanTime, timedLines } from '../../lab/session/plan/read.ts';
+import { setupOfPlan } from '../../lab/session/races.ts';
 import { openSession } from '../../lab/session/saved-session.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { type TerminalOptions, Terminals } from '../../lab/shell/terminals.ts';
@@ -22,7 +23,7 @@ type Lines = Pick<Plan, 'lines' | 'until'>;
 
 export function planWorkload(plan: Plan, fill?: Fill): Workload {
   return {
-    setup: { cluster: plan.cluster, fresh: plan.fresh ?? false },
+    setup: setupOfPlan(plan),
     start: (session, io) => typing(plan, session, io, fill),
   };
 }
@@ -34,6 +35,8 @@ export function sessionWorkload(text: string, fill?: Fill): Workload {
     start: (session, io) => {
       const typed = openSession(text).lines ?? [];
       session.load(text);
+      // No run can repeat the saved past with another side of a race.
+      session.swarm.world.races.forgetMeetings();
       const lines = typed
         .flatMap(({ type }) => type.match(/\blab\s+(?:property|promise)\b[^;&|\n]*/g) ?? [])
         .map((type) => ({ at: '0s', type }));

@@ -5,6 +5,7 @@ import { verdictsLine } from '../../lab/properties/lines.ts';
 import { interruptLine } from '../../lab/session/plan/command-history.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { maxPlanTime, timedLines } from '../../lab/session/plan/read.ts';
+import { setupOfPlan } from '../../lab/session/races.ts';
 import { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import { formatDuration, minute, parseDuration } from '../../simulation/model/duration.ts';
@@ -69,8 +70,7 @@ const maxCommandTime = 10 * minute;
  * @throws ScenarioFailure if a line cannot be typed
  */
 export async function planToVerdict(given: Plan, options: VerdictOptions = {}): Promise<JudgedPlan> {
-  const { seed, cluster, fresh = false } = given;
-  const session = new Session({ seed, cluster, fresh }, { hasStory: false });
+  const session = new Session(setupOfPlan(given), { hasStory: false });
   const { properties } = session;
   options.onSession?.(session);
   const terminals = new Terminals({ session, print: () => {} });

@@ -3,7 +3,7 @@
 // example, after the case `lead manager2`, `crash worker1`, the case `lead manager2`, `crash worker2` skips
 // both the workload and the change of leader.
 
-import { type FaultSource, fromSchedule } from '../../lab/session/faults/injector.ts';
+import { type FaultSource, fromSchedule, withRaces } from '../../lab/session/faults/injector.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
@@ -22,6 +22,7 @@ import { worstLoss } from './cases/worst-loss.ts';
 import { withWaitForRepair } from './evidence.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { type Deployed, Forks, forkOf, fromFork } from './fork.ts';
+import { tryHarmfulSides } from './harmful-sides.ts';
 import { listSimplifications } from './random/source.ts';
 import { playStep, settle } from './steps.ts';
 
@@ -43,13 +44,18 @@ export class CaseRunner {
     this.#forks.set(forkKey(seed, []), fork);
   }
 
-  async run(chosen: Case, callerOptions: CheckOptions = {}): Promise<CheckedRun> {
+  /** Runs a case, and repeats it with the harmful side of each race that it meets. */
+  async run(chosen: Case, options: CheckOptions = {}): Promise<CheckedRun> {
+    return await tryHarmfulSides(
+      this.#subject,
+      await this.runOnce(chosen, options),
+      optionsOf(chosen, options),
+    );
+  }
+
+  async runOnce(chosen: Case, callerOptions: CheckOptions = {}): Promise<CheckedRun> {
     const { seed, schedule, usualLength, steps = [], ignored = [] } = chosen;
-    const onSession = (session: Session): void => {
-      if (ignored.length > 0) session.properties.isMonitored = (text) => !ignored.includes(text);
-      callerOptions.onSession?.(session);
-    };
-    const options = { ...callerOptions, onSession };
+    const options = optionsOf(chosen, callerOptions);
     if (schedule === undefined) return await this.#runSteps(seed, steps, ignored, options);
     // A fault may miss: at some moments the workload itself has the machine off, which is as good as a loss.
     const faults = fromSchedule(parseSchedule('the faults of a run', schedule), { mayMiss: true });
@@ -63,13 +69,17 @@ export class CaseRunner {
     ignored: readonly string[],
     options: CheckOptions,
   ): Promise<CheckedRun> {
-    const forks = this.#forks;
+    const initialRaces = steps
+      .flatMap((step) => (typeof step === 'string' ? (parseSchedule('a step', step).races ?? []) : []))
+      .filter(({ start }) => start === undefined);
+    // Those races change the workload too, so such a run shares no fork with others.
+    const [forks, deployed] = initialRaces.length === 0 ? [this.#forks, this.#deployed] : [new Forks()];
     // A fork made while properties were ignored lacks their monitors, so it serves only the cases that ignore
     // the same properties. A fork with all monitors serves every case.
     const keyOf = (step: number, lacking = ignored): string => forkKey(seed, steps.slice(0, step), lacking);
     const cached = steps.map((_, i) => forks.get(keyOf(i)) ?? forks.get(keyOf(i, [])));
     const resumeAt = cached.findLastIndex((fork) => fork !== undefined);
-    const workload = cached[resumeAt] ?? this.#deployed?.get(seed);
+    const workload = cached[resumeAt] ?? deployed?.get(seed);
     const play = (session: Session, step: Step): Fiber<void> => this.#play(session, step);
     const faults: FaultSource = function* (_, session) {
       for (const [i, step] of steps.entries()) {
@@ -82,7 +92,11 @@ export class CaseRunner {
         yield* play(session, step);
       }
     };
-    return checkDefinition(fromFork(this.#subject, workload), { seed, faults }, options);
+    return checkDefinition(
+      fromFork(this.#subject, workload),
+      { seed, faults: withRaces(initialRaces, faults) },
+      options,
+    );
   }
 
   *#play(session: Session, step: Step): Fiber<void> {
@@ -102,6 +116,14 @@ export class CaseRunner {
       yield* playStep(session, part);
     }
   }
+}
+
+function optionsOf({ ignored = [] }: Case, options: CheckOptions): CheckOptions {
+  const onSession = (session: Session): void => {
+    if (ignored.length > 0) session.properties.isMonitored = (text) => !ignored.includes(text);
+    options.onSession?.(session);
+  };
+  return { ...options, onSession };
 }
 
 function forkKey(seed: string, steps: readonly Step[], ignored: readonly string[] = []): string {

@@ -32,11 +32,11 @@ export function* settle({ swarm, faults }: Session): Fiber<void> {
  * good as lost. A handover to a manager that cannot lead is skipped.
  */
 export function playStep(session: Session, step: string): Fiber<void> {
-  const { faults, leaders = [], slowJoinsAt } = parseSchedule('a step', step);
+  const { faults, leaders = [], races = [] } = parseSchedule('a step', step);
   const start = session.faults.elapsed;
   const schedule = {
     faults: faults.map((fault) => ({ ...fault, start })),
-    ...(slowJoinsAt !== undefined && { slowJoinsAt: start }),
+    races: races.flatMap((race) => (race.start === undefined ? [] : { ...race, start })),
     leaders: leaders.flatMap(({ manager }) =>
       canHandOver(session.swarm, manager) ? { manager, start } : [],
     ),

@@ -2,6 +2,7 @@
 // same plan.
 
 import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
+import { racesMember } from '../../lab/session/races.ts';
 import type { ClusterRequest, MachineRequest } from '../../lab/setup/cluster.ts';
 import { formatDuration, millisecond, parseDuration, second } from '../../simulation/model/duration.ts';
 import { assert } from '../../simulation/sim/assert.ts';
@@ -68,6 +69,7 @@ export function generateWorkloadPlan(seed: string, workload: Workload | undefine
     seed,
     cluster,
     ...(isManual && { fresh: true }),
+    ...racesMember({ seed }),
     lines: [],
   };
   return builder.end(plan, shape);

@@ -8,6 +8,7 @@ import { Story } from '../../lab/observe/story/story.ts';
 import { storyFormatter } from '../../lab/observe/story/story-text.ts';
 import { propertyLine } from '../../lab/properties/lines.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
+import { setupOfPlan } from '../../lab/session/races.ts';
 import { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -47,7 +48,7 @@ export async function showFinding(
     t,
   );
   print(`${paint('bold', printable(breaks))}\n${t.when([when], 0)}\n`);
-  const session = new Session({ seed: plan.seed, cluster: plan.cluster, fresh: false }, { hasStory: false });
+  const session = new Session(setupOfPlan(plan), { hasStory: false });
   // A trial without a command is about the deployment itself, so its story is shown from the start.
   const hasTrialCommands = plan.lines.some(({ at }) => parseDuration(at) >= trialStart);
   const from = hasTrialCommands ? trialStart : 0;
@@ -134,7 +135,7 @@ export async function withSampleData(
   from: number,
 ): Promise<{ readonly plan: Plan; readonly places: readonly DataPlace[] }> {
   const at = Math.max(0, from - writtenBefore);
-  const session = new Session({ seed: plan.seed, cluster: plan.cluster, fresh: false }, { hasStory: false });
+  const session = new Session(setupOfPlan(plan), { hasStory: false });
   await play({ ...plan, until: formatDuration(at) }, session, new Terminals({ session, print: () => {} }));
   const places = dataPlacesOf(session.swarm, service);
   return { plan: withWrites(plan, at, places), places };

@@ -3,13 +3,16 @@
 import { groupsOf } from '../../lab/base/groups.ts';
 import { listOf } from '../../lab/base/wording.ts';
 import { assumedTime } from '../../lab/properties/assumed-boots.ts';
+import { raceLine } from '../../lab/session/races.ts';
 import { lateRegistration } from '../../simulation/manager/dispatcher/sessions.ts';
 import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts';
+import { isUpdateRace, races } from '../../simulation/model/races.ts';
 import type { Assumption } from '../project/assumptions.ts';
-import { notSimulatedIn, notSimulatedText, type WithNotSimulated } from '../run/not-simulated.ts';
+import { notSimulatedIn, notSimulatedText } from '../run/not-simulated.ts';
 import type { PropertyEvidence } from './evidence.ts';
 import type { Gap } from './gaps.ts';
 import { isMachineLoss } from './obligations.ts';
+import type { RunOutcome } from './outcome.ts';
 
 /** Part of the JSON of every command, so the keys are fixed. */
 export interface Caveat {
@@ -41,7 +44,7 @@ export function caveatsMember(caveats: readonly Caveat[]): WithCaveats {
 
 /** The part of a judgement from which caveats arise. */
 export interface Evidence {
-  readonly outcomes: readonly WithNotSimulated[];
+  readonly outcomes: readonly Pick<RunOutcome, 'notSimulated' | 'races'>[];
   readonly properties: readonly (Pick<
     PropertyEvidence,
     'property' | 'assumes' | 'assumesBoot' | 'obligations'
@@ -67,6 +70,7 @@ export function caveatsOf(
     ...bootCaveats(properties),
     ...entries.map(caveatOfEntry),
     ...balancerCaveats(properties),
+    ...raceCaveats(outcomes),
     ...notes.map((gap) => caveatOfGap(gap, properties)),
   ];
 }
@@ -84,6 +88,22 @@ function caveatOfEntry({ remedy, ...entry }: NotSimulatedEntry): Caveat {
     text: notSimulatedText(entry),
     ...(remedy !== undefined && { remedy }),
   };
+}
+
+/** One for each race whose harmful side no run has taken. A race of updates counts for each service. */
+function raceCaveats(outcomes: Evidence['outcomes']): readonly Caveat[] {
+  const sides = outcomes
+    .flatMap((outcome) => outcome.races ?? [])
+    .map((side) => ({ ...side, subject: isUpdateRace(side.name) ? side.subject : undefined }));
+  return groupsOf(sides, ({ name, subject }) => `${name} ${subject}`)
+    .filter((alike) => !alike.some(({ isHarmful }) => isHarmful))
+    .map(([{ name, subject }]) => ({
+      id: races[name].caveat,
+      kind: 'not tested',
+      ...(subject !== undefined && { subject }),
+      text: `the race in which ${races[name].harm(subject)}`,
+      remedy: `try it with \`${raceLine({ name, mode: 'always' })}\``,
+    }));
 }
 
 function bootCaveats(evidence: Evidence['properties']): readonly Caveat[] {

@@ -5,7 +5,7 @@ import type { Assumption } from '../project/assumptions.ts';
 import { caveatsOf } from './caveats.ts';
 import type { Verdict } from './evidence.ts';
 import { judge } from './judge.ts';
-import { held, propertyOutcomes } from './outcome.ts';
+import { held, propertyOutcomes, sidesMember } from './outcome.ts';
 import { type CaveatOptions, type Review, reviewed } from './review.ts';
 
 /** What `startSwarm` returns and `swarmlab serve --json` prints, so the keys are fixed. */
@@ -56,6 +56,7 @@ export function reviewSession(
     run: 'the session',
     properties: observed,
     workload: held,
+    ...sidesMember(session.metRaces),
     ...session.notSimulated.member,
   };
   const judgement = judge({ runs: [outcome.run], properties, isUnderFaults: false }, [outcome]);

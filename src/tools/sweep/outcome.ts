@@ -1,6 +1,7 @@
 // The outcome of one run, as plain data that other processes can send: a verdict for each property, and one
 // for the workload (the user's script or scenario). Times are in microseconds of virtual time.
 
+import { groupsOf } from '../../lab/base/groups.ts';
 import type { Condition, Operator } from '../../lab/properties/conditions/condition.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
 import type {
@@ -10,6 +11,7 @@ import type {
   PropertyCaveat,
   PropertyResult,
 } from '../../lab/properties/result.ts';
+import type { MetRace } from '../../lab/session/races.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import type { ReportedCause } from '../run/cause.ts';
 import type { CheckedRun } from '../run/check-test.ts';
@@ -63,6 +65,8 @@ export interface Observation {
 
 export type PropertyOutcome = Observation & RunVerdict;
 
+export type SideTaken = Pick<MetRace, 'name' | 'subject' | 'isHarmful'>;
+
 export interface RunOutcome extends WithNotSimulated {
   /** The name of the run, such as its seed. */
   readonly run: string;
@@ -92,6 +96,8 @@ export interface RunOutcome extends WithNotSimulated {
   readonly isStale?: true;
   /** Set if the workload stalled until a lost machine returned: how long it took, and its usual time. */
   readonly waitedForRepair?: CheckedRun['waitedForRepair'];
+  /** The sides of races that the run and its repeats have taken. Absent if they met none. */
+  readonly races?: readonly SideTaken[];
   /**
    * Only in a tolerance search. A node that joins an overlay network can lose a race, and then waits 30 s.
    * Set if a node had such a race since the last fault: `lost` if any node lost.
@@ -112,7 +118,7 @@ export function hasFailed({ properties, workload }: RunOutcome): boolean {
 }
 
 export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
-  const { run, faults, failed: commandFailures, broken, waitedForRepair } = checked;
+  const { run, faults, failed: commandFailures, broken, waitedForRepair, repeats = [] } = checked;
   const { lostOwnMachine } = run;
   // A script whose own machine was lost has stopped early, so its caveats and failed commands mean nothing.
   const hasPassedWhole = broken === undefined && lostOwnMachine === undefined;
@@ -121,15 +127,37 @@ export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
   return {
     run: name,
     faults,
-    properties: propertyOutcomes(checked),
+    properties: withSlowestRecovery(propertyOutcomes(checked), repeats.flatMap(propertyOutcomes)),
     workload: workloadVerdict(checked),
     ...(lostOwnMachine !== undefined && { lostOwnMachine }),
     ...(hasPassedWhole && commands.length > 0 && { failedCommands: commands }),
     ...(caveats.length > 0 && { workloadCaveats: caveats }),
     ...assertedIn(checked),
     ...(waitedForRepair && { waitedForRepair }),
+    ...sidesMember([checked, ...repeats].flatMap((each) => each.run.session.metRaces)),
     ...run.session.notSimulated.member,
   };
+}
+
+export function sidesMember(met: readonly SideTaken[]): Pick<RunOutcome, 'races'> {
+  const sides = met.map(({ name, subject, isHarmful }) => ({ name, subject, isHarmful }));
+  const races = groupsOf(sides, (side) => JSON.stringify(side)).map(([first]) => first);
+  return races.length === 0 ? {} : { races };
+}
+
+/** A near miss on the harmful side of a race counts as a near miss of the run. */
+function withSlowestRecovery(
+  own: readonly PropertyOutcome[],
+  ofRepeats: readonly PropertyOutcome[],
+): readonly PropertyOutcome[] {
+  return own.map((outcome) => {
+    const times = ofRepeats.flatMap((each) =>
+      each.property === outcome.property && each.verdict === 'held' ? each.recovery : [],
+    );
+    return outcome.verdict === 'held'
+      ? { ...outcome, recovery: Math.max(outcome.recovery, ...times) }
+      : outcome;
+  });
 }
 
 function assertedIn({ run }: CheckedRun): Pick<RunOutcome, 'asserted'> {

@@ -7,7 +7,6 @@ import { compareNames } from '../../lab/base/name-order.ts';
 import { count } from '../../lab/base/wording.ts';
 import { notSimulatedIn } from '../run/not-simulated.ts';
 import { countAllSets, countMoments, type PlannedRun, runsOf, setsIn } from '../search/cases/named-sets.ts';
-import { withSlowSide } from '../search/cases/slow-side.ts';
 import { caveatsMember, caveatsOf } from '../sweep/caveats.ts';
 import type { Verdict } from '../sweep/evidence.ts';
 import { nearLimitGaps, ownCaveats, unexposedAssertions } from '../sweep/gaps.ts';
@@ -16,6 +15,7 @@ import { isFailure, type RunOutcome } from '../sweep/outcome.ts';
 import { readRunName } from '../sweep/run-name.ts';
 import { compareSets, type PropertyPlan, type SearchPlan, workloadProperty } from './plan.ts';
 import { propertyAnswer, replayLine, sentence } from './property-answer.ts';
+import { withRaceRepeats } from './race-repeats.ts';
 import type { Answer, FileTolerance, ToleranceReport } from './result.ts';
 import { isSkipped, judgeRuns } from './set-judgement.ts';
 
@@ -49,7 +49,7 @@ export function answerOf(
     groupsOf(nearMissRuns, ({ faults }) => faults).map((alike) => [alike[0].faults, alike]),
   );
   const allSets = Array.from(setsIn(plan), (set) => {
-    const runs = withSlowSide(runsOf(plan, set), byName).map(withOutcome);
+    const runs = withRaceRepeats(runsOf(plan, set), byName).map(withOutcome);
     const nearMisses = groupsOf(runs, ({ faults }) => faults)
       .flatMap(([run]) =>
         (nearMissesByFaults.get(run.faults) ?? []).map((each) => ({

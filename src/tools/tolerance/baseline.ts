@@ -4,7 +4,8 @@
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { PropertyResult } from '../../lab/properties/result.ts';
-import type { FaultSource } from '../../lab/session/faults/injector.ts';
+import { type FaultSource, fromSchedule } from '../../lab/session/faults/injector.ts';
+import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { type CheckedRun, checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
@@ -12,12 +13,15 @@ import type { Workload } from '../run/workload.ts';
 import { type Placement, placementOf } from '../search/arrangement.ts';
 import { type Moment, watchMoments } from '../search/cases/moments.ts';
 import { forkOf } from '../search/fork.ts';
+import { harmfulSchedules } from '../search/harmful-sides.ts';
 import { settle } from '../search/steps.ts';
 import { outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
 
 export interface Baseline {
   readonly checked: CheckedRun;
   readonly outcome: RunOutcome;
+  /** The same run on the harmful side of each race that it met. Each is named by its schedule. */
+  readonly repeats: readonly RunOutcome[];
   /** The swarm at the earliest time for a fault: at `lab faults begin`, or else the same as `settled`. */
   readonly first: Sight;
   /** The swarm once the workload has ended and it is quiet. */
@@ -61,7 +65,21 @@ export async function runBaseline(subject: TestDefinition, seed: string): Promis
   const failedCommand = await firstUnexplained({ ...subject, seed, faults }, checked.failed);
   if (failedCommand !== undefined) throw new ScenarioFailure(failedCommandText(failedCommand));
   settled ??= snapshotOf(session);
-  return { first: first ?? settled, settled, fork, moments, checked, outcome: outcomeOf(seed, checked) };
+  const repeats: RunOutcome[] = [];
+  for (const harmful of harmfulSchedules(session)) {
+    const schedule = { ...harmful, until: settled.start };
+    const repeat = await checkDefinition(subject, { seed, faults: fromSchedule(schedule) });
+    repeats.push(outcomeOf(scheduleText(schedule), repeat));
+  }
+  return {
+    first: first ?? settled,
+    settled,
+    fork,
+    moments,
+    checked,
+    repeats,
+    outcome: outcomeOf(seed, checked),
+  };
 }
 
 function snapshotOf(session: Session): Sight {

@@ -9,6 +9,7 @@ import type { Gap } from '../sweep/gaps.ts';
 import type { Failure } from '../sweep/outcome.ts';
 import type { RunIdentity } from '../sweep/run-name.ts';
 import { failureIn, type PropertyPlan, type SearchPlan } from './plan.ts';
+import { raceNotes } from './race-repeats.ts';
 import type {
   Counterexample,
   FailingMoment,
@@ -27,7 +28,6 @@ import {
   type SetJudgement,
   type SetRuns,
 } from './set-judgement.ts';
-import { slowSideNotes } from './slow-side.ts';
 
 export interface PropertyAnswer {
   readonly answer: PropertyTolerance;
@@ -198,7 +198,7 @@ function notesOnSets(text: string, judgements: readonly SetJudgement[]): readonl
   const failing = judgements
     .filter(({ violated }) => violated.length > 0)
     .map(({ setRuns, runs }) => ({ set: setRuns.set, runs }));
-  return [...untestedNotes(text, untested), ...slowSideNotes(text, failing)];
+  return [...untestedNotes(text, untested), ...raceNotes(text, failing)];
 }
 
 /** One note, about the first run that has not tested the property. */

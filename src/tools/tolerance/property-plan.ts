@@ -66,12 +66,16 @@ function replayFlags(
 /** Undefined if the property holds in the run without faults, and still applies when faults begin. */
 function failureWithoutFaults(
   text: string,
-  { seed, first: { start, ended }, checked, outcome }: SeedBaseline,
+  { seed, first: { start, ended }, checked, outcome, repeats }: SeedBaseline,
 ): (Failure & RunIdentity) | undefined {
   const run = { seed, faults: scheduleText({ faults: [], ...(start > 0 && { until: start }) }) };
   const failure = failureIn(outcome, text);
   if (failure !== undefined) return { ...failure, ...run };
 
+  for (const repeat of repeats) {
+    const onHarmfulSide = failureIn(repeat, text);
+    if (onHarmfulSide !== undefined) return { ...onHarmfulSide, seed, faults: repeat.run };
+  }
   const { properties, swarm } = checked.run.session;
   const stillApplies = properties.results.some((each) => each.text === text && !ended.includes(each));
   if (stillApplies || text === workloadProperty) return undefined;

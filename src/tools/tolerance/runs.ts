@@ -10,10 +10,11 @@ import { type Job, latestOf, type QueueResults, runEach } from '../jobs/job.ts';
 import { openSource, type SourceSpec } from '../project/source.ts';
 import type { CheckedRun, CheckOptions, TestDefinition } from '../run/check-test.ts';
 import type { Case } from '../search/case.ts';
-import { joinRaceOf } from '../search/cases/slow-side.ts';
+import { racesInReach } from '../search/harmful-sides.ts';
 import { CaseRunner } from '../search/runner.ts';
-import { type Failure, isOutcome, outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
+import { type Failure, isOutcome, outcomeOf, type RunOutcome, sidesMember } from '../sweep/outcome.ts';
 import { type Baseline, runBaseline } from './baseline.ts';
+import { joinRaceOf } from './race-repeats.ts';
 
 export type SearchSpec = SourceSpec & {
   /** The properties besides the file's own. */
@@ -55,8 +56,11 @@ export class Runner {
     };
     const checked = await this.check(chosen, { onSession });
     const { session } = checked.run;
+    // The baseline has tried the races that are out of this run's reach.
+    const { races: _, ...observed } = outcomeOf(name, checked);
     const outcome = {
-      ...outcomeOf(name, checked),
+      ...observed,
+      ...sidesMember(racesInReach(session)),
       ...joinRaceOf(session),
       ...(steps && { schedule: scheduleText(session.faults.schedule) }),
     };
@@ -70,9 +74,12 @@ export class Runner {
   }
 
   async check(chosen: Case, options?: CheckOptions): Promise<CheckedRun> {
-    if (chosen.schedule === undefined) return await this.#cases.run(chosen, options);
+    if (chosen.schedule === undefined) return await this.#cases.runOnce(chosen, options);
     const limit = (await this.baseline(chosen.seed)).checked.run.workloadEnd + patience;
-    return await this.#cases.run(chosen, { ...options, isOverdue: ({ swarm }) => swarm.world.now > limit });
+    return await this.#cases.runOnce(chosen, {
+      ...options,
+      isOverdue: ({ swarm }) => swarm.world.now > limit,
+    });
   }
 }
 

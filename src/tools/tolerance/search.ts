@@ -4,8 +4,7 @@
 // 1. Every set of machines fails, smallest first. A set ignores the properties that one of its subsets
 //    breaks, and is skipped if none is left. For example, if the loss of worker1 breaks the only property, no
 //    pair with worker1 is run.
-// 2. A run in which a node could have waited 30 s to join an overlay network is repeated with that delay
-//    forced. The repeat is called the run's slow side (search/cases/slow-side.ts).
+// 2. A run that met a race is repeated with its harmful side (race-repeats.ts).
 // 3. A near miss, a run whose recovery came close to the time limit, is repeated with the plan's
 //    `closerSeeds`, in the passes that `nearMissPasses` returns (search/near-misses.ts). Each block of sets
 //    (blocks.ts) has a budget for them.
@@ -15,7 +14,6 @@ import { isProperSubsequence } from '../../lab/base/subsets.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { type Case, caseOf } from '../search/case.ts';
 import { type FailureSet, runsOf } from '../search/cases/named-sets.ts';
-import { withSlowSide } from '../search/cases/slow-side.ts';
 import { type Candidate, hasNearMiss, maxNearMissRuns, nearMissPasses } from '../search/near-misses.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';
 import type { RunIdentity } from '../sweep/run-name.ts';
@@ -24,6 +22,7 @@ import type { Strategy } from '../sweep/sweep.ts';
 import { type Block, blocksOf, shareOf } from './blocks.ts';
 import { verdictFor } from './plan.ts';
 import type { PreparedSearch } from './prepare.ts';
+import { withRaceRepeats } from './race-repeats.ts';
 
 type Outcomes = readonly RunOutcome[];
 
@@ -41,7 +40,7 @@ export class EverySet implements Strategy<RunOutcome> {
   readonly planned: number;
   /** The most runs for near misses. */
   readonly budget: number;
-  /** The most runs in total, with a slow repeat of each planned run. The number only falls. */
+  /** The most runs in total, if each planned run meets one race. */
   size: number;
   /** Phases 2 and 3. Each function is called once all earlier runs have their outcomes. */
   readonly laterRuns: readonly ((outcomes: Outcomes) => Iterable<string>)[];
@@ -59,7 +58,7 @@ export class EverySet implements Strategy<RunOutcome> {
     const ofOtherShards = shares.flat().length - this.planned;
     this.budget = hasLimits ? shares.length * maxNearMissRuns + 2 * ofOtherShards : 0;
     this.size = 2 * this.planned + this.budget;
-    const slowJoins = (outcomes: Outcomes): Iterable<string> => this.#slowJoinRepeats(outcomes);
+    const races = (outcomes: Outcomes): Iterable<string> => this.#raceRepeats(outcomes);
     const looks = this.#blocks.map(() => nearMissPasses<SetCase>(nearMissSeeds, maxNearMissRuns));
     const repeats = (looks[0] ?? []).map(
       (_, look) => (outcomes: Outcomes) =>
@@ -70,8 +69,8 @@ export class EverySet implements Strategy<RunOutcome> {
         ),
     );
     this.laterRuns = hasLimits
-      ? [slowJoins, (outcomes) => this.#restOfBlocks(outcomes), slowJoins, ...repeats]
-      : [slowJoins];
+      ? [races, (outcomes) => this.#restOfBlocks(outcomes), races, ...repeats]
+      : [races];
   }
 
   caseOf(name: string): Case | undefined {
@@ -94,15 +93,16 @@ export class EverySet implements Strategy<RunOutcome> {
     }
   }
 
-  #slowJoinRepeats(outcomes: Outcomes): Iterable<string> {
+  #raceRepeats(outcomes: Outcomes): Iterable<string> {
     const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
     const cases = [...this.#setStates(outcomes)].flatMap((each) => {
       const planned = each.needsRuns ? runsOf(this.#prepared.plan, each.set) : [];
-      return withSlowSide(planned, byName)
+      return withRaceRepeats(planned, byName)
         .slice(planned.length)
         .map((run) => setCase(run, each));
     });
-    this.size = Math.min(this.size, this.#handedOut.size + cases.length + this.budget);
+    this.size =
+      this.#handedOut.size + cases.filter(({ name }) => !this.#handedOut.has(name)).length + this.budget;
     return this.#handOut(cases);
   }
 
@@ -120,7 +120,7 @@ export class EverySet implements Strategy<RunOutcome> {
     const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
     return groupsOf([...this.#setStates(outcomes)], ({ block }) => block).map((states) =>
       states.flatMap((each) =>
-        withSlowSide(runsOf(plan, each.set), byName).map(({ name, faults }) => ({
+        withRaceRepeats(runsOf(plan, each.set), byName).map(({ name, faults }) => ({
           name,
           withSeed: (seed: string) => setCase({ seed, faults }, each),
           isOpen: (property: string) => !each.ignored.includes(property) && !each.violated.includes(property),

@@ -15,7 +15,7 @@ export function announcement(plan: SearchPlan, { size, planned, budget }: EveryS
   const more = moments === 0 ? '' : `, and each ${unitOf(plan)} at ${count(moments, 'moment')}`;
   const parts = [
     `${planned} for ${count(countAllSets(plan), nounOf(plan))} with ${count(plan.seeds.length, 'seed')}${more}`,
-    `${planned} for slow joins`,
+    `${planned} for races`,
     ...(budget > 0 ? [`${budget} for near misses`] : []),
   ];
   return `${plan.name}: up to ${count(size, 'run')} (${parts.join('; ')})`;

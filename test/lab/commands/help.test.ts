@@ -58,6 +58,7 @@ test('lists all commands', () => {
     ],
     ...[
       'random',
+      'race',
       'reboot',
       'registry',
       'repair',

@@ -71,6 +71,7 @@ const allSteps = values.map(
     [`leave-vxlan ${a} ingress`, (lab) => lab.leaveVxlan(a, 'ingress')],
     [`kill web ${a}`, (lab) => lab.kill('web', a)],
     ['heal', (lab) => lab.heal()],
+    ['race extra-slot always', (lab) => lab.race('extra-slot', 'always')],
     ['slow-joins', (lab) => lab.slowJoins()],
     ['repair', (lab) => lab.repair()],
     [`link ${some} ${others} --latency ${time}`, (lab) => lab.link(some, others, { latency: time })],

@@ -44,8 +44,8 @@ export const updates: readonly Mutant[] = [
     id: 'S-51',
     title: 'reaching the maximum failure ratio counts as exceeding it',
     file: 'src/simulation/manager/orchestrator/update.ts',
-    anchor: 'if (ratio > Math.fround(',
-    replacement: 'if (ratio >= Math.fround(',
+    anchor: 'slots.length) > Math.fround(',
+    replacement: 'slots.length) >= Math.fround(',
   },
   {
     id: 'S-52',

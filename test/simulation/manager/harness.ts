@@ -112,6 +112,7 @@ export function createReactorHarness(
         timers = timers.filter((timer) => timer.id !== timerId);
       },
       random,
+      race: () => false,
       simplified: () => {},
       mapOrder: () =>
         seed === undefined ? keepOrder : createMapOrder((bound) => random(`map-order/${seed}`, bound)),

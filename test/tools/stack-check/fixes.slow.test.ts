@@ -117,3 +117,19 @@ test('a user property is checked in every trial', async () => {
   const missing = checkStack(stack, { properties: ['wbe answers'] });
   await expect(missing).rejects.toThrow('is about wbe, and the services that run are: db, web');
 });
+
+test('a bad image that takes both replicas only in a race is a finding, and its fix avoids the race', async () => {
+  const text = `services:
+  web:
+    image: shop/web
+    ports: ['80:80']
+    healthcheck: { test: curl -f localhost, interval: 5s, start_period: 1m }
+    deploy: { replicas: 2 }
+`;
+  const report = reportText(await checkAndFix({ ...stack, text }, { managers: 3, workers: 1 })).replace(
+    /\s+/g,
+    ' ',
+  );
+  expect(report).toContain('the race extra-slot');
+  expect(report).toMatch(/delay: \d+s/);
+});

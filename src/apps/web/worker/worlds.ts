@@ -10,6 +10,7 @@ import type { Narration } from '../../../lab/session/plan/narration.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { readPlanList } from '../../../lab/session/plan/plan-list.ts';
 import { checkPlan, isPlan, planText, readPlan, timedLines } from '../../../lab/session/plan/read.ts';
+import { racesMember, setupOfPlan } from '../../../lab/session/races.ts';
 import { readRealSwarm } from '../../../lab/setup/real-swarm/cluster.ts';
 import { isInspectOutput } from '../../../lab/setup/real-swarm/read.ts';
 import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
@@ -122,8 +123,8 @@ async function openScenarios(plans: readonly Plan[]): Promise<OpenedWorld> {
 
 /** @param files those of the branch from which the user comes */
 export async function runOf(plan: Plan, files: readonly UserFile[] = []): Promise<Run> {
-  const { seed, cluster, fresh = false, until } = plan;
-  const run = new Run({ kind: 'cluster', beginning: { seed, cluster, fresh } });
+  const { until } = plan;
+  const run = new Run({ kind: 'cluster', beginning: setupOfPlan(plan) });
   const first = run.swarm.machines[0]?.name ?? '';
   for (const { name, text } of files)
     run.type(first, withInput(`cat > ${quoted(name)}`, text), false, 'command');
@@ -234,6 +235,7 @@ function planOf({ base, lines, now, session }: Run): Plan {
     seed,
     cluster,
     ...(fresh && { fresh }),
+    ...racesMember(base.beginning),
     lines: lines.map(({ at, machine, text }) => ({ at: formatDuration(at), on: machine, type: text })),
     until: formatDuration(now),
   };

@@ -46,11 +46,16 @@ import { circumstancesOf, volumeLinks } from './circumstances.ts';
 import { withHindsight } from './hindsight.ts';
 import { explainJob } from './job.ts';
 import { explainPinnedDigest } from './pinned-digest.ts';
+import { withRace } from './races.ts';
 import { lastSettingLinks, sharedMount, surpriseOf } from './surprises.ts';
 import { explainUpdate, isCausedByUpdate, isUpdating } from './update.ts';
 
-/** Adds any surprise (surprises.ts) to the chain. It becomes the summary only if nothing else stands out. */
 export function explainService(record: RunRecord, service: Service): Diagnosis {
+  return withRace(record, service, explainWithSurprise(record, service));
+}
+
+/** Adds any surprise (surprises.ts) to the chain. It becomes the summary only if nothing else stands out. */
+function explainWithSurprise(record: RunRecord, service: Service): Diagnosis {
   const diagnosis = explainTasks(record, service);
   const { isWell, isNoteworthy } = diagnosis;
   const surprise = isWell ? surpriseOf(record, service) : sharedMount(record, service);

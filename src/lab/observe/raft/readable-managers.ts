@@ -58,6 +58,7 @@ function detachedContext(host: string): ManagerContext {
     later: ignore,
     cancel: ignore,
     random: ignore,
+    race: () => false,
     append: ignore,
     replace: ignore,
     sync: ignore,

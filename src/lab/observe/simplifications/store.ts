@@ -2,12 +2,10 @@
 
 import { isKilled } from '../../../simulation/cluster/daemon/shutdown.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import { hasChange } from '../../../simulation/model/engine-versions.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
 import type { Cluster, Node, Service, Task } from '../../../simulation/model/objects.ts';
-import { TaskState } from '../../../simulation/model/state.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 import { shouldRun } from '../converged.ts';
 
@@ -15,9 +13,7 @@ export function simplificationsOfChange(swarm: Swarm, event: StoreEvent): readon
   if (event.action === 'remove') return [];
   if (event.kind === 'cluster')
     return certificates(swarm, event.action === 'update' ? event.before : undefined, event.after);
-  return event.kind === 'service' && event.action === 'update'
-    ? [...rollbackRace(swarm, event.before, event.after), ...placementPanic(swarm, event.after)]
-    : [];
+  return event.kind === 'service' && event.action === 'update' ? placementPanic(swarm, event.after) : [];
 }
 
 /** Whether a node cannot renew its certificate, which the managers may not have noticed yet. */
@@ -52,39 +48,6 @@ function certificates(swarm: Swarm, before: Cluster | undefined, after: Cluster)
       what: 'the external CA is never contacted, so nodes join and renew their certificates without it',
     });
   return found;
-}
-
-/**
- * Here the restart always comes first, so the rollback replaces its task without the restart delay. The default delay
- * is within the margin that docs/fidelity.md asks for, and nearly every rollback would be listed for it.
- */
-function rollbackRace(swarm: Swarm, before: Service, after: Service): readonly Simplification[] {
-  if (before.updateStatus?.state !== 'updating' || after.updateStatus?.state !== 'rollback_started')
-    return [];
-  const { update, task } = before.spec;
-  const delay = task.restart?.delay ?? defaultRestartDelay;
-  if (update?.order === 'start-first' || delay <= defaultRestartDelay) return [];
-  const tasks =
-    swarm
-      .state()
-      ?.tasksOfService(after.id)
-      .filter(({ specVersion }) => specVersion === before.specVersion) ?? [];
-  const failed = tasks.filter(
-    ({ status }) => status.state === TaskState.Failed || status.state === TaskState.Rejected,
-  );
-  const isRestarting = tasks.some(
-    ({ desiredState, slot }) => desiredState === TaskState.Ready && failed.some((each) => each.slot === slot),
-  );
-  return isRestarting
-    ? [
-        {
-          id: 'rollback-race',
-          isIncidental: true,
-          subject: after.spec.name,
-          what: `a rollback of ${after.spec.name} replaces a failed task at once, but on a real swarm it can wait for the restart delay`,
-        },
-      ]
-    : [];
 }
 
 /** SwarmKit's `nodeMatches` reads the missing block if it is all that sets a placed task apart. */

@@ -156,6 +156,18 @@ export const exemptions: readonly Exemption[] = [
     },
   },
   {
+    name: 'leftover-tasks',
+    rule: 'R-O96',
+    reason: 'the updater exited too late for a second update to stop the extra tasks',
+    allows: (it) => {
+      if (it.kind !== 'surplus tasks') return false;
+      const harm = it.swarm.world.races.lastHarm('leftover-tasks', it.service.spec.name);
+      return (
+        harm !== undefined && it.service.updateStatus !== undefined && updaterOf(it, it.service) === undefined
+      );
+    },
+  },
+  {
     name: 'updated-task-lost',
     rule: 'R-O80',
     reason: 'the updater waits for a task that was deleted or stopped, or lost its node, before it ran',

@@ -40,7 +40,7 @@ export function mayFail({ swarm, state }: LedSwarm, spec: TaskSpec): boolean {
     runsCommand(swarm, spec) ||
     // A container that becomes healthy only after a while may be killed before then.
     behavioursOf(swarm, spec).some(
-      (it) => isBroken(it) || (it.health?.kind === 'passes' && it.health.after > 0),
+      (it) => isBroken(it) || (it.health?.kind === 'passes' ? it.health.after : (it.serves?.after ?? 0)) > 0,
     )
   );
 }

@@ -8,6 +8,7 @@ import { endLine, interruptLine } from '../plan/command-history.ts';
 import { isPrintable, withHeredoc, withInput } from '../plan/input.ts';
 import type { Plan } from '../plan/plan.ts';
 import { type TimedLine, timedLines } from '../plan/read.ts';
+import { harmlessExcept, raceLine, setupOfPlan } from '../races.ts';
 import { clusterLine } from './cluster-line.ts';
 import { embedPlan } from './embedded.ts';
 import { type Effects, effectsOf, takesTime, type Words } from './portable.ts';
@@ -169,7 +170,7 @@ function scriptParts(plan: Plan, machines: Machines, end: number | undefined): r
   // A swarm takes time to form, so its commands never wait for 0s.
   const start = plan.fresh === true ? -1 : 0;
   return [
-    `${lineByLine}\n${clusterLine(plan)}`,
+    [lineByLine, clusterLine(plan), ...harmlessExcept(setupOfPlan(plan).races).map(raceLine)].join('\n'),
     ...others.map(([name, commands]) =>
       withHeredoc(`ssh ${name}`, `cd /lab\n${paragraphs(stepsOf(commands, end), start)}\n`, 'LINES', ' &'),
     ),

@@ -23,6 +23,7 @@ import { type FiberHandle, Fibers, WorldReplaced } from '../../base/fibers.ts';
 import { count } from '../../base/wording.ts';
 import { allowanceOf, reactionTime } from '../../properties/result.ts';
 import { layoutOf, selectMachines } from '../../setup/layout.ts';
+import { raceLine } from '../races.ts';
 import type { Session } from '../session.ts';
 import { ClientRequests } from './client-requests.ts';
 import { OwnChanges } from './own-changes.ts';
@@ -33,12 +34,25 @@ import {
   type LeaderChange,
   leadLine,
   type ScheduledFault,
+  type ScheduledRace,
   scheduleText,
-  slowJoinsLine,
 } from './schedule.ts';
 
 /** Decides the faults of a run. It starts when faults begin, and hands them to `injector.play`. */
-export type FaultSource = (injector: FaultInjector, session: Session) => Fiber<void>;
+export interface FaultSource {
+  (injector: FaultInjector, session: Session): Fiber<void>;
+  /** The sides of races that apply from the start of the run. */
+  readonly initialRaces?: readonly ScheduledRace[];
+}
+
+/** The source, with the sides of these races. */
+export function withRaces(races: readonly ScheduledRace[], source: FaultSource): FaultSource {
+  const play: FaultSource = (injector, session) => {
+    for (const race of races) if (race.start !== undefined) injector.setRace(race, race.start);
+    return source(injector, session);
+  };
+  return Object.assign(play, { initialRaces: races.filter(({ start }) => start === undefined) });
+}
 
 /** A fault whose machines are chosen when it starts. */
 export interface PlannedFault extends Omit<ScheduledFault, 'targets'> {
@@ -52,14 +66,13 @@ export interface PlannedFault extends Omit<ScheduledFault, 'targets'> {
  * @param mayMiss whether to accept a fault that changes nothing, instead of throwing `ScenarioFailure`
  */
 export function fromSchedule(
-  { faults, leaders, requestFaults = [], slowJoinsAt, until = 0 }: FaultSchedule,
+  { faults, leaders, requestFaults = [], races = [], until = 0 }: FaultSchedule,
   { mayMiss = false } = {},
 ): FaultSource {
-  return function* (injector, { swarm, properties }) {
+  return withRaces(races, function* (injector, { swarm, properties }) {
     const { requests } = injector;
     requests.plan(requestFaults);
     injector.isGivenSchedule = !mayMiss;
-    if (slowJoinsAt !== undefined) injector.slowJoins(slowJoinsAt);
     const hits = yield* injector.play(
       faults.map((fault) => plannedFault(fault, swarm)),
       leaders,
@@ -75,7 +88,7 @@ export function fromSchedule(
       ? `, or that request never came: a client sent ${count(requests.seen.length, 'request')}`
       : '';
     throw new ScenarioFailure(`"${scheduleText(missed)}" changed nothing at that moment${reason}`);
-  };
+  });
 }
 
 function plannedFault(fault: ScheduledFault, swarm: Swarm): PlannedFault {
@@ -127,8 +140,8 @@ export class FaultInjector {
   readonly #selfRepairs = new WeakMap<ScheduledFault, number>();
   /** Until when `waitUntil` keeps the run going, in microseconds since faults began. */
   #until: number | undefined;
-  /** When `slowJoins` took effect, in microseconds since faults began. */
-  #slowJoinsAt: number | undefined;
+  /** The sides of races that were set after faults began. */
+  #races: readonly ScheduledRace[] = [];
   #restoredBeganAt: number | undefined;
   /** The machine on whose terminal the run's plan types the fault commands. The workload leaves it free. */
   #terminal = '';
@@ -169,7 +182,8 @@ export class FaultInjector {
     session.onWorldReplaced(() => {
       this.requests = this.#newRequests();
       [this.#fibers, this.#until, this.beganAt] = [undefined, undefined, undefined];
-      this.#slowJoinsAt = undefined;
+      this.#races = [];
+      this.setInitialRaces();
       this.#unasserted = [];
       [this.#injected, this.#leaders, this.#active, this.steps] = [[], [], [], []];
     });
@@ -178,11 +192,14 @@ export class FaultInjector {
   /** The faults that have been injected, each with the machines that it hit and its planned duration. */
   get schedule(): FaultSchedule {
     const { injected: requestFaults } = this.requests;
+    // The side of a race that the run has not met makes no difference.
+    const isMet = ({ name }: ScheduledRace) => this.#session.metRaces.some((met) => met.name === name);
+    const races = [...(this.#source?.initialRaces?.filter(isMet) ?? []), ...this.#races];
     return {
       faults: this.#injected,
       ...(this.#leaders.length > 0 && { leaders: this.#leaders }),
       ...(requestFaults.length > 0 && { requestFaults }),
-      ...(this.#slowJoinsAt !== undefined && { slowJoinsAt: this.#slowJoinsAt }),
+      ...(races.length > 0 && { races }),
       ...(this.#until !== undefined && { until: this.#until }),
     };
   }
@@ -250,9 +267,9 @@ export class FaultInjector {
   }
 
   /** Restores saved state in a copy of the world. When faults begin, they continue its clock and schedule. */
-  restore({ beganAt, schedule: { faults, leaders = [], slowJoinsAt }, inputs }: SavedInjector): void {
+  restore({ beganAt, schedule: { faults, leaders = [], races = [] }, inputs }: SavedInjector): void {
     [this.#restoredBeganAt, this.#injected, this.#leaders] = [beganAt, [...faults], [...leaders]];
-    this.#slowJoinsAt = slowJoinsAt;
+    this.#races = races;
     this.ownChanges.injectedPositions = inputs;
   }
 
@@ -337,17 +354,28 @@ export class FaultInjector {
     return running.map(({ end }) => (end !== undefined && 'result' in end ? end.result : undefined));
   }
 
-  /** Makes nodes lose every race in joining an overlay, from `start` after faults began. */
-  slowJoins(start: number): void {
-    this.#start(this.#slowJoins(start));
+  /** Call it for each new world, before the workload uses it. */
+  setInitialRaces(): void {
+    const { swarm, history } = this.#session;
+    for (const race of this.#source?.initialRaces ?? []) {
+      swarm.setRace(race.name, race.mode);
+      history?.add(swarm.world.now, this.#machines[0] ?? '', raceLine(race));
+    }
   }
 
-  *#slowJoins(start: number): Fiber<void> {
+  /** Sets the side of a race, `start` after faults began. */
+  setRace(race: ScheduledRace, start: number): void {
+    this.#start(this.#setRace(race, start));
+  }
+
+  *#setRace(race: ScheduledRace, start: number): Fiber<void> {
+    const { swarm } = this.#session;
     yield* this.#sleepUntil(start);
-    if (this.#slowJoinsAt !== undefined) return;
-    this.#act(() => this.#session.swarm.slowJoins());
-    this.#slowJoinsAt = this.elapsed;
-    this.#record(slowJoinsLine, /* isRepair */ false);
+    if (swarm.world.races.modeOf(race.name) === race.mode) return;
+    swarm.advance(0);
+    this.#act(() => swarm.setRace(race.name, race.mode));
+    this.#races = [...this.#races, { ...race, start: this.elapsed }];
+    this.#record(raceLine(race), /* isRepair */ false);
   }
 
   /** Keeps the run going until `time` after faults began. */

@@ -14,6 +14,7 @@ import {
 import { formatDuration, hour, second } from '../../../simulation/model/duration.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { duration, invalidChoice } from '../../base/validate.ts';
+import { parseRace, type RaceSetting, raceLine } from '../races.ts';
 import {
   parseRequestFault,
   parseRequestName,
@@ -38,12 +39,17 @@ export interface LeaderChange {
   readonly start: number;
 }
 
+/** Chooses the side of a race. That is no fault either. */
+export interface ScheduledRace extends RaceSetting {
+  /** Default: from the start of the run, before the workload's first command. */
+  readonly start?: number;
+}
+
 export interface FaultSchedule {
   readonly faults: readonly ScheduledFault[];
   readonly requestFaults?: readonly RequestFault[];
   readonly leaders?: readonly LeaderChange[];
-  /** From then on, nodes lose every race in joining an overlay. That is no fault either. */
-  readonly slowJoinsAt?: number;
+  readonly races?: readonly ScheduledRace[];
   /** The run lasts at least until then. Default: until the last fault is over. */
   readonly until?: number;
 }
@@ -57,7 +63,7 @@ export function endOf({ start, duration = 0 }: ScheduledFault): number {
 
 /** Such as `crash worker1,worker2 at 12s for 1m30s; wait until 3m`, or `none`. */
 export function scheduleText(
-  { faults, leaders = [], requestFaults = [], slowJoinsAt, until }: FaultSchedule,
+  { faults, leaders = [], requestFaults = [], races = [], until }: FaultSchedule,
   nameOf: (kind: FaultKind) => string = String,
 ): string {
   const parts = faults.map(({ kind, targets, service, start, request, duration }) =>
@@ -74,9 +80,21 @@ export function scheduleText(
     parts.splice(position, 0, `lead ${manager} at ${timeText(start)}`);
   }
   parts.push(...requestFaults.map(requestFaultText));
-  if (slowJoinsAt !== undefined) parts.push(`slow-joins at ${timeText(slowJoinsAt)}`);
+  parts.push(...races.map(raceText));
   if (until !== undefined) parts.push(`wait until ${timeText(until)}`);
   return parts.join('; ') || 'none';
+}
+
+export function raceText({ name, mode, start }: ScheduledRace): string {
+  if (start === undefined) return `race ${name} ${mode}`;
+  // Shard files have this older form in the names of their runs.
+  const setting = name === 'slow-joins' && mode === 'always' ? name : `race ${name} ${mode}`;
+  return `${setting} at ${timeText(start)}`;
+}
+
+/** The races of a schedule whose faults come `delay` microseconds later. */
+export function delayedRaces({ races = [] }: FaultSchedule, delay: number): readonly ScheduledRace[] {
+  return races.map((race) => (race.start === undefined ? race : { ...race, start: race.start + delay }));
 }
 
 /** `2m` rather than Go's `2m0s`. */
@@ -109,9 +127,7 @@ export function parseSchedule(what: string, text: string): FaultSchedule {
     const [, manager, start = '0s'] = leaderChange.exec(part) ?? [];
     return manager === undefined ? [] : { manager, start: parseTime(what, start) };
   });
-  const slowJoins = parts.flatMap((part) =>
-    slowJoinsPart.test(part) ? parseTime(what, slowJoinsPart.exec(part)?.[1] ?? '0s') : [],
-  );
+  const races = parts.flatMap((part) => parseRacePart(what, part) ?? []);
   const requestFaults = [...new Set(parts)].flatMap((part) => parseRequestFault(part) ?? []);
   return {
     faults: parts
@@ -119,19 +135,28 @@ export function parseSchedule(what: string, text: string): FaultSchedule {
         (part) =>
           !/^wait until \S+$/.test(part) &&
           !leaderChange.test(part) &&
-          !slowJoinsPart.test(part) &&
+          parseRacePart(what, part) === undefined &&
           parseRequestFault(part) === undefined,
       )
       .map((part) => parseFault(what, part)),
     ...(requestFaults.length > 0 && { requestFaults }),
     ...(leaders.length > 0 && { leaders }),
-    ...(slowJoins.length > 0 && { slowJoinsAt: Math.min(...slowJoins) }),
+    ...(races.length > 0 && { races }),
     ...(waits.length > 0 && { until: Math.max(...waits.map((time) => parseTime(what, time))) }),
   };
 }
 
 const leaderChange = /^lead (\S+)(?: at (\S+))?$/;
-const slowJoinsPart = /^slow-joins(?: at (\S+))?$/;
+
+function parseRacePart(what: string, part: string): ScheduledRace | undefined {
+  const text = part.replace(/^slow-joins$/, '$& at 0s').replace(/^slow-joins(?= at )/, 'race $& always');
+  const [, name, mode = '', start] = /^race (\S+)(?: (.+?))?(?: at (\S+))?$/.exec(text) ?? [];
+  if (name === undefined) return undefined;
+  return {
+    ...parseRace(name, mode, `${what}: a race`),
+    ...(start !== undefined && { start: parseTime(what, start) }),
+  };
+}
 
 function parseFault(what: string, text: string): ScheduledFault {
   const [, name, targets, machines, start = '0s', when, place = '', length] =
@@ -190,11 +215,9 @@ export function leadLine(manager: string): string {
   return `lab lead ${manager}`;
 }
 
-export const slowJoinsLine = 'lab slow-joins';
-
 /** The schedule as command lines, with `sleep` between them. */
 export function scheduleLines(
-  { faults, leaders = [], slowJoinsAt, until = 0 }: FaultSchedule,
+  { faults, leaders = [], races = [], until = 0 }: FaultSchedule,
   machines: readonly string[],
 ): readonly string[] {
   const isActive = (time: number) => (fault: ScheduledFault) =>
@@ -210,7 +233,7 @@ export function scheduleLines(
     ];
   });
   const changes = leaders.map(({ manager, start }) => ({ at: start, line: leadLine(manager) }));
-  if (slowJoinsAt !== undefined) changes.push({ at: slowJoinsAt, line: slowJoinsLine });
+  changes.push(...races.map((race) => ({ at: race.start ?? 0, line: raceLine(race) })));
   return stepLines(
     [...changes, ...steps].sort((one, other) => one.at - other.at),
     until,

@@ -4,6 +4,7 @@ import { formatDuration, parseDuration } from '../../../simulation/model/duratio
 import { continuationPrompt } from '../../base/screen.ts';
 import { namesOf } from '../../setup/cluster.ts';
 import type { WorldSetup } from '../../setup/world-setup.ts';
+import { racesMember } from '../races.ts';
 import type { Plan, PlanLine } from './plan.ts';
 
 /** Lines that only start a new world, or only export the plan. Plans omit them. */
@@ -80,7 +81,8 @@ export class CommandHistory {
   }
 
   /** @param now the end of the plan, in microseconds */
-  plan({ seed, cluster, fresh }: WorldSetup, now: number): Plan {
+  plan(setup: WorldSetup, now: number): Plan {
+    const { seed, cluster, fresh } = setup;
     // A line without `on` goes to the first machine, which need not be manager1 even if there is one.
     const isExplicit = namesOf(cluster).findIndex(({ name }) => name === firstMachine) > 0;
     return {
@@ -89,6 +91,7 @@ export class CommandHistory {
       seed,
       cluster,
       ...(fresh && { fresh }),
+      ...racesMember(setup),
       // A script's commands are recorded when they end, so they need sorting by start time.
       lines: this.#lines
         .filter(({ type }) => !onlyExportsPlan.test(type))

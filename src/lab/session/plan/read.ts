@@ -3,9 +3,10 @@
 import { parseDocument } from 'yaml';
 import { formatDuration, minute, parseDuration } from '../../../simulation/model/duration.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
+import { isUpdateRace, updateRaces } from '../../../simulation/model/races.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { release } from '../../base/release.ts';
-import { boolean, duration, list, options, type Shape, text, time } from '../../base/validate.ts';
+import { boolean, duration, list, oneOf, options, type Shape, text, time } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
 import { type ClusterRequest, clusterShape } from '../../setup/cluster.ts';
 import { isInspectOutput } from '../../setup/real-swarm/read.ts';
@@ -40,6 +41,7 @@ const shape: Shape<RawPlan> = {
   // Validated by `clusterShape`.
   cluster: acceptAny,
   fresh: boolean,
+  races: list(oneOf(...updateRaces)),
   lines: list(options<PlanLine>({ at: time, on: text, type: text })),
   until: time,
   // Validated by `readNarration`.
@@ -105,6 +107,7 @@ export function checkPlan(data: unknown): Plan {
     seed: String(seed),
     cluster,
     ...(fresh === true && { fresh }),
+    ...(Array.isArray(data.races) && { races: data.races.filter(isUpdateRace) }),
     lines,
     ...(typeof until === 'string' && { until }),
     ...(data.narration !== undefined && { narration: readNarration(data.narration) }),

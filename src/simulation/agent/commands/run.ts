@@ -12,6 +12,7 @@ import type { Omission } from '../../model/not-simulated.ts';
 import { killSignal } from '../../model/signal.ts';
 import { argvOf, type Container, isStandalone } from '../container.ts';
 import type { AgentContext } from '../context.ts';
+import { probeResult } from '../health.ts';
 import { endContainer, finishProbe, signalContainer, wakeCommands, writeLines } from '../program.ts';
 import type { AgentState } from '../state.ts';
 import { fileSystemOf } from './files.ts';
@@ -153,9 +154,13 @@ class ContainerHost implements Host {
   abandoned(session: string, what: string): void {
     const container = this.#container;
     if (session === probeSession) {
-      if (!container.probes.hasFallenBack) noteNotSimulated(this.#context, container, 'health check', what);
-      container.probes.hasFallenBack = true;
-      finishProbe(this.#context, container, 'passed');
+      const { behaviour, health, probes, startedAt } = container;
+      // If the image's profile says when the program listens, that time stands for the command.
+      if (!probes.hasFallenBack && behaviour.serves?.after === undefined)
+        noteNotSimulated(this.#context, container, 'health check', what);
+      probes.hasFallenBack = true;
+      const result = probeResult(behaviour, health, startedAt, this.#context.now());
+      finishProbe(this.#context, container, result === 'passes' ? 'passed' : 'failed');
       return;
     }
     if (isOneOff(this.#context, container)) {

@@ -12,6 +12,7 @@ import { millisecond, second } from '../../model/duration.ts';
 import { hasChange } from '../../model/engine-versions.ts';
 import { newNameTime, syncCollisionOdds, unheardNameOdds } from '../../model/measured.ts';
 import type { Task } from '../../model/objects.ts';
+import { races as raceTable } from '../../model/races.ts';
 import { isTerminal } from '../../model/state.ts';
 import type { Ratio } from '../../sim/fault.ts';
 import type { AgentContext } from '../context.ts';
@@ -19,6 +20,7 @@ import type { AgentState, LocalTask } from '../state.ts';
 import { beginInitialSync } from './initial-sync.ts';
 import { type JoinRace, recordOf } from './state.ts';
 
+const slowJoins = raceTable['slow-joins'];
 export const bulkSyncTimeout = 30 * second;
 /** How often a task checks whether its node has learned of its peers. */
 const pollInterval = 10 * millisecond;
@@ -118,8 +120,8 @@ function racesOf(
   const { network, remotes } = state;
   const isOn = (host: string, overlay: string): boolean =>
     recordOf(network, host)?.endpoints.some(({ networkId }) => networkId === overlay) === true;
-  const loses = ({ num, den }: Ratio): boolean =>
-    context.random(`bulk-sync/${context.host}`, den) < num || context.hasSlowJoins();
+  const loses = (odds: Ratio): boolean =>
+    context.race({ ...slowJoins, odds, stream: `bulk-sync/${context.host}` }, context.host);
   const peers = network.liveMembers.filter((host) => isOn(host, id));
   const common = { at: context.now(), overlay: network.known.get(id)?.spec.name ?? id };
   const races: JoinRace[] = [];

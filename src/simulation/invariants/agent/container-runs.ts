@@ -89,7 +89,7 @@ export const containerRuns: Invariant = {
         script?.kind === 'passes' &&
         uptime >= script.after &&
         uptime < (script.until ?? Number.POSITIVE_INFINITY);
-      if (script !== undefined && passes !== (probe.result === 'passed'))
+      if (script !== undefined && probe.command === undefined && passes !== (probe.result === 'passed'))
         return `has a probe that ${probe.result}`;
       const wasStarting = !run.hasPassed && (run.probe?.end ?? startedAt) - startedAt < check.startPeriod;
       const interval = wasStarting ? check.startInterval : check.interval;

@@ -5,6 +5,7 @@ import type { SwarmWorld } from '../../cluster/types.ts';
 import type { ReactorJob, States } from '../../manager/reactors.ts';
 import type { InFlight, Leadership, ManagerState } from '../../manager/state.ts';
 import type { ManagerCall, ManagerReply } from '../../model/calls.ts';
+import type { UpdateRace } from '../../model/races.ts';
 import { normalRatePpm, readClock } from '../../sim/clock.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Reader } from '../../store/reader.ts';
@@ -49,7 +50,15 @@ export interface LeadershipChecks {
 export type LeadershipView = Readonly<
   Pick<
     WatchedLeadership,
-    'host' | 'manager' | 'components' | 'state' | 'fullyObserved' | 'isSteadySince' | 'now' | 'clockReading'
+    | 'host'
+    | 'manager'
+    | 'components'
+    | 'state'
+    | 'fullyObserved'
+    | 'isSteadySince'
+    | 'now'
+    | 'clockReading'
+    | 'wasHarmed'
   >
 >;
 
@@ -59,7 +68,7 @@ interface LeadershipOptions {
   readonly leadership: Leadership;
   readonly components: States;
   readonly fullyObserved: boolean;
-  readonly world: Pick<SwarmWorld, 'now' | 'hostOf'>;
+  readonly world: Pick<SwarmWorld, 'now' | 'hostOf' | 'races'>;
 }
 
 export class WatchedLeadership {
@@ -73,7 +82,7 @@ export class WatchedLeadership {
   readonly fullyObserved: boolean;
   /** Until when the leader's clock was wrong or its machine paused; undefined if never in this leadership. */
   #unsteadyUntil: number | undefined;
-  readonly #world: Pick<SwarmWorld, 'now' | 'hostOf'>;
+  readonly #world: Pick<SwarmWorld, 'now' | 'hostOf' | 'races'>;
   readonly #checks: { readonly [Name in keyof LeadershipChecks]-?: NonNullable<LeadershipChecks[Name]>[] };
   #inFlight: InFlight | undefined;
   #write: Write | undefined;
@@ -113,6 +122,11 @@ export class WatchedLeadership {
     // proposed.
     for (const job of this.leadership.queue) this.#partialJobs.add(job);
     this.#readInFlightWrite();
+  }
+
+  /** Whether an update of the service has taken the harmful side of a race at a virtual time, or later. */
+  wasHarmed(race: UpdateRace, service: string, since: number): boolean {
+    return (this.#world.races.lastHarm(race, service)?.at ?? -1) >= since;
   }
 
   /** Virtual time, microseconds. */

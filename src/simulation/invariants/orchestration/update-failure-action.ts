@@ -64,6 +64,8 @@ export const updateFailureAction: Invariant = {
             if (leader.state.get('service', id)?.updateStatus === undefined) continue;
             // An updater ignores failures while it waits for its last slots (R-O89).
             if (rollout.updater.phase === 'draining') continue;
+            const { isFailureLate, service } = rollout.updater;
+            if (isFailureLate && leader.wasHarmed('extra-slot', service.spec.name, rollout.began)) continue;
             assert(
               !exceedsFailureRatio(rollout, (upAt) => leader.now - upAt <= rollout.monitor),
               () => `the update of service ${id} continues, but too many of its tasks have failed`,

@@ -13,12 +13,15 @@ import { immediately, type Rules, type Work, within } from './backlog.ts';
 
 const defaultMonitor = 5 * second;
 
-export function updaterRules({ state, fullyObserved }: LeadershipView): Rules {
+export function updaterRules(leader: LeadershipView): Rules {
+  const { state, fullyObserved } = leader;
   if (!fullyObserved) return {};
   /** The services that have lost a task before it ran. Their updater may wait for it forever (R-O80). */
   const abandoned = new Set<string>();
   /** The global services whose rollback found no task to update. Nodes get theirs later without an updater (R-O56). */
   const neverStarted = new Set<string>();
+  /** When each service last changed, in virtual time. */
+  const changedAt = new Map<string, number>();
 
   function findWork(service: Service): Work | undefined {
     const { id, spec, previousSpec, updateStatus, jobStatus } = service;
@@ -32,6 +35,8 @@ export function updaterRules({ state, fullyObserved }: LeadershipView): Rules {
     if (updateState !== 'updating' && updateState !== 'rollback_started') {
       const outdated = tasks.find((task) => isOutdated(service, task));
       if (outdated === undefined) return undefined;
+      if (leader.wasHarmed('leftover-tasks', spec.name, changedAt.get(id) ?? Number.POSITIVE_INFINITY))
+        return undefined;
       // An updater that follows a completed one leaves the status as it is (R-O96).
       if (updateState === undefined)
         return immediately(`no update of service ${spec.name} replaces task ${outdated.id}`);
@@ -55,6 +60,7 @@ export function updaterRules({ state, fullyObserved }: LeadershipView): Rules {
         )
           abandoned.add(action.before.serviceId);
         if (action.kind !== 'service' || action.action !== 'update') continue;
+        changedAt.set(action.id, leader.now);
         if (action.after.spec.mode.kind === 'global' && !hasTaskToUpdate(state, action.after))
           neverStarted.add(action.id);
         else neverStarted.delete(action.id);

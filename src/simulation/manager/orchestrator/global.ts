@@ -19,10 +19,11 @@ import {
   orchestratorHandlers,
   removeTasksOf,
   requestTick,
+  restartUnlessOvertaken,
   watch,
 } from './orchestrator.ts';
 import { isUnusable, meetsConstraints } from './placement.ts';
-import { restart, updatable } from './restart.ts';
+import { updatable } from './restart.ts';
 import { groupTasks, type Slot } from './slot.ts';
 import { raiseDesired } from './task.ts';
 import { startUpdate } from './update.ts';
@@ -136,7 +137,7 @@ function restartTask(
   if (node.spec.availability === 'pause' || !fits(service, node)) {
     raiseDesired(tx, taskId, TaskState.Shutdown);
   } else {
-    restart(context, state.supervisor, tx, service, task);
+    restartUnlessOvertaken(context, state, tx, service, task);
   }
 }
 

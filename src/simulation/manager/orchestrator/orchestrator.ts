@@ -4,6 +4,7 @@
 
 import { defaultRestartDelay } from '../../model/defaults.ts';
 import type { Service, Task } from '../../model/objects.ts';
+import { races } from '../../model/races.ts';
 import { TaskState } from '../../model/state.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Reader } from '../../store/reader.ts';
@@ -19,10 +20,10 @@ import {
   watchStarts,
   writeStart,
 } from './delay.ts';
-import { countsRestarts, instanceOf, type RestartHistory, rebuildInstance } from './history.ts';
+import { countsRestarts, instanceOf, mayRestart, type RestartHistory, rebuildInstance } from './history.ts';
 import { drainInto, type Operation, perform } from './operation.ts';
-import { createRestartSupervisor, type RestartSupervisor } from './restart.ts';
-import { groupTasks, statusTime } from './slot.ts';
+import { createRestartSupervisor, type RestartSupervisor, restart } from './restart.ts';
+import { groupTasks, runnable, statusTime } from './slot.ts';
 import { startedDesiredState } from './task.ts';
 import {
   advanceUpdates,
@@ -113,6 +114,34 @@ export function watch(
   }
 }
 
+/**
+ * Restarts a task, unless a queued rollback of its update overtakes the restart (R-O129). The restart then
+ * follows the rollback. Its replacement has the restored spec, so the rollback leaves it to wait for the restart
+ * delay. If the restart comes first, the rollback replaces that waiting task at once.
+ */
+export function restartUnlessOvertaken(
+  context: OrchestratorContext,
+  { supervisor, updates }: Orchestrator,
+  tx: Transaction,
+  service: Service,
+  task: Task,
+): void {
+  const update = updates.active.get(service.id);
+  const isRollbackQueued = update?.acting && update.stopped && update.config.failureAction === 'rollback';
+  const instance = instanceOf(supervisor.history, task);
+  const sharesSlot = (other: Task): boolean =>
+    other.id !== task.id && instanceOf(supervisor.history, other) === instance;
+  const isOrderVisible =
+    isRollbackQueued &&
+    update.made.has(task.id) &&
+    task.spec.restart?.delay !== 0 &&
+    !supervisor.starts.parked.has(task.id) &&
+    mayRestart(supervisor.history, task) &&
+    !runnable(tx.tasksOfService(service.id)).some(sharesSlot);
+  if (isOrderVisible && context.race(races['short-rollback'], service.spec.name)) return;
+  restart(context, supervisor, tx, service, task);
+}
+
 /** Queues the tick, unless it is queued already. */
 export function requestTick(context: ReactorContext<never, TickJob>, planner: Planner): void {
   if (planner.ticking) return;
@@ -165,6 +194,11 @@ export function orchestratorHandlers<S extends Orchestrator>({
         // A task that was parked again in the meantime has not started.
         const started = !supervisor.starts.parked.has(job.taskId);
         if (started) resumeLane(context, updates, job.serviceId, job.taskId);
+      } else if (job.kind === 'roll back') {
+        // Queue the restarts that the rollback has overtaken.
+        for (const task of context.store.tasksOfService(job.serviceId))
+          queueRestart(context.store, state, task);
+        if (hasWork(state)) requestTick(context, state);
       } else if (isLaneJob(job)) {
         laneJobWritten(context, updates, job);
       }

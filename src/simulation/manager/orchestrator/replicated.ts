@@ -18,11 +18,12 @@ import {
   type OrchestratorTimer,
   orchestratorHandlers,
   requestTick,
+  restartUnlessOvertaken,
   watch,
 } from './orchestrator.ts';
 import { isUnusable } from './placement.ts';
 import { createQueues, handleNext, type Queues, queueService } from './queues.ts';
-import { restart, updatable } from './restart.ts';
+import { updatable } from './restart.ts';
 import { groupTasks, type Slot, scaleDownOrder } from './slot.ts';
 import { startUpdate } from './update.ts';
 
@@ -86,7 +87,7 @@ function next(context: OrchestratorContext, state: ReplicatedState, tx: Transact
     state,
     tx,
     (service, task) => {
-      if (task.desiredState <= TaskState.Running) restart(context, state.supervisor, tx, service, task);
+      if (task.desiredState <= TaskState.Running) restartUnlessOvertaken(context, state, tx, service, task);
     },
     (service) => reconcile(context, state, tx, service),
   );

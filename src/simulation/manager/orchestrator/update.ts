@@ -7,6 +7,7 @@ import { defaultUpdateConfig, defaultUpdateMonitor } from '../../model/defaults.
 import { second } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
 import type { Service } from '../../model/objects.ts';
+import { races } from '../../model/races.ts';
 import type { UpdateConfig } from '../../model/spec.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
 import { assert } from '../../sim/assert.ts';
@@ -69,6 +70,8 @@ export interface Update {
   readonly failed: Set<string>;
   /** If a task ends within this time after it was first seen, that counts as a failure. */
   window: number;
+  /** Whether the updater sees its next failure only after it has assigned one more slot. */
+  isFailureLate?: boolean;
   /** Whether the failure action is queued. */
   acting: boolean;
   /** Whether the failure action ends this update, so that no more slots are assigned. */
@@ -82,6 +85,8 @@ export interface Updates {
   readonly active: Map<string, Update>;
   /** Services whose updater has pending work. */
   readonly stirred: Set<string>;
+  /** Services whose updater has written its last status, and that have not been reconciled since. */
+  exiting?: Set<string>;
   nextId: number;
 }
 
@@ -119,6 +124,7 @@ export function startUpdate(
   service: Service,
   slots: readonly Slot[],
 ): void {
+  const isExiting = updates.exiting?.delete(service.id) === true;
   const active = updates.active.get(service.id);
   if (active !== undefined) {
     if (equalData(active.service.spec, service.spec)) return;
@@ -131,6 +137,9 @@ export function startUpdate(
     (slot) => slot.length > 1 || slot.some((task) => isDirty(reader, service, task)),
   );
   if (dirty.length === 0 && state !== 'updating' && state !== 'rollback_started') return;
+  // If the previous updater has not exited yet, it seems to be working on these slots (R-O96).
+  const isCompleted = state === 'completed' || state === 'rollback_completed';
+  if (isExiting && isCompleted && context.race(races['leftover-tasks'], service.spec.name)) return;
 
   const rollingBack = state === 'rollback_started';
   // The settings of the spec that is now in force, even if that is the one being restored (R-O73).
@@ -170,6 +179,7 @@ export function watchUpdates(context: UpdateContext, updates: Updates, event: St
     // SwarmKit lets the updater continue, and all its steps fail because the service is gone (R-O34).
     const orphaned = updates.active.get(event.id);
     if (orphaned !== undefined) cancelUpdate(context, updates, orphaned);
+    updates.exiting?.delete(event.id);
   }
   if (event.kind !== 'task' || event.action !== 'update') return;
   const { id, serviceId, status } = event.after;
@@ -249,9 +259,9 @@ export function writeStatusJob(updates: Updates, job: StatusJob, tx: Transaction
       return;
     case 'complete':
       writeCompleted(tx, job.serviceId);
-      // This must come before the reconcile that follows from this write, so that the reconcile can start a
-      // new updater (R-O96).
       updates.active.delete(job.serviceId);
+      updates.exiting ??= new Set();
+      updates.exiting.add(job.serviceId);
   }
 }
 
@@ -306,11 +316,7 @@ function handleTaskStarted(
 }
 
 function advanceUpdate(context: UpdateContext, updates: Updates, update: Update): void {
-  if (update.phase === 'feeding') {
-    // When a failure and a free worker occur at the same moment, the failure is evaluated first (R-O129).
-    if (evaluateFailures(context, update)) update.phase = 'draining';
-    else assignSlots(context, update);
-  }
+  if (update.phase === 'feeding') feed(context, update);
   if (update.phase === 'draining' && update.lanes.size === 0 && !update.acting) {
     if (update.stopped) {
       cancelUpdate(context, updates, update);
@@ -329,13 +335,45 @@ function advanceUpdate(context: UpdateContext, updates: Updates, update: Update)
   }
 }
 
-function assignSlots(context: UpdateContext, update: Update): void {
-  while (update.idle > 0 && update.next < update.slots.length) {
-    const index = update.next++;
-    update.idle -= 1;
-    update.lanes.set(index, { phase: 'queued', taskId: '' });
-    context.request({ kind: 'update slot', ...refOf(update), lane: index });
+/** Hands slots to the free workers, until the updater sees a failure that triggers the failure action. */
+function feed(context: UpdateContext, update: Update): void {
+  const hasFreeWorker = (): boolean => update.phase === 'feeding' && update.idle > 0;
+  if (!isFailureDue(update, context.now())) {
+    evaluateFailures(context, update);
+    update.isFailureLate &&= false;
+    while (hasFreeWorker()) assignSlot(context, update);
+    return;
   }
+  // A task that ends before it runs frees its worker and reports a failure. The updater may take either first
+  // (R-O129).
+  while (update.phase === 'feeding') {
+    update.isFailureLate ||=
+      (hasFreeWorker() || isWorkerNearlyFree(update)) &&
+      context.race(races['extra-slot'], update.service.spec.name);
+    if (!update.isFailureLate) {
+      evaluateFailures(context, update);
+      update.phase = 'draining';
+    } else if (hasFreeWorker()) {
+      update.isFailureLate = false;
+      assignSlot(context, update);
+    } else return;
+  }
+}
+
+/**
+ * Whether the first failure is a task that was rejected while its old task stops. A simulated registry refuses
+ * an image at once. A real one can take as long as that stop, unless the old task has to drain its networks.
+ */
+function isWorkerNearlyFree({ config, ended, gates, slots }: Update): boolean {
+  const old = slots[gates.get(ended[0] ?? '') ?? -1];
+  return config.delay === 0 && old?.every(({ networks }) => networks.length === 0) === true;
+}
+
+function assignSlot(context: UpdateContext, update: Update): void {
+  const index = update.next++;
+  update.idle -= 1;
+  update.lanes.set(index, { phase: 'queued', taskId: '' });
+  context.request({ kind: 'update slot', ...refOf(update), lane: index });
   if (update.next === update.slots.length) update.phase = 'draining';
 }
 
@@ -348,15 +386,24 @@ function evaluateFailures(context: UpdateContext, update: Update): boolean {
     const taskId = update.ended.shift();
     if (taskId !== undefined && countsAsFailure(update, taskId, context.now())) {
       update.failed.add(taskId);
-      // 32-bit floats, strictly greater (R-O88).
-      const ratio = Math.fround(update.failed.size / update.slots.length);
-      if (ratio > Math.fround(update.config.maxFailureRatio)) {
+      if (exceedsFailureRatio(update, update.failed.size)) {
         triggerFailureAction(context, update, taskId);
         return true;
       }
     }
   }
   return false;
+}
+
+/** Whether `evaluateFailures` would trigger the failure action. */
+function isFailureDue(update: Update, now: number): boolean {
+  const { size } = new Set(update.ended.filter((taskId) => countsAsFailure(update, taskId, now)));
+  return size > 0 && exceedsFailureRatio(update, update.failed.size + size);
+}
+
+/** SwarmKit compares 32-bit floats (R-O88). */
+function exceedsFailureRatio({ slots, config }: Update, failures: number): boolean {
+  return Math.fround(failures / slots.length) > Math.fround(config.maxFailureRatio);
 }
 
 function countsAsFailure(update: Update, taskId: string, now: number): boolean {

@@ -60,7 +60,9 @@ export function programBehaviour(
   return {
     ...(delaysStart && { start: { kind: 'time', time: startup } }),
     ...(run && { run }),
-    ...((alwaysWorks || !canRunHealthTest(invocation)) && { health: { kind: 'passes', after } }),
+    ...((alwaysWorks || !canRunHealthTest(invocation)) && {
+      health: { kind: 'passes', after: script.serves?.after ?? after },
+    }),
     ...(stop && { stop }),
     ...(needs && { needs }),
     ...(proxy && { proxy }),
@@ -102,6 +104,11 @@ export function hasSetting({ argv, env, mounts }: Settings, setting: string): bo
 const selfContained = /^(?:\/bin\/)?(?:true|false|exit(?: \d+)?|sleep \w+|echo(?: [^$`<>]*)?)$/;
 const localRequest =
   /^(?:curl|wget)(?: -[\w=-]*| \/dev\/null)* (?:http:\/\/)?(?:localhost|127\.0\.0\.1)(?::\d+)?\/?$/;
+
+/** Whether a health check has the same result whatever the program does, as `true` has. */
+export function ignoresProgram(healthTest: readonly string[]): boolean {
+  return consistsOf(healthTest.slice(1), [selfContained]);
+}
 
 function canRunHealthTest({ healthTest, hasKnownPort }: ProgramInput): boolean {
   return consistsOf(healthTest.slice(1), hasKnownPort ? [selfContained, localRequest] : [selfContained]);

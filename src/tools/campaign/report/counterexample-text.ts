@@ -6,6 +6,7 @@ import type { PropertyFailure } from '../../../lab/properties/failure.ts';
 import { scriptText } from '../../../lab/session/export/script-text.ts';
 import { stepLines } from '../../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
+import { raceLine } from '../../../lab/session/races.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { second } from '../../../simulation/model/duration.ts';
@@ -31,10 +32,13 @@ export function scheduleReport(counterexample: Counterexample, replay: string): 
     lines.length === 0
       ? 'It needs no fault.'
       : section(`The faults, ${start} (${formatTime(beganAt)})`, lines.join('\n'));
+  const initial = (counterexample.schedule.races ?? []).filter((race) => race.start === undefined);
+  const races =
+    initial.length === 0 ? [] : [section('Before the workload', initial.map(raceLine).join('\n'))];
   const sent =
     requests === undefined ? [] : [section("The client's requests", requests.join('\n') || 'none')];
   const printed = output === undefined ? [] : [section('The end of its output', output.join('\n') || 'none')];
-  return report(failure, [cause, ...sent, ...printed].join('\n\n'), session, replay, beforeRepair);
+  return report(failure, [...races, cause, ...sent, ...printed].join('\n\n'), session, replay, beforeRepair);
 }
 
 /** Returns the part of the schedule that the run has reached, as `lab` command lines. */

@@ -151,7 +151,7 @@ function equivalentUnits(arrangement: Arrangement): readonly (readonly Unit[])[]
 
 /**
  * The steps that hand the leadership over, if necessary, and then inject the fault. From the fault on, nodes
- * lose every race in joining an overlay network (slow-side.ts), because real nodes lose some.
+ * lose every race in joining an overlay network, because real nodes lose some.
  * @param service for `kill`: the service whose container is killed
  */
 export function lossSteps(
@@ -173,6 +173,9 @@ export function lossSteps(
   const faults = takesRegistry ? [outage, fault] : [fault];
   return [
     ...(leader === leaders[0] ? [] : [`lead ${leader}`]),
-    scheduleText({ faults, ...(hasOverlay && { slowJoinsAt: 0 }) }),
+    scheduleText({
+      faults,
+      ...(hasOverlay && { races: [{ name: 'slow-joins', mode: 'always', start: 0 }] }),
+    }),
   ];
 }

@@ -7,6 +7,7 @@ import type { Workload } from '../../run/workload.ts';
 import { commandTimes, lengthOf, withWaitForRepair } from '../evidence.ts';
 import type { FaultOptions } from '../fault-options.ts';
 import { forkOf } from '../fork.ts';
+import { tryHarmfulSides } from '../harmful-sides.ts';
 import { type FaultWindow, type Round, randomRounds } from './rounds.ts';
 import { fromRounds } from './source.ts';
 
@@ -35,8 +36,10 @@ export async function runUnderFaults(
     yield* source(afterWorkload)(injector, session);
   };
   const first = await checkDefinition(subject, { seed, faults: onlyAfterWorkload });
-  if (!first.run.session.faults.isDuringWorkload || first.broken !== undefined) return first;
+  if (!first.run.session.faults.isDuringWorkload || first.broken !== undefined)
+    return await tryHarmfulSides(subject, first);
   const length = lengthOf(first.run);
   const window = { length, commands: commandTimes(first.run.session, length) };
-  return withWaitForRepair(await checkDefinition(subject, { seed, faults: source(window) }), length);
+  const second = await checkDefinition(subject, { seed, faults: source(window) });
+  return await tryHarmfulSides(subject, withWaitForRepair(second, length));
 }

@@ -3,6 +3,7 @@
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
+import { racesMember } from '../../../lab/session/races.ts';
 import type { ClusterRequest } from '../../../lab/setup/cluster.ts';
 import type { Stream } from '../../../simulation/sim/random.ts';
 
@@ -56,6 +57,7 @@ export function roundTripPlan(seed: string, trips: readonly RoundTrip[], random:
     version: 1,
     seed,
     cluster: { managers, ...cluster },
+    ...racesMember({ seed }),
     lines: lines.map((type) => ({ at: '0s', type })),
   };
 }

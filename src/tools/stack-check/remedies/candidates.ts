@@ -77,9 +77,9 @@ export function saferUpdates(context: FixContext, losesRequests: boolean): reado
   if (!losesRequests) {
     // Keep a bad image from reaching all replicas.
     options.push(oneByOne, together(oneByOne, rollBack));
-    // Without a health check, only a delay lets a new task fail before the next one is replaced.
-    if (!hasHealthCheck(service))
-      options.push(together(oneByOne, wait), together(oneByOne, wait, rollBack, watch));
+    // Without a health check, only a delay lets a new task fail before the next one is replaced. With a check,
+    // the delay avoids the race `extra-slot`.
+    options.push(together(oneByOne, wait), together(oneByOne, wait, rollBack, watch));
   } else if (isReadyWhenRunning(service)) {
     // These would not help a task that gets requests before it is ready. That needs a health check.
     options.push(oneByOne, startFirst);

@@ -1,18 +1,28 @@
 // Decides which trials the stack check runs. Each planned trial runs once. Then it crashes each machine on
 // which rolling reboots have gathered all replicas of a service, and repeats the engine restarts for services
-// that may have survived one by chance.
+// that may have survived one by chance. A trial that met a race of updates is repeated with its harmful side.
 
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import type { Property } from '../../../lab/properties/conditions/condition.ts';
 import type { Session } from '../../../lab/session/session.ts';
+import { isUpdateRace } from '../../../simulation/model/races.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import { mayStayStopped } from '../../project/services/behaviour.ts';
 import type { StackService } from '../../project/services/services.ts';
 import { checkDefinition } from '../../run/check-test.ts';
+import { luckyRaces } from '../../search/harmful-sides.ts';
 import { outcomeOf, type RunOutcome } from '../../sweep/outcome.ts';
 import type { Strategy } from '../../sweep/sweep.ts';
 import { msg } from '../catalogue/message.ts';
-import { engineRestarts, lostAfterwards, named, rebooted, type Topology, type Trial } from './trials.ts';
+import {
+  engineRestarts,
+  lostAfterwards,
+  named,
+  onHarmfulSide,
+  rebooted,
+  type Topology,
+  type Trial,
+} from './trials.ts';
 import { type TrialBase, type TrialRecord, trialWorkload } from './workload.ts';
 
 export interface TrialResult extends RunOutcome {
@@ -43,7 +53,9 @@ export class EveryTrial implements Strategy<TrialResult> {
   readonly #bases = new Map<Trial, TrialBase>();
   /** The engine restarts of the next round. */
   readonly #restarts: Trial[] = [];
+  readonly #harmfulSides: Trial[] = [];
   readonly laterRuns = [
+    () => this.#register(this.#harmfulSides),
     () => this.#lossesAfterReboots(),
     ...Array.from({ length: furtherRestarts }, () => () => this.#register(this.#restarts.splice(0))),
   ];
@@ -80,6 +92,10 @@ export class EveryTrial implements Strategy<TrialResult> {
     if (observed === undefined || checked.run.error !== undefined) throw checked.run.error;
     if (trial.isPreparation) this.#rebooted = checked.run.session;
     if (trial.group === 'engine restart') this.#restartAgain(trial, observed, checked.run.session);
+    // worst-loss.ts tries slow joins.
+    const lucky = luckyRaces(checked.run.session.metRaces).filter(isUpdateRace);
+    if (this.#plan.trials.includes(trial))
+      this.#harmfulSides.push(...lucky.map((race) => onHarmfulSide(trial, race)));
     return { ...outcomeOf(name, checked), trial, observed };
   }
 

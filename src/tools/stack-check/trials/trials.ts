@@ -3,8 +3,10 @@
 
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { PlanLine } from '../../../lab/session/plan/plan.ts';
+import { raceLine } from '../../../lab/session/races.ts';
 import { programLine } from '../../../lab/setup/program.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import type { UpdateRace } from '../../../simulation/model/races.ts';
 import { pushLine } from '../../project/deploy/lines.ts';
 import type { ProjectAddress } from '../../project/routes/addresses.ts';
 import { programOf } from '../../project/services/behaviour.ts';
@@ -146,6 +148,15 @@ function badImage(topology: Topology): Trial {
     group: 'bad image',
     steps: [updateLines(topology.services, badTag)],
     touched: [],
+  };
+}
+
+export function onHarmfulSide(trial: Trial, name: UpdateRace): Trial {
+  const [first = [], ...later] = trial.steps;
+  return {
+    ...trial,
+    ...named(msg('onHarmfulSide', trial.message, name)),
+    steps: [[{ type: raceLine({ name, mode: 'always' }) }, ...first], ...later],
   };
 }
 

@@ -86,6 +86,7 @@ export function createDispatcherHarness(
       ...plain,
       managers: () => desk.managers,
       advertisedBy: () => undefined,
+      race: () => false,
       simplified: ({ what }) => simplifications.push(what),
       reply: (route, reply) => sent.push({ at: plain.now(), route, reply }),
     };

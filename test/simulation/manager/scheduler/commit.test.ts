@@ -23,6 +23,7 @@ function createLeader() {
     nodeId: 'leader',
     endedLeaderships: 0,
     mapOrder: () => keepOrder,
+    race: () => false,
     simplified: () => {},
     store: reader(store),
     now: () => 0,

@@ -305,6 +305,10 @@ export const commandHelp: LabHelp = {
     long: '其他节点仍然通过管理节点加入时的地址连接它。`ssh` 和 context 仍可通过名称访问这台机器。`lab repair` 恢复它最初的地址。',
     flags: {},
   },
+  'lab race': {
+    short: '列出 Docker 的竞态，或指定其中一个的结果',
+    long: '每个竞态都有一个有害的结果。`always` 表示此后总是出现它，`never` 表示从不出现，`random` 表示由种子决定，这是默认值。使用种子 1 时，更新中的竞态不会随机出现有害的结果。它不是故障，`lab repair` 不会撤销它。',
+  },
   'lab slow-disk': {
     short: '让机器的磁盘变慢',
     long: '管理节点先把每个 Raft 条目同步到磁盘，然后才确认。`--latency 1ms` 恢复正常速度。',
@@ -312,7 +316,7 @@ export const commandHelp: LabHelp = {
   },
   'lab slow-joins': {
     short: '只要真实的节点有可能，就让节点加入 overlay 网络时等待 30 秒',
-    long: '这发生在 Docker 引擎重启之后，以及节点同时加入多个 overlay 网络时。没有这条命令时，由种子决定。它不是故障，`lab repair` 不会撤销它。',
+    long: '这发生在 Docker 引擎重启之后，以及节点同时加入多个 overlay 网络时。它等同于 `lab race slow-joins always`。',
   },
   'lab status': { short: '显示时间、领导者、节点和服务' },
   'lab step': { short: '推进时间，直到有 Raft 消息发出或到达，并输出它', flags: waits },

@@ -1,5 +1,7 @@
 // English messages for rolling updates and rollbacks.
 
+import type { UpdateRace } from '../../../../simulation/model/races.ts';
+
 export const updates = {
   updateBlocked: (service: string, task: string, error: string) =>
     `The update of ${service} waits for ${task}: ${error}.`,
@@ -85,6 +87,18 @@ export const updates = {
     'A new leader resumes an update, and completes it at once if no slot is left to replace.',
   updateAwaitsDelay: (service: string, done: number, slots: number, delay: string) =>
     `The updater of ${service} has replaced ${done} of ${slots} tasks, and waits for its delay of ${delay}.`,
+  takesHarmfulSide: (race: UpdateRace) =>
+    ({
+      'extra-slot': 'The updater loses a race: it replaces one more task before it sees the failure.',
+      'short-rollback':
+        'The updater wins a race against the restart, so the restored task waits for the restart delay.',
+      'leftover-tasks':
+        'The updater loses a race: it exits too late, so no second update stops the leftover tasks.',
+    })[race],
+  raceSet: (race: string, mode: string) => `The operator sets the race ${race} to ${mode}.`,
+  ruleRace: (race: string, percent: number) =>
+    `Real engines take the harmful side of the race ${race} about ${percent}% of the time.`,
+  avoidRace: (race: string, flags: string) => `To avoid the race ${race}, add ${flags} to the next update.`,
   rollbackUndid: (settings: string, image: string) =>
     `its rollback undid ${settings ? `the change of ${settings}` : 'nothing'}${image && `, and kept the image ${image}`}`,
 };

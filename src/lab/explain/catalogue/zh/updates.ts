@@ -63,6 +63,15 @@ export const updates: typeof english = {
   ruleResumedUpdate: () => '新的领导者会继续更新；如果没有需要替换的槽位，就立即完成更新。',
   updateAwaitsDelay: (service, done, slots, delay) =>
     zh`${service} 的更新器已替换 ${slots} 个任务中的 ${done} 个，正在等待 ${delay} 的更新间隔。`,
+  takesHarmfulSide: (race) =>
+    ({
+      'extra-slot': '更新器遇到竞态：它在发现失败之前又替换了一个任务。',
+      'short-rollback': '更新器遇到竞态：回滚先于重启，所以恢复的任务要等待重启延迟。',
+      'leftover-tasks': '更新器遇到竞态：它退出得太晚，所以没有第二次更新来停止遗留的任务。',
+    })[race],
+  raceSet: (race, mode) => zh`操作者把竞态 ${race} 设为 ${mode}。`,
+  ruleRace: (race, percent) => zh`真实的引擎约有 ${percent}% 的概率出现竞态 ${race} 的有害结果。`,
+  avoidRace: (race, flags) => zh`要避免竞态 ${race}，请在下一次更新时加上 ${flags}。`,
   rollbackUndid: (settings, image) =>
     zh`回滚${settings ? `撤销了对 ${settings} 的更改` : '没有撤销任何更改'}${image && `，镜像仍是 ${image}`}`,
 };

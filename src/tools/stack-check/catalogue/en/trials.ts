@@ -1,6 +1,7 @@
 // English messages for trials, why one allows no verdict, and the notes on them.
 
 import { listOf } from '../../../../lab/base/wording.ts';
+import { percentOf, races, type UpdateRace } from '../../../../simulation/model/races.ts';
 import { seconds } from '../../report/format.ts';
 
 export const trials = {
@@ -14,6 +15,8 @@ export const trials = {
   rebooted: () => 'every machine is rebooted in turn',
   lostAfterReboots: (machine: string) => `every machine has been rebooted in turn, and ${machine} is lost`,
   engineRestarts: (machine: string) => `the engine of ${machine} restarts`,
+  onHarmfulSide: (trial: string, race: UpdateRace) =>
+    `${trial}, and ${races[race].harm()} (the race ${race}, about ${percentOf(races[race])}% of real runs)`,
   engineRestartsAgain: (before: string) => `${before} twice`,
   nextEngineRestarts: (before: string, machine: string) => `${before}, then that of ${machine}`,
   worstLoss: (machine: string) => `${machine} is lost while it leads and has a task of each service`,

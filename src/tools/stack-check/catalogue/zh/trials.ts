@@ -1,6 +1,7 @@
 // Chinese messages for trials, why one allows no verdict, and the notes on them.
 
 import { zh } from '../../../../lab/explain/catalogue/zh/spacing.ts';
+import { percentOf, races } from '../../../../simulation/model/races.ts';
 import type { trials as english } from '../en/trials.ts';
 import { seconds } from './seconds.ts';
 
@@ -14,6 +15,14 @@ export const trials: typeof english = {
   rebooted: () => '所有机器依次重启',
   lostAfterReboots: (machine) => zh`所有机器依次重启之后，${machine} 断电`,
   engineRestarts: (machine) => zh`${machine} 的 Docker 引擎重启`,
+  onHarmfulSide: (trial, race) => {
+    const harm = {
+      'extra-slot': '失败的更新在停止之前又替换了一个任务',
+      'short-rollback': '回滚之后缺少一个任务，直到重启延迟结束',
+      'leftover-tasks': '更新完成后仍有多余或过时的任务在运行',
+    }[race];
+    return zh`${trial}，并且${harm}（竞态 ${race}，约占真实运行的 ${percentOf(races[race])}%）`;
+  },
   engineRestartsAgain: (before) => zh`${before}两次`,
   nextEngineRestarts: (before, machine) => zh`${before}，接着 ${machine} 的也重启`,
   worstLoss: (machine) => zh`${machine} 在担任领导者并运行着每个服务的任务时宕机`,

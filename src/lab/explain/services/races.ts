@@ -1,0 +1,88 @@
+// Adds to the explanation of a service that its last update took the harmful side of a race, with a setting that
+// avoids the race. The setting is tested in a replay in which the update command has it.
+
+import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
+import { minute } from '../../../simulation/model/duration.ts';
+import type { Service } from '../../../simulation/model/objects.ts';
+import { percentOf, races, type UpdateRace, updateRaces } from '../../../simulation/model/races.ts';
+import type { ServiceSpec } from '../../../simulation/model/spec.ts';
+import type { JournalEntry } from '../../../simulation/sim/event.ts';
+import type { SpecEdit } from '../../fixes/catalogue.ts';
+import { createFlags } from '../../fixes/forms.ts';
+import { editsAgainst } from '../../fixes/races.ts';
+import { msg } from '../catalogue/message.ts';
+import { linkAt } from '../causes/links.ts';
+import type { Diagnosis } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { type RunRecord, stateOf } from '../record.ts';
+
+/** How much longer than the real update its replay may take. */
+const extraTime = 2 * minute;
+
+export function withRace(record: RunRecord, service: Service, diagnosis: Diagnosis): Diagnosis {
+  const command = lastUpdateCommand(record, service);
+  const { name } = service.spec;
+  let found = diagnosis;
+  for (const race of updateRaces) {
+    const harm = record.world.races.lastHarm(race, name);
+    if (command === undefined || harm === undefined || harm.at < command.at) continue;
+    const link = linkAt({ at: harm.at, seq: harm.event }, 'updater', msg('takesHarmfulSide', race));
+    const edit = editsAgainst(race, command.spec).find((each) =>
+      avoids(record, command, each, race, harm.at),
+    );
+    // No command is offered, because any change of the service would resume a paused update.
+    const advice = edit && { text: msg('avoidRace', race, createFlags(command.spec, edit)) };
+    found = {
+      ...found,
+      chain: chainOf(found.chain, [{ ...link, root: 'draw', facts: { race } }]),
+      rule: { text: msg('ruleRace', race, percentOf(harm)), tag: 'src', reference: races[race].rule },
+      ...(advice && { youCan: [...(found.youCan ?? []), advice] }),
+    };
+  }
+  return found;
+}
+
+interface UpdateCommand {
+  /** Its index in the journal. */
+  readonly position: number;
+  readonly at: number;
+  readonly spec: ServiceSpec;
+  readonly edited: (edit: SpecEdit) => JournalEntry<SwarmTypes>;
+}
+
+function lastUpdateCommand({ world }: RunRecord, { id }: Service): UpdateCommand | undefined {
+  const commands = world.journal.flatMap((entry, position) => {
+    const { input, at } = entry;
+    if (input.kind !== 'command' || input.body.kind !== 'node.call') return [];
+    const [body, call] = [input.body, input.body.call];
+    if (call.method !== 'service.update' || call.serviceId !== id) return [];
+    const edited = (edit: SpecEdit): JournalEntry<SwarmTypes> => ({
+      ...entry,
+      input: { ...input, body: { ...body, call: { ...call, spec: edit(call.spec) } } },
+    });
+    return { position, at, spec: call.spec, edited };
+  });
+  return commands.at(-1);
+}
+
+/** Whether the edited update comes to an end without meeting the race. */
+function avoids(
+  record: RunRecord,
+  command: UpdateCommand,
+  edit: SpecEdit,
+  race: UpdateRace,
+  harmAt: number,
+): boolean {
+  const { journal } = record.world;
+  const edited = journal.with(command.position, command.edited(edit));
+  const world = record.worldBefore(command.at).fork();
+  // A world that an earlier release has saved cannot be replayed from before that.
+  if (world.now > command.at) return false;
+  world.races.forgetMeetings();
+  world.schedule(edited.filter(({ at }) => at >= command.at && at <= harmAt));
+  world.runUntil(harmAt + extraTime);
+  const { name } = command.spec;
+  const status = stateOf(world)?.findByName('service', name)?.updateStatus?.state ?? 'updating';
+  const hasEnded = status !== 'updating' && status !== 'rollback_started';
+  return hasEnded && !world.races.met.some((met) => met.name === race && met.subject === name);
+}

@@ -1,0 +1,58 @@
+// The races of a session (simulation/model/races.ts): the sides that users choose, and the races that its run meets.
+
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import {
+  harmlessSeed,
+  isRaceName,
+  type RaceName,
+  raceNames,
+  type UpdateRace,
+  updateRaces,
+} from '../../simulation/model/races.ts';
+import { type RaceMeeting, type RaceMode, raceModes } from '../../simulation/sim/races.ts';
+import { invalidChoice } from '../base/validate.ts';
+import type { WorldSetup } from '../setup/world-setup.ts';
+import type { Plan } from './plan/plan.ts';
+
+export interface RaceSetting {
+  readonly name: RaceName;
+  readonly mode: RaceMode;
+}
+
+export interface MetRace extends RaceMeeting {
+  readonly name: RaceName;
+}
+
+/** @throws ScenarioFailure for an unknown name or mode */
+export function parseRace(name: unknown, given: unknown, what = 'a race'): RaceSetting {
+  if (!isRaceName(name)) throw invalidChoice(what, raceNames, name);
+  const mode = raceModes.find((each) => each === given);
+  if (mode === undefined) throw invalidChoice(`the word after ${name}`, raceModes, given);
+  return { name, mode };
+}
+
+export function raceLine({ name, mode }: RaceSetting): string {
+  return `lab race ${name} ${mode}`;
+}
+
+export function racesMetIn({ world }: Swarm): readonly MetRace[] {
+  return world.races.met.flatMap(({ name, ...rest }) => (isRaceName(name) ? { name, ...rest } : []));
+}
+
+/** The settings with which the seed decides only these races of updates, and the others are harmless. */
+export function harmlessExcept(random: readonly UpdateRace[] = updateRaces): readonly RaceSetting[] {
+  return updateRaces.filter((name) => !random.includes(name)).map((name) => ({ name, mode: 'never' }));
+}
+
+/** A plan that lists no races was written before they existed, and so takes their harmless sides. */
+export function setupOfPlan({ seed, cluster, fresh = false, races }: Plan): WorldSetup {
+  return { seed, cluster, fresh, ...((races ?? seed !== harmlessSeed) && { races: races ?? [] }) };
+}
+
+/** The member with which a plan repeats the races of a world. */
+export function racesMember({
+  seed,
+  races = updateRaces,
+}: Pick<WorldSetup, 'seed' | 'races'>): Pick<Plan, 'races'> {
+  return seed === harmlessSeed || races.length === 0 ? {} : { races };
+}

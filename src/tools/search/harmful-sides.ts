@@ -1,0 +1,68 @@
+// A run that has taken the harmless side of a race (simulation/model/races.ts) may have passed by luck, so a
+// search repeats it with the harmful side. It forces one race at a time, because one harmful side can hide
+// another: a rollback that comes early cancels the extra slot.
+
+import { fromSchedule } from '../../lab/session/faults/injector.ts';
+import type { FaultSchedule, ScheduledRace } from '../../lab/session/faults/schedule.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { isUpdateRace, type RaceName, raceNames } from '../../simulation/model/races.ts';
+import {
+  type CheckedRun,
+  type CheckOptions,
+  checkDefinition,
+  type TestDefinition,
+} from '../run/check-test.ts';
+import type { SideTaken } from '../sweep/outcome.ts';
+
+/** The races whose harmless side was taken at least once. */
+export function luckyRaces(met: readonly SideTaken[]): readonly RaceName[] {
+  return raceNames.filter((name) => met.some((each) => each.name === name && !each.isHarmful));
+}
+
+/**
+ * A race of updates is forced from the start of the run. Slow joins are forced from the last fault on, because an
+ * earlier one would delay a recovery into the next fault, and so take down more than the search may.
+ */
+export function withHarmfulSide(schedule: FaultSchedule, name: RaceName): FaultSchedule {
+  const start = isUpdateRace(name) ? undefined : schedule.faults.at(-1)?.start;
+  const race: ScheduledRace = { name, mode: 'always', ...(start !== undefined && { start }) };
+  return { ...schedule, races: [...(schedule.races ?? []), race] };
+}
+
+/** The meetings that `withHarmfulSide` can change. */
+export function racesInReach({ metRaces, faults }: Session): readonly SideTaken[] {
+  const last = faults.schedule.faults.at(-1);
+  const since = last === undefined ? 0 : (faults.beganAt ?? 0) + last.start;
+  return metRaces.filter(({ name, at }) => isUpdateRace(name) || at >= since);
+}
+
+/** The schedules with which a search repeats a run. */
+export function harmfulSchedules(session: Session): readonly FaultSchedule[] {
+  const { schedule, beganAt = 0 } = session.faults;
+  const inReach = luckyRaces(racesInReach(session));
+  // A slow join in the workload's own commands is over before the faults, so it is tried without them.
+  const beforeFaults = luckyRaces(session.metRaces.filter(({ at }) => at <= beganAt));
+  return raceNames.flatMap((name) => {
+    if (schedule.races?.some((each) => each.name === name)) return [];
+    if (inReach.includes(name)) return withHarmfulSide(schedule, name);
+    return beforeFaults.includes(name) ? withHarmfulSide({ faults: [] }, name) : [];
+  });
+}
+
+/** @returns the first repeat that fails, or else the given run with its `repeats` */
+export async function tryHarmfulSides(
+  subject: TestDefinition,
+  checked: CheckedRun,
+  options: CheckOptions = {},
+): Promise<CheckedRun> {
+  if (checked.broken !== undefined) return checked;
+  const { session } = checked.run;
+  const repeats: CheckedRun[] = [];
+  for (const schedule of harmfulSchedules(session)) {
+    const faults = fromSchedule(schedule, { mayMiss: true });
+    const repeat = await checkDefinition(subject, { seed: session.beginning.seed, faults }, options);
+    if (repeat.broken !== undefined) return repeat;
+    repeats.push(repeat);
+  }
+  return repeats.length === 0 ? checked : { ...checked, repeats };
+}

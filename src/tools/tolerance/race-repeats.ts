@@ -1,0 +1,81 @@
+// A tolerance search reports both sides of a race, so the repeat with the harmful side (search/harmful-sides.ts)
+// is a run with a name and an outcome of its own.
+
+import { listOf } from '../../lab/base/wording.ts';
+import { parseSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { isUpdateRace, type RaceName, raceNames, races } from '../../simulation/model/races.ts';
+import { readSteps, stepsText } from '../search/case.ts';
+import type { PlannedRun } from '../search/cases/named-sets.ts';
+import { luckyRaces, racesInReach, withHarmfulSide } from '../search/harmful-sides.ts';
+import type { RunOutcome, SideTaken } from '../sweep/outcome.ts';
+import { runName } from '../sweep/run-name.ts';
+import { verdictFor } from './plan.ts';
+import type { FailureSet } from './result.ts';
+
+/** The sides that a run has taken, as far as a repeat can change them. */
+function sidesOf({ races: sides = [], joinRace }: RunOutcome): readonly SideTaken[] {
+  const ofUpdates = sides.filter(({ name }) => isUpdateRace(name));
+  if (joinRace === undefined) return ofUpdates;
+  // One node may have lost its race while another won.
+  const harms = joinRace === 'lost' ? [false, true] : [false];
+  return [
+    ...ofUpdates,
+    ...harms.map((isHarmful): SideTaken => ({ name: 'slow-joins', subject: '', isHarmful })),
+  ];
+}
+
+export function joinRaceOf(session: Session): Pick<RunOutcome, 'joinRace'> {
+  const joins = racesInReach(session).filter(({ name }) => !isUpdateRace(name));
+  return joins.length === 0 ? {} : { joinRace: joins.some(({ isHarmful }) => isHarmful) ? 'lost' : 'won' };
+}
+
+/** Appends the repeats of each run that met a race, and in which the workload or some property held. */
+export function withRaceRepeats(
+  runs: readonly PlannedRun[],
+  outcomes: ReadonlyMap<string, RunOutcome>,
+): readonly PlannedRun[] {
+  const repeats = runs.flatMap((run) => {
+    const outcome = outcomes.get(run.name);
+    if (outcome === undefined) return [];
+    const hasHeld = [outcome.workload, ...outcome.properties].some(({ verdict }) => verdict === 'held');
+    const names = new Set(hasHeld ? luckyRaces(sidesOf(outcome)) : []);
+    // The shards of 0.7.0 have the outcomes of such repeats, but no `joinRace`.
+    if (outcomes.has(repeatOf(run, 'slow-joins').name)) names.add('slow-joins');
+    return [...names].map((name) => repeatOf(run, name));
+  });
+  return [...runs, ...repeats];
+}
+
+function repeatOf(run: PlannedRun, race: RaceName): PlannedRun {
+  const steps = readSteps(run.faults);
+  const schedule = parseSchedule('the faults of a run', steps?.at(-1) ?? run.faults);
+  const forced = scheduleText(withHarmfulSide(schedule, race));
+  const faults = steps === undefined ? forced : stepsText(steps.with(-1, forced));
+  return { ...run, faults, name: runName({ seed: run.seed, faults }) };
+}
+
+/** Names the sets that break a property in some runs, and only on the harmful side of a race. */
+export function raceNotes(
+  property: string,
+  failing: readonly {
+    readonly set: FailureSet;
+    readonly runs: readonly { readonly outcome: RunOutcome | undefined }[];
+  }[],
+): readonly string[] {
+  return raceNames.flatMap((race) => {
+    const isHarmed = (outcome: RunOutcome) =>
+      sidesOf(outcome).some(({ name, isHarmful }) => name === race && isHarmful);
+    const sets = failing.flatMap(({ set, runs }) => {
+      const outcomes = runs.flatMap(({ outcome }) => outcome ?? []);
+      const having = (verdict: string) =>
+        outcomes.filter((each) => verdictFor(each, property).verdict === verdict);
+      const violated = having('violated');
+      return violated.length > 0 && violated.every(isHarmed) && having('held').length > 0
+        ? set.join('+')
+        : [];
+    });
+    if (sets.length === 0) return [];
+    return `${JSON.stringify(property)} is broken by ${listOf(sets, 6)} only when ${races[race].harm()}, as happens in some real runs`;
+  });
+}
