@@ -26,8 +26,11 @@ export default {
     release();
     lab.expectEqual('containers of web:1', oldContainers(), 0);
 
-    lab.say('Restore web:1, and add a health check. A task now counts as running only once it is healthy.');
-    lab.docker('service update --image web:1 --health-cmd "curl -f localhost" --health-interval 2s web');
+    lab.say('Start over with a health check. A task now counts as running only once it is healthy.');
+    lab.docker('service rm web');
+    lab.docker(
+      'service create --name web --update-order start-first --health-cmd "curl -f localhost" --health-interval 2s web:1',
+    );
 
     lab.say('web:2 crashes again, before its first health check. This time the old task keeps running.');
     release();

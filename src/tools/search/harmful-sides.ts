@@ -38,15 +38,10 @@ export function racesInReach({ metRaces, faults }: Session): readonly SideTaken[
 
 /** The schedules with which a search repeats a run. */
 export function harmfulSchedules(session: Session): readonly FaultSchedule[] {
-  const { schedule, beganAt = 0 } = session.faults;
-  const inReach = luckyRaces(racesInReach(session));
-  // A slow join in the workload's own commands is over before the faults, so it is tried without them.
-  const beforeFaults = luckyRaces(session.metRaces.filter(({ at }) => at <= beganAt));
-  return raceNames.flatMap((name) => {
-    if (schedule.races?.some((each) => each.name === name)) return [];
-    if (inReach.includes(name)) return withHarmfulSide(schedule, name);
-    return beforeFaults.includes(name) ? withHarmfulSide({ faults: [] }, name) : [];
-  });
+  const { schedule } = session.faults;
+  return luckyRaces(racesInReach(session))
+    .filter((name) => !schedule.races?.some((each) => each.name === name))
+    .map((name) => withHarmfulSide(schedule, name));
 }
 
 /** @returns the first repeat that fails, or else the given run with its `repeats` */

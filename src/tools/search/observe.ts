@@ -6,6 +6,7 @@ import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { type Arrangement, arrangementOf } from './arrangement.ts';
 import { recordTimeline, type Timeline } from './cases/timeline.ts';
 import type { FaultOptions } from './fault-options.ts';
+import { luckyRaces } from './harmful-sides.ts';
 import { playStep, settle } from './steps.ts';
 
 export interface FaultFreeRun {
@@ -15,6 +16,8 @@ export interface FaultFreeRun {
   readonly properties: readonly string[];
   /** How many events it took until the swarm was quiet. */
   readonly events: number;
+  /** Whether it took the harmless side of a race. */
+  readonly isLucky: boolean;
 }
 
 /** Ends a run whose verdict is not needed. */
@@ -41,7 +44,13 @@ export async function observeRun(
     const properties = session.properties.results.flatMap(({ operator, text }) =>
       operator === 'sometimes' ? [] : text,
     );
-    observed = { arrangement, timeline: timelineOf(length), properties, events: session.swarm.world.handled };
+    observed = {
+      arrangement,
+      timeline: timelineOf(length),
+      properties,
+      events: session.swarm.world.handled,
+      isLucky: luckyRaces(session.metRaces).length > 0,
+    };
     if (variesLeader !== undefined) throw new Observed();
     const [, other] = arrangement.leaders;
     if (other !== undefined) yield* playStep(session, `lead ${other}`);

@@ -106,7 +106,9 @@ export async function planCases(
       (schedule): PlannedCase => ({ ...timedCase(seed, schedule), usualLength: timeline.length }),
     ),
   ];
-  const stages = [...losses.stages, last].map((stage) =>
+  // A race that breaks a property without any fault is the simplest counterexample, so it is tried first.
+  const withoutFaults = observed.isLucky ? [caseOfSteps(seed, ['none'])] : [];
+  const stages = [withoutFaults, ...losses.stages, last].map((stage) =>
     groupsOf(stage, ({ name }) => name).map(([first]) => first),
   );
   return {

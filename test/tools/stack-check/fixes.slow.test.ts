@@ -126,10 +126,9 @@ test('a bad image that takes both replicas only in a race is a finding, and its 
     healthcheck: { test: curl -f localhost, interval: 5s, start_period: 1m }
     deploy: { replicas: 2 }
 `;
-  const report = reportText(await checkAndFix({ ...stack, text }, { managers: 3, workers: 1 })).replace(
-    /\s+/g,
-    ' ',
-  );
+  const report = reportText(await checkAndFix({ ...stack, text }, { managers: 3, workers: 1 }), {
+    file: 'shop.yml',
+  }).replace(/\s+/g, ' ');
   expect(report).toContain('the race extra-slot');
   expect(report).toMatch(/delay: \d+s/);
 });
