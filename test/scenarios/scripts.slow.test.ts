@@ -1,9 +1,10 @@
 // The shipped scripts pass with several seeds, and the same seed gives the same run.
+// test/tools/chapters/included.slow.test.ts checks that each passes with seed 1.
 
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { isFullRun } from '../support/cases.ts';
+import { isFullRun, sampled } from '../support/cases.ts';
 import { runScript } from '../support/run-script.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios', import.meta.url));
@@ -18,7 +19,7 @@ async function run(name: string, seed: string, invariants = false) {
   return { ...outcome, said };
 }
 
-describe.each(scripts)('%s', (name) => {
+describe.each(sampled(scripts, 3))('%s', (name) => {
   test('passes, with or without observers', async () => {
     const first = await run(name, '1');
     expect(first.exitCode, first.said.slice(-500)).toBe(0);

@@ -1,12 +1,12 @@
 // The shipped scenarios pass with several seeds and are deterministic, with or without observers.
-// test/lab/explain/property.slow.test.ts checks that they pass with seed 1, because it makes those runs anyway.
+// test/tools/chapters/included.slow.test.ts checks that they pass with seed 1, because it makes those runs anyway.
 
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
-import { isFullRun, rotated } from '../support/cases.ts';
+import { isFullRun, sampled } from '../support/cases.ts';
 
 const folder = fileURLToPath(new URL('../../sim-scenarios/', import.meta.url));
 const scenarios = readdirSync(folder)
@@ -28,7 +28,7 @@ test('another seed gives a different run', () => {
   expect(new Set(digests).size).toBe(2);
 });
 
-describe.each(isFullRun ? scenarios : rotated(scenarios, 12))('%s', (name, scenario) => {
+describe.each(sampled(scenarios, 12))('%s', (name, scenario) => {
   test.each(isFullRun && name !== long ? ['2', '7'] : [])('passes with seed %s', (seed) => {
     expect(runScenario(scenario, { seed }).failure).toBeUndefined();
   });

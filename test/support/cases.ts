@@ -30,3 +30,8 @@ export function rotated<T>(items: readonly T[], count: number): T[] {
   const offset = createHash('sha256').update(String(firstSeed)).digest().readUInt32BE();
   return items.filter((_, i) => (i + offset) % step === 0);
 }
+
+/** About `inGate` of the items in the gate, and all of them in the full run. */
+export function sampled<T>(items: readonly T[], inGate: number): readonly T[] {
+  return cases<readonly T[]>(rotated(items, inGate), items);
+}

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { subjects } from '../../../src/lab/explain/explain.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { minute, second } from '../../../src/simulation/model/duration.ts';
-import { caseCount, cases } from '../../support/cases.ts';
+import { caseCount, cases, sampled } from '../../support/cases.ts';
 import { explainIn, playUntil, run, shippedScenarios } from './harness.ts';
 import { styleViolations } from './style-rules.ts';
 
@@ -71,11 +71,10 @@ test('every explanation at any time follows the style rules and has a root', () 
   );
 });
 
-test.each(scenarios.map((scenario) => [scenario.title, scenario] as const))(
+test.each(sampled(scenarios, 16).map((scenario) => [scenario.title, scenario] as const))(
   'everything that can be explained at the end of: %s',
   (_title, scenario) => {
     const { outcome, world } = run(scenario, '1');
-    // test/scenarios/shipped.slow.test.ts leaves the default seed to this test.
     expect(outcome.failure).toBeUndefined();
     const record = RunRecord.of(world);
     const all = questions(record);

@@ -17,6 +17,7 @@ import type { Service, Task } from '../../../src/simulation/model/objects.ts';
 import type { Mount, ServiceMode, ServiceSpec } from '../../../src/simulation/model/spec.ts';
 import { isTerminal, TaskState } from '../../../src/simulation/model/state.ts';
 import type { Reader } from '../../../src/simulation/store/reader.ts';
+import { caseCount } from '../../support/cases.ts';
 import { portConfig, serviceSpec } from '../model/specs.ts';
 import { Client } from './client.ts';
 
@@ -352,6 +353,6 @@ it('under random actions and faults, services stay within their bounds and conve
         if (!kept) expect(overlong(state, each, drawn.historyLimit)).toEqual([]);
       }
     }),
-    { numRuns: 25 },
+    { numRuns: caseCount(10, 25) },
   );
 });

@@ -47,11 +47,9 @@ describe.each(exercises)('$name', ({ name, number, folder }) => {
   test('names two wrong repairs, which do not count', async () => {
     const causes = causesOf(en).map(({ wrongRepairs }) => wrongRepairs);
     expect(causes.flat().length).toBeGreaterThanOrEqual(2);
-    for (const i of causes.keys()) {
-      // The gate tries those of the first cause, and `playProblems` those of one more.
-      for (const repair of i === 0 || isFullRun
-        ? (variantOf(en, String(i + 1)).steps[0]?.wrongRepairs ?? [])
-        : []) {
+    // In the gate, `playProblems` has tried the wrong repairs of one cause.
+    for (const i of isFullRun ? causes.keys() : []) {
+      for (const repair of variantOf(en, String(i + 1)).steps[0]?.wrongRepairs ?? []) {
         const { player, type } = await open(en, undefined, String(i + 1));
         for (const { text } of repair.commands) await type(text);
         expect(player.goal.isReachedByWaiting(), `line ${repair.line}`).toBe(false);

@@ -5,6 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { checkStack } from '../../../src/tools/stack-check/check.ts';
+import { sampled } from '../../support/cases.ts';
 import { checkAndFix } from './checks.ts';
 import { chineseReport, englishLines } from './chinese.ts';
 import { reportText } from './report-text.ts';
@@ -35,7 +36,7 @@ test.each(filesIn('weak'))('%s has the expected findings, each with a fix or adv
   expect(reportText(result, { file: 'shop.yml' })).not.toMatch(/undefined|NaN|it reveals/);
 });
 
-test.each(filesIn('sound'))('%s has no findings', async (_, text) => {
+test.each(sampled(filesIn('sound'), 4))('%s has no findings', async (_, text) => {
   expect(await weaknessesOf(text)).toEqual([]);
 });
 

@@ -71,7 +71,7 @@ test('no single crash breaks a layout that tolerates any machine', async () => {
       files[0]?.caveats?.filter(({ id }) => id === 'near-limit').map(({ subject }) => subject) ?? [];
     tolerated += 1;
     const subject = { workload: script(lines.join('\n')) };
-    for (let seed = 1; seed <= caseCount(10, 25); seed++) {
+    for (let seed = 1; seed <= caseCount(4, 25); seed++) {
       const { broken, run } = await runUnderFaults(subject, String(seed), oneLastingCrash);
       const faults = scheduleText(run.session.faults.schedule);
       expect(faults).toMatch(/^crash \w+ at \S+ for 3m$/);

@@ -13,7 +13,7 @@ import { answersOf, failsWith, someOptions } from './front-ends.ts';
 import { filesOf, type System, soundSystems } from './system.ts';
 
 const { folder, write } = temporaryFolder();
-const count = caseCount(2, flaws.length);
+const count = caseCount(1, flaws.length);
 
 const cases = fc
   .sample(fc.noBias(fc.tuple(soundSystems, someOptions)), { numRuns: count })
