@@ -115,8 +115,8 @@ type Play = readonly [lesson: number, how: string, visitor: Visitor];
 
 const somePlays: readonly Play[] = [
   [1, 'by keyboard alone', keyboard],
-  [1, 'on a phone, in Chinese', thumb],
   [10, 'by mouse', mouse],
+  [1, 'on a phone, in Chinese', thumb],
   [20, 'by keyboard alone', keyboard],
 ];
 
@@ -129,7 +129,7 @@ const allPlays: readonly Play[] = [
 ];
 
 describePage('lessons', 'vite.web.config.ts', (open) => {
-  test.each(cases(somePlays.slice(1), [...somePlays.slice(0, 1), ...rotated(allPlays, 12)]))(
+  test.each(cases(somePlays.slice(2), [...somePlays.slice(0, 2), ...rotated(allPlays, 12)]))(
     'lesson %i %s',
     async (number, how, visitor) => {
       const w = visitor.texts === t ? en : zh;

@@ -76,7 +76,7 @@ describePage('scenarios', 'vite.web.config.ts', (open) => {
   });
 
   test('a link keeps the narration, also on a phone', async () => {
-    const { page, texts } = await playAll('tour', clickNext);
+    const { page, texts } = await playAll('sixty-seconds', clickNext);
     await button(page, t.share).click();
     await page.getByText(t.linkCopied).waitFor();
     const shared = await open(await page.evaluate(() => navigator.clipboard.readText()), phone);
