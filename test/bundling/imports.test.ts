@@ -1,15 +1,13 @@
 // Every installation loads the configurations of the builds, and every test file loads the setup.
 
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
 import { staticImportsOf } from '../architecture/source.ts';
 
 test.each([
-  'vite.config.ts',
-  'vite.web.config.ts',
+  ...readdirSync('.').filter((file) => file.endsWith('.config.ts')),
   'bundling/declarations.ts',
-  'vitest.config.ts',
   'test/support/setup.ts',
 ])('%s does not load the simulator', (entry) => {
   const files = new Set([entry]);

@@ -12,7 +12,7 @@ export const emptyPlan: Plan = {
 };
 
 /** The name and port are unusual, so that they do not clash with the user's own services. */
-export const firstService = { name: 'hello', replicas: 5, port: 8088, image: 'nginx:1.28' } as const;
+const firstService = { name: 'hello', replicas: 5, port: 8088, image: 'nginx:1.28' } as const;
 
 const { name, replicas, port, image } = firstService;
 export const firstCommand = `docker service create -d --name ${name} --replicas ${replicas} -p ${port}:80 ${image}`;
@@ -21,7 +21,7 @@ export const firstCommand = `docker service create -d --name ${name} --replicas 
 export const firstLoad = { on: 'worker3', type: `lab load --rate 1 --for 1h worker1:${port}` } as const;
 
 /** The virtual time at which the page opens. All tasks of `firstService` are running by then. */
-export const firstMoment = '10s';
+const firstMoment = '10s';
 
 export const firstPlan: Plan = {
   ...emptyPlan,
