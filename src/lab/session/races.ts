@@ -4,12 +4,15 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import {
   harmlessSeed,
   isRaceName,
+  percentOf,
   type RaceName,
   raceNames,
+  races as raceTable,
   type UpdateRace,
   updateRaces,
 } from '../../simulation/model/races.ts';
 import { type RaceMeeting, type RaceMode, raceModes } from '../../simulation/sim/races.ts';
+import { formatTime } from '../base/time.ts';
 import { invalidChoice } from '../base/validate.ts';
 import type { WorldSetup } from '../setup/world-setup.ts';
 import type { Plan } from './plan/plan.ts';
@@ -37,6 +40,12 @@ export function raceLine({ name, mode }: RaceSetting): string {
 
 export function racesMetIn({ world }: Swarm): readonly MetRace[] {
   return world.races.met.flatMap(({ name, ...rest }) => (isRaceName(name) ? { name, ...rest } : []));
+}
+
+/** How a report names a harmful side that the run has taken. */
+export function harmText(met: MetRace): string {
+  const harm = raceTable[met.name].harm(met.subject);
+  return `${met.name} at ${formatTime(met.at)}: ${harm}. Real engines take this side of the race about ${percentOf(met)}% of the time.`;
 }
 
 /** The settings with which the seed decides only these races of updates, and the others are harmless. */

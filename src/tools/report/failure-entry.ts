@@ -11,8 +11,8 @@ import { isBlocked } from '../../lab/observe/cause/cause-of.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { requestFaultText, requestText } from '../../lab/session/faults/request-place.ts';
 import { type FaultSchedule, type ScheduledFault, timeText } from '../../lab/session/faults/schedule.ts';
+import { harmText } from '../../lab/session/races.ts';
 import { faultKindRecords } from '../../simulation/faults/kinds.ts';
-import { percentOf, races } from '../../simulation/model/races.ts';
 import { taskStateName } from '../../simulation/model/state.ts';
 import { taskName } from '../../simulation/model/task-name.ts';
 import { causeOfFailure, type RunFailure, racesBehind } from '../diagnosis/diagnose.ts';
@@ -53,7 +53,11 @@ export function failureEntry(
   const circumstances =
     checked === undefined
       ? []
-      : [...faultRowsOf(checked, found.failure), ...raceRows(checked, found.failure), ...clientRows(checked)];
+      : [
+          ...faultRowsOf(checked, found.failure),
+          ...listRows('race', racesBehind(checked, found.failure).map(harmText)),
+          ...clientRows(checked),
+        ];
   return {
     title: diagnosis.title,
     rows: [...observed, ...circumstances, ...causeRows(found, diagnosis), ...ending],
@@ -185,14 +189,6 @@ function faultText(fault: ScheduledFault, leader: string | undefined): string {
   if (request !== undefined) parts.push(`${request.when} ${requestText(request)}`);
   if (duration !== undefined) parts.push(`for ${timeText(duration)}`);
   return parts.join(' ');
-}
-
-function raceRows(checked: CheckedRun, failure: PropertyFailure): readonly Row[] {
-  const texts = racesBehind(checked, failure).map(
-    (met) =>
-      `${met.name} at ${formatTime(met.at)}: ${races[met.name].harm(met.subject)}. Real engines take this side of the race about ${percentOf(met)}% of the time.`,
-  );
-  return listRows('race', texts);
 }
 
 function clientRows({ run: { requests = [], output = [] } }: CheckedRun): readonly Row[] {

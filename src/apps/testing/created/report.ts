@@ -16,10 +16,12 @@ import { quorumCause } from '../../../lab/observe/cause/votes.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import type { PropertyFailure } from '../../../lab/properties/failure.ts';
 import type { ProbedCondition } from '../../../lab/properties/properties.ts';
+import { harmText, racesMetIn } from '../../../lab/session/races.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { isRestarting } from '../../../simulation/faults/actions.ts';
 import { faultText, isFault } from '../../../simulation/faults/records.ts';
+import { isUpdateRace } from '../../../simulation/model/races.ts';
 import { masked } from '../../../tools/io/hiding/masks.ts';
 import { atMost, listRows, type Row, row } from '../../../tools/report/report.ts';
 import { entryText } from '../../../tools/report/text.ts';
@@ -37,8 +39,10 @@ const maxMachines = 8;
  */
 export function labReport(swarm: Swarm, setupLength: number, causes: readonly Row[]): string {
   const faults = faultTexts(swarm);
+  const harms = racesMetIn(swarm).filter(({ name, isHarmful }) => isHarmful && isUpdateRace(name));
   const rows = [
     ...causes,
+    ...listRows('race', harms.slice(-maxServices).map(harmText)),
     ...listRows('fault', faults.length === 0 ? ['none is in force'] : atMost(maxFaults, faults)),
     ...listRows('after', lastSteps(swarm, setupLength)),
   ];

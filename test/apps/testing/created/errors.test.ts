@@ -17,6 +17,17 @@ test.each<[string, RegExp, (lab: CreatedLab) => unknown]>([
     },
   ],
   [
+    'a race',
+    /race extra-slot at .* of web /,
+    (lab) => {
+      lab.race('extra-slot', 'always');
+      lab.image('web:2', { health: 'never' });
+      lab.invariant('two', () => lab.alive('web').length >= 2);
+      lab.service.update('web', { image: 'web:2' });
+      lab.wait('1m');
+    },
+  ],
+  [
     'an upper bound',
     /why .*start-first.* fault none/,
     (lab) => {
