@@ -62,6 +62,7 @@ const special = [
   ...[
     'noMoreNodes',
     'object',
+    'onHarmfulSide',
     'pinEachMember',
     'unknownRoute',
     'findingNumber',

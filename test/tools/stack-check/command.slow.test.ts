@@ -59,7 +59,7 @@ test('several files are merged, and each finding and fix names the file that cau
 volumes: { rows: {} }
 `,
     'prod.yml': `services:
-  shop: { deploy: { replicas: 2 } }
+  shop: { deploy: { replicas: 3 } }
   db:
     deploy:
       update_config: { order: start-first }

@@ -57,7 +57,7 @@ test('fixes are chained and minimal, and no finding is left with all of them app
   shop:
     image: shop/web:1-alpine
     ports: ['25:25']
-    deploy: { replicas: 2 }
+    deploy: { replicas: 2, update_config: { order: start-first } }
     healthcheck:
       test: nc -z 127.0.0.1 25
       interval: 5s

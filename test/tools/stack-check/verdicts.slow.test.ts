@@ -204,7 +204,7 @@ describe('assumptions', () => {
   });
 
   test("a finding names the image's own health check as an assumption", async () => {
-    const api = "  api: { image: example/api, ports: ['80:80'], deploy: { replicas: 2 } }";
+    const api = "  api: { image: example/api, ports: ['80:80'], deploy: { replicas: 3 } }";
     const { findings } = await check(api);
     expect(findings).toMatchObject([
       { name: 'update-loses', assumes: expect.stringContaining('HEALTHCHECK') },

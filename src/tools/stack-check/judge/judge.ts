@@ -232,13 +232,14 @@ function lostOnlyManager(result: TrialResult, { managers, isReal }: Surroundings
 function mergeUpdateViolations(trials: readonly JudgedTrial[]): readonly JudgedTrial[] {
   const all = trials.flatMap(({ judgements }) => judgements.filter(isViolation));
   const loses = all.find(({ name }) => name === 'update-loses');
-  const spreads = all.find(
+  const spreads = all.filter(
     ({ name, cause }) => name === 'bad-image-spreads' && !cause.includes('failure_action'),
   );
-  if (loses === undefined || spreads === undefined) return trials;
-  const both = { ...loses, alsoBreaks: spreads.breaks };
+  const [first] = spreads;
+  if (loses === undefined || first === undefined) return trials;
+  const both = { ...loses, alsoBreaks: first.breaks };
   const rootOf = (judgement: Judgement): Judgement =>
-    judgement === loses || judgement === spreads ? both : judgement;
+    judgement === loses || spreads.some((each) => each === judgement) ? both : judgement;
   return trials.map((trial) => ({ ...trial, judgements: trial.judgements.map(rootOf) }));
 }
 

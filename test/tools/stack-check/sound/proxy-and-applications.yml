@@ -37,6 +37,7 @@ services:
       start_period: 30s
     deploy:
       replicas: 2
+      update_config: { delay: 5s }
 networks:
   web:
     external: true
