@@ -1,0 +1,33 @@
+// The files that release 0.9.0 wrote.
+
+import { cpSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { inProcess } from '../apps/cli/in-process.ts';
+import { Project } from '../docs/project.ts';
+import { needs } from '../support/installed.ts';
+import { filesOf } from './files.ts';
+
+const { released, shell } = filesOf('0.9.0');
+
+test('a session that was saved with a changed address and an update continues', () => {
+  const lines = shell('mid-update.json', 'docker node ls\nlab repair\nsleep 400\ndocker service ls\n');
+  expect(lines.join('\n')).toMatch(/manager3 .*Unreachable[\s\S]* web .*4\/4 nginx:1.28/);
+});
+
+test('the plan of a scenario replays as chapters', async () => {
+  const { code, out } = await inProcess(['run', 'story.json', '--chapters'], released);
+  expect([code, out]).toEqual([0, expect.stringContaining('disk=ssd')]);
+});
+
+test('the shards of a campaign merge to a pass', async () => {
+  const { code, err } = await inProcess(['campaign', 'merge', 'shard-1.jsonl', 'shard-2.jsonl'], released);
+  expect([code, err]).toEqual([0, '']);
+});
+
+test('a program with `createLab` gets each kind of event with its keys', ({ onTestFinished }) => {
+  needs('posix');
+  const project = new Project();
+  onTestFinished(() => project.remove());
+  cpSync(released, project.folder, { recursive: true });
+  expect(project.run('node library.mjs')).toMatchObject({ exitCode: 0 });
+});
