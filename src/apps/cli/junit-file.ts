@@ -1,5 +1,6 @@
 // The file of `--junit`.
 
+import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { suiteText } from '../../tools/io/junit.ts';
 import { OutputFile } from '../../tools/io/output-file.ts';
 import { outputKinds } from '../../tools/io/output-kinds.ts';
@@ -17,4 +18,19 @@ export function openJunit(path: string | undefined): OutputFile | undefined {
   const file = new OutputFile('--junit', path, outputKinds.junit);
   file.writeDraft(suiteText([{ name: 'swarmlab', error: unfinished }]));
   return file;
+}
+
+/** Runs a command with the file of `--junit`. If the command refuses its input, the file has that error. */
+export async function withJunit(
+  path: string | undefined,
+  command: (file: OutputFile | undefined) => Promise<number>,
+): Promise<number> {
+  const file = openJunit(path);
+  try {
+    return await command(file);
+  } catch (error) {
+    if (error instanceof ScenarioFailure && file?.isWritten === false)
+      file.write(suiteText([{ name: 'swarmlab', error: error.message }]));
+    throw error;
+  }
 }

@@ -27,6 +27,8 @@ export class OutputFile {
   readonly path: string;
   /** A terminal, a pipe, a device or an open descriptor such as `/dev/stdout`. It is appended to, and not replaced. */
   readonly isStream: boolean;
+  /** Whether it has its final text, and not a draft. */
+  isWritten = false;
   readonly #kind: OutputKind;
   readonly #flag: string;
 
@@ -66,11 +68,13 @@ export class OutputFile {
       else if (this.isStream) writeFileSync(this.path, data, { flag: 'a' });
       else replaceFile(this.path, data, mode, isPrivate);
     });
+    this.isWritten = true;
   }
 
   /** Writes what the file should say if the process is killed before `write`. A stream gets only the final text. */
   writeDraft(text: string): void {
     if (!this.isStream) this.write(text);
+    this.isWritten = false;
   }
 
   /** Empties the file, and lets `work` add lines. Those of a run that hangs or is killed can still be read. */

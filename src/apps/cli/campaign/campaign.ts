@@ -7,7 +7,7 @@ import { seedRunner, subjectOf } from '../../../tools/campaign/spec.ts';
 import { printError } from '../../../tools/io/output.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { withHtmlFile } from '../html-file.ts';
-import { openJunit } from '../junit-file.ts';
+import { withJunit } from '../junit-file.ts';
 import { type CampaignFlags, campaignOptionsOf } from './flags.ts';
 import { printReport } from './report.ts';
 import { scheduleReplayer } from './schedule-replayer.ts';
@@ -19,30 +19,31 @@ import { runSeeds } from './seeds.ts';
  */
 export function campaignCommand(file: string | undefined, flags: CampaignFlags): Promise<number> {
   const name = file ?? flags.swarm ?? '';
-  return withHtmlFile(flags, ['campaign', name], async (html) => {
-    const junitFile = openJunit(flags.junit);
-    const options = campaignOptionsOf(flags);
-    const regressions =
-      flags.regressions === undefined ? undefined : new Regressions(flags.regressions, name);
-    const saved = regressions?.own ?? [];
-    if (regressions?.isForOthers)
-      printError(`note: no counterexample in ${flags.regressions} is for ${name}`);
-    const caveatOptions = await caveatOptionsOf(file, flags);
-    const campaign = await prepareCampaign(file, { ...options, ...(saved.length > 0 && { saved }) }, flags);
-    const { spec, files } = campaign;
-    const { workload } = spec;
-    if (workload?.kind === 'session' || (workload?.kind === 'plan' && workload.plan.until !== undefined))
-      printError(`note: ${file} is a recording, so all runs begin alike and only their faults differ`);
-    const subject = subjectOf(spec, files);
-    const result = await runSeeds({ ...campaign, subject, runner: seedRunner(spec, files) }, flags);
-    return await printReport(result, {
-      ...flags,
-      ...caveatOptions,
-      html,
-      junitFile,
-      replayer: scheduleReplayer(result.summary, subject),
-      // A shard (one part of a split campaign) saves no counterexamples. `campaign merge` saves them.
-      saving: regressions && flags.shard === undefined ? { regressions, subject } : undefined,
-    });
-  });
+  return withHtmlFile(flags, ['campaign', name], (html) =>
+    withJunit(flags.junit, async (junitFile) => {
+      const options = campaignOptionsOf(flags);
+      const regressions =
+        flags.regressions === undefined ? undefined : new Regressions(flags.regressions, name);
+      const saved = regressions?.own ?? [];
+      if (regressions?.isForOthers)
+        printError(`note: no counterexample in ${flags.regressions} is for ${name}`);
+      const caveatOptions = await caveatOptionsOf(file, flags);
+      const campaign = await prepareCampaign(file, { ...options, ...(saved.length > 0 && { saved }) }, flags);
+      const { spec, files } = campaign;
+      const { workload } = spec;
+      if (workload?.kind === 'session' || (workload?.kind === 'plan' && workload.plan.until !== undefined))
+        printError(`note: ${file} is a recording, so all runs begin alike and only their faults differ`);
+      const subject = subjectOf(spec, files);
+      const result = await runSeeds({ ...campaign, subject, runner: seedRunner(spec, files) }, flags);
+      return await printReport(result, {
+        ...flags,
+        ...caveatOptions,
+        html,
+        junitFile,
+        replayer: scheduleReplayer(result.summary, subject),
+        // A shard (one part of a split campaign) saves no counterexamples. `campaign merge` saves them.
+        saving: regressions && flags.shard === undefined ? { regressions, subject } : undefined,
+      });
+    }),
+  );
 }

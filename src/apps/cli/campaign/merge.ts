@@ -15,7 +15,7 @@ import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { selfTestFacts } from '../../../tools/self-test/facts.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { type HtmlFlags, withHtmlFile } from '../html-file.ts';
-import { openJunit } from '../junit-file.ts';
+import { withJunit } from '../junit-file.ts';
 import { planReplayer } from '../self-test/plan-replayer.ts';
 import { readShards } from '../shard-files.ts';
 import { printReport, type ReportFlags } from './report.ts';
@@ -26,44 +26,45 @@ import { scheduleReplayer } from './schedule-replayer.ts';
  * @returns the exit code
  */
 export function mergeCommand(paths: readonly string[], flags: ReportFlags & HtmlFlags): Promise<number> {
-  return withHtmlFile(flags, ['campaign', 'merge', ...paths], async (html) => {
-    const junitFile = openJunit(flags.junit);
-    const { outcomes, records, problems } = readShards(paths, campaignFormat);
-    const [first] = records;
-    const run = first && {
-      ...(first.file !== undefined && { file: first.file }),
-      ...(first.test && { test: first.test }),
-      ...(first.guesses && { guesses: first.guesses }),
-      ...(first.addresses && { addresses: first.addresses }),
-      ...(first.search && { search: first.search }),
-    };
-    const cases = records.flatMap((each) => each.cases ?? []);
-    const summary = summaryOf({ outcomes, cases, problems, run });
-    const failed = [...outcomes, ...cases].filter(({ passed }) => !passed);
-    const isSelfTest = run?.file === undefined;
-    // A failed run of the self-test, or of an old release, has no fault schedule: its plan has the faults.
-    const replaysPlans = isSelfTest || failed.some(({ schedule }) => schedule === undefined);
-    const subject = first && !replaysPlans && failed.length > 0 ? openWorkload(first) : undefined;
-    const { regressions } = flags;
-    const saving =
-      regressions !== undefined && run?.file
-        ? { regressions: new Regressions(regressions, run.file), subject }
-        : undefined;
-    const { strict, failOn } = flags;
-    const caveatOptions = await caveatOptionsOf(run?.file, { ...run?.test?.stack, strict, failOn });
-    return await printReport(
-      { summary },
-      {
-        ...flags,
-        ...caveatOptions,
-        html,
-        junitFile,
-        saving,
-        replayer: replaysPlans ? planReplayer(run?.test) : scheduleReplayer(summary, subject),
-        ...(isSelfTest && { verbose: true, facts: selfTestFacts(outcomes) }),
-      },
-    );
-  });
+  return withHtmlFile(flags, ['campaign', 'merge', ...paths], (html) =>
+    withJunit(flags.junit, async (junitFile) => {
+      const { outcomes, records, problems } = readShards(paths, campaignFormat);
+      const [first] = records;
+      const run = first && {
+        ...(first.file !== undefined && { file: first.file }),
+        ...(first.test && { test: first.test }),
+        ...(first.guesses && { guesses: first.guesses }),
+        ...(first.addresses && { addresses: first.addresses }),
+        ...(first.search && { search: first.search }),
+      };
+      const cases = records.flatMap((each) => each.cases ?? []);
+      const summary = summaryOf({ outcomes, cases, problems, run });
+      const failed = [...outcomes, ...cases].filter(({ passed }) => !passed);
+      const isSelfTest = run?.file === undefined;
+      // A failed run of the self-test, or of an old release, has no fault schedule: its plan has the faults.
+      const replaysPlans = isSelfTest || failed.some(({ schedule }) => schedule === undefined);
+      const subject = first && !replaysPlans && failed.length > 0 ? openWorkload(first) : undefined;
+      const { regressions } = flags;
+      const saving =
+        regressions !== undefined && run?.file
+          ? { regressions: new Regressions(regressions, run.file), subject }
+          : undefined;
+      const { strict, failOn } = flags;
+      const caveatOptions = await caveatOptionsOf(run?.file, { ...run?.test?.stack, strict, failOn });
+      return await printReport(
+        { summary },
+        {
+          ...flags,
+          ...caveatOptions,
+          html,
+          junitFile,
+          saving,
+          replayer: replaysPlans ? planReplayer(run?.test) : scheduleReplayer(summary, subject),
+          ...(isSelfTest && { verbose: true, facts: selfTestFacts(outcomes) }),
+        },
+      );
+    }),
+  );
 }
 
 /** Opens the workload of the shards. Returns undefined if its file is missing, or has changed since they ran. */

@@ -24,7 +24,7 @@ import { programWorkload } from '../../client/program.ts';
 import { clientReport } from '../../client/report.ts';
 import { ClientSearch, type SearchResult } from '../../client/search.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
-import { openJunit } from '../junit-file.ts';
+import { withJunit } from '../junit-file.ts';
 import { reportingFailure } from '../report-failure.ts';
 import { runSweep } from '../run-sweep.ts';
 import { createStopControl, type StopControl } from '../stop.ts';
@@ -50,35 +50,36 @@ export function programCampaign(
   command: readonly string[],
   flags: ProgramFlags,
 ): Promise<number> {
-  return reportingFailure(async () => {
-    const stop = createStopControl();
-    try {
-      const junitFile = openJunit(flags.junit);
-      const start = performance.now();
-      const { search, guesses } = await prepare(file, { ...flags, command }, stop.signal);
-      const options = await caveatOptionsOf(file, flags);
-      const found = await runAll(search, flags, stop);
-      // Each run has applied `--strict` itself.
-      const result = reviewed(found, caveatsOf(found, guesses), { ...options, strict: false });
-      const replayOf = (outcome: ClientOutcome): string => replayLine(file, command, flags, outcome);
-      junitFile?.write(junitText(result, replayOf));
-      const replays: string[] = [];
-      for (const finding of flags.json === true ? [] : result.findings) {
-        const isOnlyRun = result.outcomes.length === 1 || stop.signal.aborted;
-        const isUnsure = !isOnlyRun && (await search.isFlaky(finding));
-        const remark = isUnsure && !stop.signal.aborted ? unreliable : '';
-        replays.push(remark + replayOf(finding.outcome));
+  return reportingFailure(() =>
+    withJunit(flags.junit, async (junitFile) => {
+      const stop = createStopControl();
+      try {
+        const start = performance.now();
+        const { search, guesses } = await prepare(file, { ...flags, command }, stop.signal);
+        const options = await caveatOptionsOf(file, flags);
+        const found = await runAll(search, flags, stop);
+        // Each run has applied `--strict` itself.
+        const result = reviewed(found, caveatsOf(found, guesses), { ...options, strict: false });
+        const replayOf = (outcome: ClientOutcome): string => replayLine(file, command, flags, outcome);
+        junitFile?.write(junitText(result, replayOf));
+        const replays: string[] = [];
+        for (const finding of flags.json === true ? [] : result.findings) {
+          const isOnlyRun = result.outcomes.length === 1 || stop.signal.aborted;
+          const isUnsure = !isOnlyRun && (await search.isFlaky(finding));
+          const remark = isUnsure && !stop.signal.aborted ? unreliable : '';
+          replays.push(remark + replayOf(finding.outcome));
+        }
+        const report = clientReport(command.join(' '), result, replays, '--verbose');
+        if (flags.json === true) print(summaryLine(result, performance.now() - start));
+        else print(reportText(report, textOptionsOf(process.stdout, flags)));
+        for (const line of [...result.warnings, ...result.problems.map(({ message }) => message)])
+          printError(line);
+        return result.verdict === 'held' ? exitCodes.passed : exitCodes.failed;
+      } finally {
+        stop.end();
       }
-      const report = clientReport(command.join(' '), result, replays, '--verbose');
-      if (flags.json === true) print(summaryLine(result, performance.now() - start));
-      else print(reportText(report, textOptionsOf(process.stdout, flags)));
-      for (const line of [...result.warnings, ...result.problems.map(({ message }) => message)])
-        printError(line);
-      return result.verdict === 'held' ? exitCodes.passed : exitCodes.failed;
-    } finally {
-      stop.end();
-    }
-  });
+    }),
+  );
 }
 
 const unreliable =
