@@ -1,8 +1,9 @@
 // Hides values in every text that swarmlab prints or writes. The values belong to the process, as its streams do.
 // A project registers its values when it is read, and a run registers a value when it first uses it (watch.ts).
 
+import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { type Mask, MaskList } from './mask-list.ts';
-import { Placeholders, placeholder } from './rules.ts';
+import { announcesSecret, Placeholders, placeholder } from './rules.ts';
 
 /** A value that a run has used. It is plain data, so that a child process can pass it to its parent. */
 export interface RunValue extends Pick<Mask, 'text' | 'prefix'> {
@@ -16,9 +17,10 @@ export interface RunValue extends Pick<Mask, 'text' | 'prefix'> {
 /**
  * - `all`: every hidden value.
  * - `replay`: all but join tokens and unlock keys. They follow from the seed, and a replay needs them.
+ * - `link`: as `replay`, and also the credentials that are written in a project's stack files.
  * - `project`: only a project's variables. The result does not depend on what the process has run.
  */
-export type MaskScope = 'all' | 'replay' | 'project';
+export type MaskScope = 'all' | 'replay' | 'link' | 'project';
 
 const swarmToken = /(SWMTKN-1-)[0-9a-z]{50}-[0-9a-z]{25}|(SWMKEY-1-)[A-Za-z0-9+/]{43}/g;
 
@@ -37,6 +39,23 @@ let registry = new Registry();
 /** For a process that runs unrelated commands, one after the other. */
 export function forgetValues(): void {
   registry = new Registry();
+}
+
+/**
+ * For a created lab, which shares its process with unrelated labs. Returns a function that runs synchronous code
+ * with values of its own: that code neither sees the values of the process, nor adds to them.
+ */
+export function separateValues(): <R>(action: () => R) => R {
+  const own = new Registry();
+  return (action) => {
+    const outer = registry;
+    registry = own;
+    try {
+      return action();
+    } finally {
+      registry = outer;
+    }
+  };
 }
 
 /** @param shownText what reports show of the project anyway. No part of it is masked */
@@ -65,14 +84,25 @@ export function runValues(): readonly RunValue[] {
 export function masked(text: string, scope: MaskScope = 'all'): string {
   const withoutProject = registry.projectMasks.apply(text);
   if (scope === 'project') return withoutProject;
-  const rest = registry.runMasks.apply(withoutProject, isShownAnyway);
-  return scope === 'replay' ? rest : rest.replace(swarmToken, `$1$2${placeholder}`);
+  const rest = registry.runMasks.apply(withoutProject, (mask) => isShownAnyway(mask, scope));
+  return scope === 'all' ? rest.replace(swarmToken, `$1$2${placeholder}`) : rest;
 }
 
-function isShownAnyway({ text, prefix }: Mask): boolean {
+export function maskedPlan(plan: Plan, scope: MaskScope): Plan {
+  return { ...plan, lines: plan.lines.map((line) => ({ ...line, type: masked(line.type, scope) })) };
+}
+
+/** The placeholder that stands for a value in all output. */
+export function placeholderOf(value: string): string {
+  return registry.placeholders.of(value);
+}
+
+function isShownAnyway({ text, prefix }: Mask, scope: MaskScope): boolean {
   const whole = `${prefix ?? ''}${text}`.toLowerCase();
   const hasIt = (shown: string): boolean => shown.includes(whole);
-  return registry.names.some(hasIt) || [...registry.projectTexts].some(hasIt);
+  if (registry.names.some(hasIt)) return true;
+  const isCredential = prefix === undefined || announcesSecret(prefix);
+  return !(scope === 'link' && isCredential) && [...registry.projectTexts].some(hasIt);
 }
 
 /** Whether a text has a hidden value, or a credential that is too ordinary to be masked. */

@@ -76,3 +76,17 @@ export function isSetting(before: string, text: string, after: string): boolean 
   const isInPath = /(?:^|[\s=,"'])(?:\w+:\/\/)?\.{0,2}\/(?:[^\s/]+\/)*$/.test(before);
   return (isKey && plainName.test(text.toLowerCase())) || (isInPath && plainName.test(text));
 }
+
+/** Credentials whose names do not give them away. Group 1 is the text before the credential, and group 2 is the credential. */
+export const credentialForms: readonly RegExp[] = [
+  /\b(?:mysql|mariadb)[^\n;&|]{0,200}?[\s"'](-p)["']?([^\s"',;\]]+)/g,
+  /\b(?:redis|valkey|keydb)-cli\b[^\n;&|]{0,200}? (-a +)["']?([^\s"';]+)/g,
+  /\b(?:sshpass|mongo(?:sh|dump|restore))\s(?:[^\n;&|]{0,200}? )?(-p +)["']?([^\s"';]+)/g,
+  /\bcurl\b[^\n;&|]{0,200}? (?:-u|--user)[ =]["']?([^\s:]+:)([^\s"';]+)/g,
+  // A line of a settings file, such as `requirepass VALUE`.
+  /^[ \t]*((?:requirepass|masterauth|auth_pass|[\w-]*passw(?:or)?d)[ \t]+)["']?([^\s"';=:][^\s"';]*)["';\r]*$/gim,
+  /\bAuthorization: *(\w+ )([\w.~+/=-]+)/gi,
+];
+
+/** The salt and the hash of a password, as `htpasswd` writes them. A stack file doubles each `$`. */
+export const passwordHash = /(?<=\$(?:apr1|2[abxy]|[156])\$)[\w./]*(?:\$+[\w./]+)+|(?<=\{SHA\})[\w+/=]+/g;

@@ -11,11 +11,13 @@ import type { ServiceSpec } from '../../../simulation/model/spec.ts';
 import { addRunValue, masked } from './masks.ts';
 import {
   commonWord,
+  credentialForms,
   isMixedCase,
   isOrdinary,
   isPath,
   isSetting,
   looksGenerated,
+  passwordHash,
   secretName,
   urlPassword,
   word,
@@ -53,6 +55,7 @@ class ValueFinder implements ValueWatcher {
   }
 
   command(words: readonly string[]): void {
+    hideKnownForms(words.join(' '));
     const isLogin = words.includes('login');
     for (const [i, text] of words.entries()) {
       const [, flag = words[i - 1] ?? '', separator = ' ', value = text] = flagWithValue.exec(text) ?? [];
@@ -78,15 +81,27 @@ class ValueFinder implements ValueWatcher {
     if (command.kind !== 'node.call') return;
     const { call } = command;
     if ('spec' in call && 'name' in call.spec) addNames([call.spec.name]);
+    if ('spec' in call && 'labels' in call.spec) addNames(call.spec.labels.map(([key]) => key));
     if (call.method === 'service.create' || call.method === 'service.update') this.#service(call.spec);
-    if (call.method === 'secret.create')
-      hideContent(attempt(ParseFailure, () => decodeBase64(call.spec.data)) ?? '');
+    if (call.method !== 'secret.create' && call.method !== 'config.create') return;
+    const hide = call.method === 'secret.create' ? hideContent : hideCredentialsIn;
+    hide(attempt(ParseFailure, () => decodeBase64(call.spec.data)) ?? '');
   }
 
   #service({ labels, task }: ServiceSpec): void {
-    const { image, mounts, env, command, args } = task.container;
-    addNames([...task.placement.constraints, ...mounts.flatMap(({ source, target }) => [source, target])]);
-    this.command(labels.map((label) => label.join('=')));
+    const { image, mounts, env, command, args, healthCheck } = task.container;
+    addNames([
+      ...task.placement.constraints,
+      ...task.placement.spread,
+      ...mounts.flatMap(({ source, target }) => [source, target]),
+    ]);
+    const options = [
+      ...labels,
+      ...(task.logDriver?.options ?? []),
+      ...mounts.flatMap((mount) => mount.options),
+    ];
+    this.command(options.map((option) => option.join('=')));
+    this.command(healthCheck?.test ?? []);
     this.#container(image, env, [...command, ...args]);
   }
 
@@ -149,11 +164,19 @@ function hideNamedValue(name: string, separator: string, value: string): void {
   else if (!isPath(value)) hideCredential(value, [name + separator]);
 }
 
+function hideKnownForms(text: string): void {
+  for (const form of credentialForms)
+    for (const [, prefix = '', value = ''] of text.matchAll(form))
+      if (!isPath(value)) hideCredential(value, [prefix]);
+  // The short part of a hash is its cost.
+  for (const part of (text.match(passwordHash) ?? []).flatMap((hash) => hash.split('$')))
+    if (part.length > 5) hideCredential(part, ['$']);
+}
+
 function hideCredentialsIn(text: string): void {
   for (const { 0: password, index } of text.matchAll(urlPassword))
     hideCredential(password, [text.slice(text.lastIndexOf('//', index - 1), index)]);
-  for (const [, scheme = '', token = ''] of text.matchAll(/\bAuthorization: *(\w+ )([\w.~+/=-]+)/gi))
-    hideCredential(token, [scheme]);
+  hideKnownForms(text);
   for (const [, name = '', separator = '', ...values] of text.matchAll(setting))
     if (secretName.test(name)) hideNamedValue(name, separator, values.join(''));
 }
