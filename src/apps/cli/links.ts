@@ -3,24 +3,21 @@
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { release } from '../../lab/base/release.ts';
 import { listOf } from '../../lab/base/wording.ts';
-import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { linkText } from '../../lab/session/plan/link.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
-import type { Session } from '../../lab/session/session.ts';
 import { second } from '../../simulation/model/duration.ts';
-import { type SeenValues, watchValues, withoutValues } from '../../tools/report/hidden-values.ts';
+import { watchValues, withoutValues } from '../../tools/report/hidden-values.ts';
 import type { PlaygroundLink } from '../../tools/report/playground-link.ts';
 import { underSchedule } from '../../tools/report/rerun.ts';
-import type { TestDefinition } from '../../tools/run/check-test.ts';
+import type { CheckOptions, TestDefinition } from '../../tools/run/check-test.ts';
+import { differenceWarning, type Original } from '../../tools/run/difference.ts';
 import { stepErrorText } from '../../tools/run/optional-step.ts';
-import { planToVerdict } from '../../tools/run/plan.ts';
+import { planToVerdict, replay } from '../../tools/run/plan.ts';
 import { causesOf } from '../../tools/tolerance/cause-groups.ts';
 import type { Counterexample, ToleranceReport } from '../../tools/tolerance/result.ts';
 
-interface LinkOptions {
-  readonly skipsRepair?: boolean;
-  /** Whether the run from which the plan was recorded has violated a property. */
-  readonly isViolated?: boolean;
+interface LinkOptions extends Pick<CheckOptions, 'skipsRepair' | 'keepsGoing'> {
+  readonly original?: Original;
 }
 
 /**
@@ -30,7 +27,7 @@ interface LinkOptions {
 export async function linkToRun(
   address: string,
   subject: TestDefinition | undefined,
-  { seed, faults }: { readonly seed: string; readonly faults: string },
+  { seed, faults, replay: command }: Pick<Counterexample, 'seed' | 'faults' | 'replay'>,
 ): Promise<PlaygroundLink> {
   if (subject === undefined) return { missing: 'the file that was tested could not be run here' };
   const checked = await underSchedule(
@@ -42,36 +39,32 @@ export async function linkToRun(
   const { run } = checked;
   const plan = run.plan();
   if (plan === undefined) return { missing: 'the session was saved without its commands' };
-  const { skipsRepair = false } = subject;
-  return await linkToPlan(address, plan, { skipsRepair, isViolated: run.session.properties.hasFailed });
+  const { skipsRepair = false, keepsGoing = false } = subject;
+  return await linkToPlan(address, plan, { skipsRepair, keepsGoing, original: { checked, command } });
 }
 
 /**
  * A link must not contain secrets, so it holds the plan with placeholders for the values of files and variables. This
- * replays the plan with and without those values, and returns a link only if both runs fail in the same way.
+ * replays the plan with and without those values, and returns a link only if both runs end in the same way.
  */
 export async function linkToPlan(
   address: string,
   given: Plan,
-  { skipsRepair = false, isViolated = false }: LinkOptions = {},
+  { original, ...options }: LinkOptions = {},
 ): Promise<PlaygroundLink> {
-  const replay = async (plan: Plan) => {
-    const seen: SeenValues = { variables: new Set(), exposed: new Set() };
-    const onSession = (session: Session): void => {
-      watchValues(session.swarm, seen);
-      session.onWorldReplaced(() => watchValues(session.swarm, seen));
-    };
-    return { ...(await planToVerdict(plan, { skipsRepair, onSession })), ...seen };
-  };
+  const settings = { ...options, sharesSometimes: true };
+  const exposed = new Set<string>();
   try {
-    const whole = await replay(given);
-    if (isViolated && whole.failure === undefined)
-      return { missing: 'the recorded commands of the run do not violate the property again' };
-    const { plan, digest, failure, exposed } = await replay(withoutValues(given, whole.variables));
+    const whole = await replay(given, original?.checked, settings);
+    const shared = withoutValues(given, whole.run.session.swarm);
+    const { difference, broken } = await replay(shared, whole, settings);
+    const { plan, digest } = await planToVerdict(shared, { ...options, onSession: watchValues(exposed) });
     if (exposed.size > 0) return { missing: `it would hold the value of ${listOf([...exposed], 3)}` };
-    if (!failsAlike(failure, whole.failure))
+    if (difference !== undefined || Math.abs((broken?.at ?? 0) - (whole.broken?.at ?? 0)) >= second)
       return { missing: 'the run takes another course without the values of its files and variables' };
-    return { url: `${address}#${await linkText({ plan, digest, release })}` };
+    const url = `${address}#${await linkText({ plan, digest, release })}`;
+    if (original === undefined || whole.difference === undefined) return { url };
+    return { url, warning: differenceWarning('the link', whole.difference, original.command) };
   } catch (error) {
     return {
       missing: error instanceof ScenarioFailure ? error.message : stepErrorText('repeat the run', error),
@@ -79,12 +72,7 @@ export async function linkToPlan(
   }
 }
 
-function failsAlike(one: PropertyFailure | undefined, other: PropertyFailure | undefined): boolean {
-  if (one === undefined || other === undefined) return one === other;
-  return one.property === other.property && one.never === other.never && Math.abs(one.at - other.at) < second;
-}
-
-/** Each link costs three more runs. */
+/** Each link costs four more runs. */
 const maxCauseLinks = 24;
 
 /**

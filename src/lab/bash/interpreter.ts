@@ -98,7 +98,7 @@ export function* runAsCondition(shell: Shell, run: () => Fiber<number>, isHandle
   const { mark } = shell.proc.causes;
   try {
     const status = yield* run();
-    markTested(shell.proc.causes.behind(mark, status));
+    markTested(shell.proc.causes.behind(mark, status), isHandled);
     return status;
   } finally {
     shell.conditionDepth -= 1;
@@ -204,6 +204,7 @@ function* runReading(shell: Shell, command: CommandNode, pipe: Pipe): Fiber<numb
 
 function* startJob(shell: Shell, statement: StatementNode): Fiber<number> {
   const proc = startShell(shell, function* (inner) {
+    inner.proc.isInBackground = true;
     // A script's background job does not share its standard input.
     if (!shell.isInteractive) inner.descriptors.set(0, new TextInput(''));
     // The status of a job triggers no ERR trap.

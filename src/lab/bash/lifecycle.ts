@@ -87,6 +87,7 @@ export function startShell(
 ): Process {
   return shell.system.processes.start((proc) => {
     const inner = shell.copy(proc, descriptors, system);
+    proc.isInBackground = shell.proc.isInBackground;
     proc.onEnd = () => inner.descriptors.closeAll();
     return runShellToExit(inner, () => run(inner));
   });

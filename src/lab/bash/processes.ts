@@ -84,6 +84,8 @@ export class Process {
   onEnd: () => void = () => {};
   /** Whether a shell already uses this process ID. */
   hasShell = false;
+  /** Whether it belongs to a job that `&` has started. */
+  isInBackground = false;
   /** The nested shells that run in it, by their IDs, each with its own `onSignal`. */
   readonly shells = new Map<number, (signal: Signal) => boolean>();
   #killed: Killed | undefined;

@@ -4,6 +4,8 @@
 export interface StatusCause {
   /** Set once the status has reached `if`, `while`, `until`, `&&`, `||`, `!`, `$?` or `PIPESTATUS`. */
   isTested: boolean;
+  /** `&&` alone does not test it, because that only skips the next command too. */
+  needsHandler?: boolean;
   readonly onTested?: () => void;
 }
 
@@ -41,8 +43,10 @@ export class StatusCauses {
 
 const none: readonly StatusCause[] = [];
 
-export function markTested(causes: readonly StatusCause[]): void {
+/** @param isHandled false for an `&&` that no `||` follows */
+export function markTested(causes: readonly StatusCause[], isHandled = true): void {
   for (const cause of causes) {
+    if (cause.needsHandler && !isHandled) continue;
     if (!cause.isTested) cause.onTested?.();
     cause.isTested = true;
   }

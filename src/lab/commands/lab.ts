@@ -91,6 +91,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
       openCheck(meant, session, terminal).fail(
         'not tested',
         `"lab ${word}" is no command; did you mean "lab ${meant}"?`,
+        /* isMalformed */ true,
       );
     return wantsHelp ? 0 : usageError;
   }
@@ -108,7 +109,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
   const assertion = isAssertion && isChecked ? openCheck(command.name, session, terminal) : undefined;
   if (usageProblem !== undefined) {
     if (command === property) session.properties.reject(rest.join(' '), usageProblem);
-    assertion?.fail('not tested', usageProblem);
+    assertion?.fail('not tested', usageProblem, /* isMalformed */ true);
     terminal.err(`${path}: ${usageProblem}\nUsage:  ${usageLine(path, asHelp(command))}\n`);
     return usageError;
   }
@@ -130,6 +131,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     (hasTimedOut ? openCheck(command.name, session, terminal) : assertion)?.fail(
       error instanceof NotTested ? 'not tested' : 'violated',
       error.message,
+      /* isMalformed */ command === expect && session.unmetExpectation?.found === undefined,
     );
     terminal.err(`${path}: ${error.message}\n`);
     return 1;

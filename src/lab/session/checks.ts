@@ -1,14 +1,19 @@
-// The assertions and waits of a session that have not succeeded. Such a check counts unless the script tests its
-// exit status, which it may do much later, as in `wait $pid || ...`.
+// The assertions and waits of a session that have not succeeded, and the `lab` commands of a script that were refused.
+// Such a check counts unless the script tests its exit status, which it may do much later, as in `wait $pid || ...`.
 
 import type { Place, StatusCause } from '../bash/status-causes.ts';
 import type { FailedVerdict } from '../properties/failure.ts';
 import type { Session } from './session.ts';
 import type { Terminal } from './terminal.ts';
 
-/** A `lab expect`, a `lab load --max-failed` or a `lab wait`. */
 export interface Check extends StatusCause {
-  /** Such as `lab expect`. */
+  /**
+   * An assertion is a `lab expect` or a `lab load --max-failed`. Only assertions and refusals fail a run. An injected
+   * fault may have caused a `refusal under faults`, as when it has moved the container that `lab kill` names.
+   * So that kind counts as handled, until a run without faults has the same refusal.
+   */
+  readonly kind: 'assertion' | 'wait' | 'refusal' | 'refusal under faults';
+  /** Such as `lab expect`. For a refusal, the whole command in quotes. */
   readonly command: string;
   /** Absent for a line that was typed. */
   readonly place: Place | undefined;
@@ -21,12 +26,14 @@ export interface Check extends StatusCause {
 
 export interface OpenCheck {
   succeed(): void;
-  fail(verdict: FailedVerdict, message: string): void;
+  /** @param isMalformed the check has a wrong flag or an unknown name, so it has asked nothing */
+  fail(verdict: FailedVerdict, message: string, isMalformed?: boolean): void;
 }
 
 /** Records a check as it begins, so that one that is killed, or still runs when the run ends, does not pass. */
 export function openCheck(name: string, session: Session, { place, followStatus }: Terminal): OpenCheck {
   const check: Check = {
+    kind: name === 'wait' ? 'wait' : 'assertion',
     command: `lab ${name}`,
     place,
     verdict: 'not tested',
@@ -40,12 +47,50 @@ export function openCheck(name: string, session: Session, { place, followStatus 
   return {
     succeed: () => {
       session.openChecks.delete(check);
+      // The earlier tries of a polling loop are no failures.
+      for (const other of session.openChecks)
+        if (other.isTested && other.kind === check.kind && isOnSameLine(other, check))
+          session.openChecks.delete(other);
       session.faults.noteAssertion();
       // `expectCondition` records a `lab expect`, with its condition.
       if (name === 'load') session.properties.assertions.add({ text: check.command });
     },
-    fail: (verdict, message) => Object.assign(check, { verdict, message, at: session.swarm.world.now }),
+    fail: (verdict, message, isMalformed = false) => {
+      const needsHandler = isMalformed && place !== undefined && !session.faults.hasInjected;
+      Object.assign(check, { verdict, message, needsHandler, at: session.swarm.world.now });
+    },
   };
+}
+
+/** Records a `lab` command of a script that has not done what it says. */
+export function addRefusal(
+  command: string,
+  reason: string,
+  place: Place | undefined,
+  session: Session,
+): Check {
+  const check: Check = {
+    kind: session.faults.hasInjected ? 'refusal under faults' : 'refusal',
+    command,
+    place,
+    verdict: 'not tested',
+    at: session.swarm.world.now,
+    message: `${reason.replace(/\.$/, '')}. Correct it, or append "|| true" if it may fail`,
+    isTested: session.faults.hasInjected,
+    needsHandler: true,
+  };
+  session.openChecks.add(check);
+  return check;
+}
+
+export function isOnSameLine({ place: one }: Check, { place: other }: Check): boolean {
+  return one?.file === other?.file && one?.line === other?.line;
+}
+
+/** How many assertions have failed without failing the run, because a script or a `catch` has handled them. */
+export function handledFailures({ openChecks, properties }: Session): number {
+  const handled = [...openChecks].filter(({ kind, isTested }) => kind === 'assertion' && isTested);
+  return handled.length + properties.assertions.state.unmet.size;
 }
 
 export function checkText({ command, place, message }: Check): string {

@@ -3,14 +3,18 @@
 
 import type { SwarmTypes } from '../../simulation/cluster/types.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
+import { second } from '../../simulation/model/duration.ts';
 import type { JournalEntry } from '../../simulation/sim/event.ts';
 import { absolute, Device, type FileTree, Inaccessible } from '../bash/files.ts';
+import { Killed } from '../bash/processes.ts';
 import type { Call, CommandFailure, ShellProgram } from '../bash/shell.ts';
 import { Input } from '../bash/streams.ts';
 import { statesProperty } from '../properties/lines.ts';
 import { isLogin, isMutation } from '../session/plan/changes.ts';
+import type { CommandHistory } from '../session/plan/command-history.ts';
 import { quotedForTerminal, withInput } from '../session/plan/input.ts';
 import type { Session } from '../session/session.ts';
+import { loginEnvironment } from './system.ts';
 
 /** Programs that change the swarm or its machines directly. */
 const mutatingPrograms: ReadonlySet<string> = new Set(
@@ -18,13 +22,29 @@ const mutatingPrograms: ReadonlySet<string> = new Set(
 );
 /** Programs that back up or restore /var/lib/docker/swarm, or carry a backup. */
 const filePrograms: ReadonlySet<string> = new Set('cp mv rm tar scp gzip gunzip'.split(' '));
-/** Commands that only wait or assert, even if something else changes the swarm meanwhile. */
-const readOnlyLine = /^lab (?:wait|expect)\b/;
 /** The largest file that a plan embeds, in bytes. */
 const maxFileSize = 100_000;
 
 /** The exit status of `command not found`. */
 const notFound = 127;
+
+/** The exit status after SIGINT. */
+const interrupted = 130;
+
+/** A call of a program that may have to be recorded. */
+interface Started {
+  readonly name: string;
+  readonly call: Call;
+  /** Virtual time, in microseconds. */
+  readonly at: number;
+  readonly input: RecordingInput;
+  /** The files that its arguments name, as they were at its start. */
+  readonly files: ReadonlyMap<string, string>;
+  readonly hasActed: () => boolean;
+}
+
+/** An exit status, or why there is none. */
+type End = number | 'killed' | 'unfinished';
 
 export class Recorder {
   readonly #session: Session;
@@ -41,54 +61,40 @@ export class Recorder {
   program(name: string, program: ShellProgram): ShellProgram {
     if (filePrograms.has(name)) return this.#fileProgram(name, program);
     if (!mutatingPrograms.has(name)) return program;
-    const [session, recordLine] = [this.#session, this.#record.bind(this)];
-    return function* (call) {
-      const { history, swarm } = session;
-      const { journal, now } = swarm.world;
-      const before = journal.length;
-      const input = new RecordingInput(call.input);
-      const files = filesOf(call);
-      for (const text of files.values()) session.valueWatcher?.input(call.args, text);
-      let status = 0;
-      try {
-        status = yield* program({ ...call, input });
-        return status;
-      } finally {
-        const hasActed =
-          session.swarm === swarm && journal.slice(before).some((entry) => isChange(entry, name));
-        const isHandled = call.shell.handledDepth > 0 || call.shell.system.rejectWrite !== undefined;
-        // A replay has the script's properties, logins and scheduled shutdowns too, and shows its errors.
-        const matters =
-          status === 0
-            ? name === 'shutdown' ||
-              isLogin(`${name} ${call.args[0]}`) ||
-              statesProperty(`${name} ${call.args[0]}`)
-            : !isHandled && (name === 'docker' || name === 'lab');
-        if ((hasActed || matters) && history !== undefined) {
-          const line = lineOf(name, call, files, input.recorded);
-          recordLine(
-            now,
-            call,
-            files,
-            status !== 0 && isHandled && input.recorded === '' ? `${line} || true` : line,
-          );
-          // A check whose status the script tests later, with `&&` or `$?`, must not fail the replay either.
-          if (
-            status !== 0 &&
-            !isHandled &&
-            name === 'lab' &&
-            !readOnlyLine.test(line) &&
-            input.recorded === ''
-          ) {
-            const edit = history.editorOfLast();
-            call.shell.proc.causes.add({
-              isTested: false,
-              onTested: () => edit((type) => `${type} || true`),
-            });
-          }
-        }
-      }
-    };
+    return (call) =>
+      name === 'lab' && call.args[0] === 'wait' ? program(call) : this.#run(name, program, call);
+  }
+
+  *#run(name: string, program: ShellProgram, call: Call): Fiber<number> {
+    const session = this.#session;
+    const { history, swarm } = session;
+    const { journal, now: at } = swarm.world;
+    const before = journal.length;
+    const [input, files] = [
+      new RecordingInput(call.input),
+      this.#filesOf(
+        call,
+        call.args.flatMap((arg) => [arg, ...arg.split(/[=,:@]/)]),
+      ),
+    ];
+    const hasActed = (): boolean =>
+      session.swarm === swarm && journal.slice(before).some((entry) => isChange(entry, name));
+    const started = { name, call, at, input, files, hasActed };
+    // A violation, or the end of the script, can end the run in the middle of a command.
+    const recordSoFar = (target: CommandHistory): void => this.#record(started, 'unfinished', target);
+    history?.running.add(recordSoFar);
+    let end: End = 'unfinished';
+    try {
+      const status = yield* program({ ...call, input });
+      end = status === interrupted ? 'killed' : status;
+      return status;
+    } catch (error) {
+      if (error instanceof Killed) end = 'killed';
+      throw error;
+    } finally {
+      history?.running.delete(recordSoFar);
+      if (history !== undefined) this.#record(started, end, history);
+    }
   }
 
   /** The plan repeats the commands of a backup and does not embed it, because it depends on the seed. */
@@ -113,27 +119,83 @@ export class Recorder {
     history?.add(swarm.world.now, swarm.machines[0]?.name ?? '', words.map(quotedForTerminal).join(' '));
   };
 
-  #record(
-    at: number,
-    { shell: { host, cwd } }: Call,
-    files: ReadonlyMap<string, string>,
-    line: string,
-  ): void {
-    if (readOnlyLine.test(line)) return;
-    const { history } = this.#session;
+  #record(started: Started, end: End, history: CommandHistory): void {
+    if (!matters(started, end)) return;
+    const {
+      name,
+      call,
+      at,
+      input: { recorded: input },
+    } = started;
+    const { host, cwd, proc } = call.shell;
+    const named = call.args.includes('stack') ? this.#filesOf(call, namesIn(input)) : [];
+    const files = new Map([...started.files, ...named]);
     for (const [path, text] of files) {
       const key = `${host}:${path}`;
       if (this.#written.get(key) === text) continue;
-      this.#written.set(key, text);
+      if (end !== 'unfinished') this.#written.set(key, text);
       const folder = path.slice(0, path.lastIndexOf('/'));
-      history?.add(
+      history.add(
         at,
         host,
         `mkdir -p ${quotedForTerminal(folder)}; ${withInput(`cat > ${quotedForTerminal(path)}`, text)}`,
       );
     }
-    history?.add(at, host, files.size === 0 ? line : `cd ${quotedForTerminal(cwd)}; ${line}`);
+
+    const took = this.#session.swarm.world.now - at;
+    const line = lineOf(
+      end === 'killed' && took > 0 ? `timeout ${took / second} ${name}` : name,
+      call,
+      files,
+      input,
+    );
+    const isJob = proc.isInBackground && took > 0;
+    const textOf = (mayFail: boolean): string => {
+      const command = mayFail && input === '' ? `${line} || true` : line;
+      const job = input === '' ? `${command} &` : `{ ${command}\n} &`;
+      return `${files.size === 0 ? '' : `cd ${quotedForTerminal(cwd)}; `}${isJob ? job : command}`;
+    };
+    const hasFailed = end !== 0 && end !== 'unfinished';
+    history.add(
+      at,
+      host,
+      textOf(hasFailed && isHandled(call) && !isExpectation(started)),
+      /* isBlocking */ took > 0 && !isJob,
+    );
+    if (!hasFailed || name !== 'lab') return;
+    // A check whose status the script tests, perhaps much later, must not fail the replay either.
+    const edit = history.editorOfLast();
+    proc.causes.add({
+      isTested: false,
+      onTested: () => edit(() => (isExpectation(started) ? '' : textOf(true))),
+    });
   }
+
+  #filesOf(call: Call, names: readonly string[]): ReadonlyMap<string, string> {
+    const files = filesOf(call, names);
+    for (const text of files.values()) this.#session.valueWatcher?.input(call.args, text);
+    return files;
+  }
+}
+
+/** Besides changes, a replay has the script's properties, logins and scheduled shutdowns, and shows its errors. */
+function matters(started: Started, end: End): boolean {
+  const { name, call, hasActed } = started;
+  // An assertion changes nothing, even if something else changes the swarm meanwhile.
+  if (isExpectation(started)) return end !== 0 && call.shell.system.rejectWrite === undefined;
+  if (hasActed()) return true;
+  if (typeof end !== 'number') return false;
+  const command = `${name} ${call.args[0]}`;
+  if (end === 0) return name === 'shutdown' || isLogin(command) || statesProperty(command);
+  return !isHandled(call) && (name === 'docker' || name === 'lab');
+}
+
+function isExpectation({ name, call }: Started): boolean {
+  return name === 'lab' && call.args[0] === 'expect';
+}
+
+function isHandled({ shell }: Call): boolean {
+  return shell.handledDepth > 0 || shell.system.rejectWrite !== undefined;
 }
 
 /** An input that remembers what was read from it. */
@@ -167,8 +229,16 @@ function isChange({ input }: JournalEntry<SwarmTypes>, name: string): boolean {
   return isMutation(input.body) || (name === 'lab' && input.body.kind === 'requests.start');
 }
 
-/** The content of the files that a command's arguments name, and of the files that those name, by path. */
-function filesOf({ args, shell }: Call): ReadonlyMap<string, string> {
+/** The words of a text that may name files: those with a dot, and the values of `file` and `env_file`. */
+function namesIn(text: string): readonly string[] {
+  return (
+    text.replace(/(?:^| )#.*/gm, '').match(/(?<=file:[\s["'-]{1,40})[\w./][\w./-]*|[\w./-]*\.\w[\w/-]*/g) ??
+    []
+  );
+}
+
+/** The content of the files with these names, and of the files that those name, by path. */
+function filesOf({ shell }: Call, names: readonly string[]): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   const collect = (words: readonly string[], files: FileTree, from: (word: string) => string): void => {
     for (const word of words) {
@@ -181,14 +251,10 @@ function filesOf({ args, shell }: Call): ReadonlyMap<string, string> {
 
       found.set(path, text);
       const folder = path.slice(0, path.lastIndexOf('/'));
-      collect(text.match(/[\w./-]+\.\w+/g) ?? [], files, (name) => absolute(name, folder));
+      collect(namesIn(text), files, (name) => absolute(name, folder));
     }
   };
-  collect(
-    args.flatMap((arg) => [arg, ...arg.split(/[=,:@]/)]),
-    shell.files,
-    (word) => shell.path(word),
-  );
+  collect(names, shell.files, (word) => shell.path(word));
   return found;
 }
 
@@ -198,9 +264,17 @@ function lineOf(
   files: ReadonlyMap<string, string>,
   input: string,
 ): string {
-  const texts = [...files.values()];
+  const text = [...files.values(), input].join('\n');
+  const substituted = new Set(text.match(/(?<=\$\{?)\w+/g));
+  // A name without a value, as in `-e NAME`, passes the variable on.
+  const passedOn = new Set([
+    ...args.map((arg) => arg.replace(/^(?:-e|--[\w-]+=)/, '')),
+    ...(text.match(/(?<=^|[\s[{,"'])\w+(?=["']?:? *(?:$|[,\]}]))/gm) ?? []),
+  ]);
   const isRead = (variable: string): boolean =>
-    variable.startsWith('DOCKER_') || texts.some((text) => new RegExp(`\\$\\{?${variable}\\b`).test(text));
+    variable.startsWith('DOCKER_') ||
+    substituted.has(variable) ||
+    (passedOn.has(variable) && env.get(variable) !== loginEnvironment.get(variable));
   const variables = [...env].filter(([variable]) => isRead(variable));
   const words = [
     ...variables.map(([variable, value]) => `${variable}=${quotedForTerminal(value)}`),

@@ -36,8 +36,11 @@ export async function runBaseline(
   // A property or assertion that is violated even without faults is a finding. Anything else is an error in the file.
   const fixFirst = (what: string): ScenarioFailure =>
     new ScenarioFailure(`${location ?? 'it'} fails even without faults, so fix that first: ${what}`);
+  const isRefused = !session.properties.hasFailed && session.failedAssertions[0]?.kind === 'refusal';
   if (broken?.verdict === 'not tested')
-    throw new ScenarioFailure(`it fails even without faults, so fix that first: ${verdictText(broken)}`);
+    throw new ScenarioFailure(
+      `it fails even without faults, so fix that first: ${isRefused ? broken.found : verdictText(broken)}`,
+    );
   if (failure !== undefined && session.failedAssertions.length === 0)
     throw fixFirst([failure.message, ...(failure.advice ?? [])].join('\n'));
   const command = await firstUnexplained(test, failed);

@@ -63,8 +63,19 @@ export function seedOutcome(seed: string, checked: CheckedRun): SeedOutcome {
     schedule: scheduleText(run.session.faults.schedule),
     ...outcomeOf(seed, checked),
     ...(broken && { broken }),
-    ...(plan && { plan }),
+    ...(plan && { plan: isInPlan(broken, run) ? plan : { ...plan, unrecorded: broken.found } }),
   };
+}
+
+/** A plan has built-in properties and assertions, but no exit code of a script and no function of a scenario. */
+function isInPlan(
+  { property }: PropertyFailure,
+  { session, failure, error, location }: CheckedRun['run'],
+): boolean {
+  const result = session.properties.results.find(({ text }) => text === property);
+  if (result !== undefined) return result.condition !== undefined;
+  if (error !== undefined || location === undefined || failure?.isInPlan) return true;
+  return session.failedAssertions.some(({ kind }) => kind === 'assertion');
 }
 
 export function verdictOfFailure(failure: PropertyFailure | undefined): RunVerdict {

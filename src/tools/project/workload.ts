@@ -57,6 +57,7 @@ export class Deployments {
         let execution: Execution | undefined;
         return {
           location: () => execution?.location(),
+          failedLines: () => execution?.failedLines?.(),
           failedDeploy: () => execution?.failedDeploy?.(),
           get jobs() {
             return execution?.jobs;

@@ -18,7 +18,7 @@ import { taskName } from '../../simulation/model/task-name.ts';
 import { causeOfFailure, type RunFailure, racesBehind } from '../diagnosis/diagnose.ts';
 import { type CheckedRun, workloadSucceeds } from '../run/check-test.ts';
 import type { CommandError } from '../run/workload.ts';
-import { shortReplay } from './repeat.ts';
+import { repeatRow, shortReplay } from './repeat.ts';
 import { atMost, codeRow, type Entry, lastOf, listRows, type Row, row } from './report.ts';
 
 /** Each text consists of whole sentences. */
@@ -48,7 +48,7 @@ export function failureEntry(
   const ending = [
     ...listRows('note', errors),
     ...codeRow('timeline', found.page),
-    ...codeRow('repeat', repeat && shortReplay(repeat)),
+    ...repeatRow(repeat && shortReplay(repeat)),
   ];
   const circumstances =
     checked === undefined

@@ -1,10 +1,13 @@
-// Takes out of a plan what no report shows: the contents of secrets, configs and other files, and the values of
-// variables. `watchValues` then proves on a replay that none is left.
+// Prepares a plan for a link. The masks hide in it what they hide in a report. But a plan also has whole files and
+// variables, which no report shows. So their contents go too, whatever they are, and `watchValues` proves on a replay
+// that none is left.
 
 import { quoted, splitCommandLine } from '../../lab/base/shell-words.ts';
 import { withHeredoc } from '../../lab/session/plan/input.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
+import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { SwarmTypes } from '../../simulation/cluster/types.ts';
 import {
   isMapping,
   isSequence,
@@ -15,15 +18,14 @@ import {
 import { emitYaml } from '../../simulation/docker/compose/yaml/emit.ts';
 import { readYaml } from '../../simulation/docker/compose/yaml/read.ts';
 import { failureText } from '../../simulation/docker/failure.ts';
-import { Placeholders, placeholder, secretName } from '../io/hiding/rules.ts';
+import { maskedPlan, placeholderOf } from '../io/hiding/masks.ts';
+import { placeholder, secretName } from '../io/hiding/rules.ts';
 import { isPrivateUse, usesIn } from '../project/load/variable-uses.ts';
 
 /** A proxy routes by these, and reports show its routes. */
 const routeName = /^(?:TRAEFIK_(?:ENTRYPOINTS|PROVIDERS_(?:DOCKER|SWARM))|VIRTUAL_|CADDY_INGRESS)/;
 /** `x` is what the files of a project have. */
 const emptyOfMeaning = new RegExp(String.raw`^(?:|x|true|false|${placeholder}(?:-\d+)?|\{\{[ .\w]+\}\})$`);
-/** Other text may contain such a password by chance, as the name of an image does. */
-const ordinaryWord = /^(?:[a-z]{0,9}|.{0,5})$/;
 
 /** A here-document with the rest of its first line, a word, or what ends a command. */
 const token =
@@ -39,20 +41,23 @@ function nameAndValue(entry: string): readonly [name: string, value: string] {
   return [name, rest.join('=')];
 }
 
-/** @param variables the names of the environment variables of its services, which files may set */
-export function withoutValues(plan: Plan, variables: ReadonlySet<string>): Plan {
-  const hider = new Hider(variables);
+/** @param swarm at the end of a replay of the plan, which has also shown its values to the masks */
+export function withoutValues(given: Plan, { world }: Swarm): Plan {
+  const entries = world.journal.flatMap(({ input }) =>
+    input.kind === 'command' ? environmentIn(input.body) : [],
+  );
+  const rewriter = new LineRewriter(new Set(entries.map((entry) => nameAndValue(entry)[0])));
+  const plan = maskedPlan(given, 'link');
   // A variable is set before the stack file that uses it, so the first pass only finds those files.
-  for (const { type } of plan.lines) hider.line(type);
-  const lines = plan.lines.map((line) => ({ ...line, type: hider.line(line.type) }));
-  return { ...plan, lines: lines.map((line) => ({ ...line, type: hider.withoutPasswords(line.type) })) };
+  for (const { type } of plan.lines) rewriter.line(type);
+  return { ...plan, lines: plan.lines.map((line) => ({ ...line, type: rewriter.line(line.type) })) };
 }
 
-class Hider {
+/** Finds the files and variables in command lines, and replaces their contents. */
+class LineRewriter {
+  /** The names of the environment variables of all services. */
   readonly #variables: ReadonlySet<string>;
   readonly #stacks: Mapping[] = [];
-  readonly #placeholders = new Placeholders();
-  readonly #passwords = new Set<string>();
 
   constructor(variables: ReadonlySet<string>) {
     this.#variables = variables;
@@ -73,14 +78,6 @@ class Hider {
     });
   }
 
-  /** A password may have been copied into a command or a label. */
-  withoutPasswords(line: string): string {
-    return [...this.#passwords]
-      .filter((password) => !ordinaryWord.test(password))
-      .sort((one, other) => other.length - one.length)
-      .reduce((text, password) => text.replaceAll(password, this.#placeholders.of(password)), line);
-  }
-
   /** @param before the earlier words of its command */
   #word(word: string, before: readonly string[], line: string): string {
     const [last = '', program] = [before.at(-1), before[0]];
@@ -90,12 +87,11 @@ class Hider {
         '\\',
         '\\\\',
       );
-    if (program === 'echo' && !word.startsWith('-') && /\b(?:(?:secret|config) create|login)\b/.test(line))
-      return this.#password(word);
-    if (last === '--password' || (last === '-p' && before.includes('login'))) return this.#password(word);
+    if (program === 'echo' && !word.startsWith('-') && /\b(?:secret|config) create\b/.test(line))
+      return standIn(word);
     if (/^(?:-e|--env|--env-add|--build-arg)$/.test(last)) return this.#entry(word);
-    const [, flag, rest = ''] = /^(--(?:env|env-add|build-arg|password)=|-e(?=\w+=))(.*)$/s.exec(word) ?? [];
-    if (flag !== undefined) return flag + (flag === '--password=' ? this.#password(rest) : this.#entry(rest));
+    const [, flag, rest = ''] = /^(--(?:env|env-add|build-arg)=|-e(?=\w+=))(.*)$/s.exec(word) ?? [];
+    if (flag !== undefined) return flag + this.#entry(rest);
     const isAssignment = [...before, word].every((each) => /^(?:\w+=|export$|env$)/.test(each));
     return isAssignment && !this.#isReadByDocker(nameAndValue(word)[0]) ? this.#entry(word) : word;
   }
@@ -108,19 +104,7 @@ class Hider {
 
   #entry(entry: string): string {
     const [name, value] = nameAndValue(entry);
-    return isShown(name, value) ? entry : `${name}=${this.#value(name, value)}`;
-  }
-
-  #value(name: string, value: string): string {
-    return secretName.test(name) && !value.startsWith('$')
-      ? this.#password(value)
-      : this.#placeholders.of(value);
-  }
-
-  #password(value: string): string {
-    if (emptyOfMeaning.test(value)) return value;
-    this.#passwords.add(value);
-    return this.#placeholders.of(value);
+    return isShown(name, value) ? entry : `${name}=${placeholderOf(value)}`;
   }
 
   /** Of a stack file only the values and comments go, and of any other all but the names of variables. */
@@ -135,7 +119,7 @@ class Hider {
     const entries = text.split(/\r?\n/).filter((line) => /^\w+=/.test(line));
     const hidden = entries.map((entry) => this.#entry(entry));
     const used = hidden.filter((entry) => this.#variables.has(nameAndValue(entry)[0]));
-    return `${used.length > 0 ? used.join('\n') : this.#password(text.trim())}\n`;
+    return `${used.length > 0 ? used.join('\n') : standIn(text.trim())}\n`;
   }
 
   #mapping(mapping: Mapping, path: readonly string[] = []): Mapping {
@@ -148,8 +132,8 @@ class Hider {
     if (isSequence(value))
       return value.map(printValue).map((entry) => {
         const [name, written] = nameAndValue(entry);
-        const standIn = this.#environmentValue(name, written);
-        return standIn === undefined ? entry : `${name}=${standIn}`;
+        const hidden = this.#environmentValue(name, written);
+        return hidden === undefined ? entry : `${name}=${hidden}`;
       });
     if (!isMapping(value)) return value;
     return new Map(
@@ -164,8 +148,12 @@ class Hider {
   #environmentValue(name: string, written: string): string | undefined {
     // An entry without a value gets that of the variable, which is not hidden if docker reads it too.
     const value = written === '' && this.#isReadByDocker(name) ? `$${name}` : written;
-    return isShown(name, value) ? undefined : this.#value(name, value);
+    return isShown(name, value) ? undefined : placeholderOf(value);
   }
+}
+
+function standIn(content: string): string {
+  return emptyOfMeaning.test(content) ? content : placeholderOf(content);
 }
 
 /** The name of an assignment has to stay outside the quotes. */
@@ -185,33 +173,42 @@ function stackIn(text: string): Mapping | undefined {
   }
 }
 
-export interface SeenValues {
-  /** The names of the environment variables of all services. */
-  readonly variables: Set<string>;
-  /** What has a value that no link may have, such as `the secret db_password`. */
-  readonly exposed: Set<string>;
+/** The variables that a command gives to a service, as `NAME=value`. */
+function environmentIn(command: SwarmTypes['body']): readonly string[] {
+  if (command.kind !== 'node.call') return [];
+  const { call } = command;
+  return call.method === 'service.create' || call.method === 'service.update'
+    ? call.spec.task.container.env
+    : [];
 }
 
-/** Notes what reaches the managers from now on. An imported swarm has lost its values already. */
-export function watchValues(swarm: Swarm, { variables, exposed }: SeenValues): void {
-  const services = swarm.state()?.list('service') ?? [];
-  const imported = new Set(services.flatMap(({ spec }) => spec.task.container.env));
+/**
+ * Returns a function that watches the commands of a session. An imported swarm has lost its values already.
+ * @param exposed receives what has a value that no link may have, such as `the secret db_password`
+ */
+export function watchValues(exposed: Set<string>): (session: Session) => void {
   const isHidden = (line: string): boolean =>
     emptyOfMeaning.test(line) || (/^\w+=./.test(line) && isShown(...nameAndValue(line)));
-  swarm.watch({
-    note: (_host, note) => {
-      for (const event of note.kind === 'store.changed' ? note.events : []) {
-        if (event.action === 'remove') continue;
-        if (event.kind === 'service')
-          for (const entry of event.after.spec.task.container.env) {
-            const [name, value] = nameAndValue(entry);
-            variables.add(name);
-            if (!isShown(name, value) && !imported.has(entry)) exposed.add(`the variable ${name}`);
-          }
-        if (event.action !== 'create' || (event.kind !== 'secret' && event.kind !== 'config')) continue;
-        const { name, data } = event.after.spec;
-        if (!atob(data).split('\n').every(isHidden)) exposed.add(`the ${event.kind} ${name}`);
+  const watch = (swarm: Swarm): void => {
+    const imported = new Set(
+      swarm
+        .state()
+        ?.list('service')
+        .flatMap(({ spec }) => spec.task.container.env),
+    );
+    swarm.onCommand = (command) => {
+      for (const entry of environmentIn(command)) {
+        const [name, value] = nameAndValue(entry);
+        if (!isShown(name, value) && !imported.has(entry)) exposed.add(`the variable ${name}`);
       }
-    },
-  });
+      const call = command.kind === 'node.call' ? command.call : undefined;
+      if (call?.method !== 'secret.create' && call?.method !== 'config.create') return;
+      if (!atob(call.spec.data).split('\n').every(isHidden))
+        exposed.add(`the ${call.method === 'secret.create' ? 'secret' : 'config'} ${call.spec.name}`);
+    };
+  };
+  return (session) => {
+    watch(session.swarm);
+    session.onWorldReplaced(() => watch(session.swarm));
+  };
 }

@@ -1,6 +1,8 @@
 // Shortens the `replay` of a result for a report. JSON, JUnit and shards keep the whole command.
 
 import { quoted, splitCommandLine } from '../../lab/base/shell-words.ts';
+import { masked } from '../io/hiding/masks.ts';
+import { codeRow, type Row } from './report.ts';
 
 /**
  * Leaves out the default seed. Anything but a `swarmlab run` command stays as it is.
@@ -18,4 +20,14 @@ export function shortReplay(replay: string, onlyProperty?: string): string {
   };
   const kept = words.filter((word, i) => !isNeedless(word, words[i + 1]) && !isNeedless(words[i - 1], word));
   return kept.map(quoted).join(' ');
+}
+
+/** The row with the command that repeats a run, or none without a command. */
+export function repeatRow(command: string | undefined): readonly Row[] {
+  const hasHiddenValue = command !== undefined && masked(command) !== command;
+  return codeRow(
+    'repeat',
+    command,
+    hasHiddenValue ? 'Replace each "redacted" with the value that you gave:' : '',
+  );
 }

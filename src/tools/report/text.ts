@@ -64,7 +64,12 @@ export function reportText(report: Report, { level = 'short', paint, columns }: 
  */
 export function linkParagraphs({ entries }: Report): readonly string[] {
   return entries.flatMap(({ link }) =>
-    link === undefined ? [] : `\n${printable(`${link.name} in the playground: ${linkLine(link)}`)}`,
+    link === undefined
+      ? []
+      : [
+          `\n${printable(`${link.name} in the playground: ${linkLine(link)}`)}`,
+          ...('url' in link && link.warning ? [printable(link.warning)] : []),
+        ],
   );
 }
 

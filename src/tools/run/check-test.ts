@@ -3,7 +3,9 @@
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { RunPosition } from '../../lab/properties/end-of-run.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
-import type { Check } from '../../lab/session/checks.ts';
+import { type Check, isOnSameLine } from '../../lab/session/checks.ts';
+import { fromSchedule } from '../../lab/session/faults/injector.ts';
+import { emptySchedule } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { BrokenInvariant } from '../../simulation/invariants/harness/invariant.ts';
 import { type ReportedCause, reportedCause } from './cause.ts';
@@ -111,6 +113,7 @@ export async function checkTest(
     },
     onErrorUnderFaults: (error) => errorsUnderFaults.push(error),
   });
+  await confirmRefusals(test, run.session, options);
   const { failures, results, endOfRun } = run.session.properties;
   const ofWorkload = workloadFailureOf(run);
   return {
@@ -128,10 +131,31 @@ export async function checkTest(
   };
 }
 
-/** Tells a timeout of `lab wait` from a wrong argument: only a timeout leaves an entry in `openChecks`. */
+/**
+ * A command that was refused after an injected fault fails the run only if it is refused without faults too.
+ * A search has made that run already, before its first fault.
+ */
+async function confirmRefusals(
+  test: Test,
+  { openChecks, faults }: Session,
+  { cwd }: TestOptions,
+): Promise<void> {
+  const unsure = [...openChecks].filter(({ kind }) => kind === 'refusal under faults');
+  if (unsure.length === 0 || !faults.isGivenSchedule) return;
+  const { session } = await runTest(
+    { ...test, faults: fromSchedule(emptySchedule) },
+    { cwd, hasStory: false, keepsGoing: true },
+  );
+  for (const check of unsure)
+    check.isTested = !session.failedAssertions.some(
+      (other) => other.kind === 'refusal' && isOnSameLine(other, check),
+    );
+}
+
+/** Tells a timeout of `lab wait` from a wrong argument. */
 function isTimedOutWait({ words }: CommandError, { openChecks, swarm }: Session): boolean {
   if (words[0] !== 'lab' || words[1] !== 'wait') return false;
-  return [...openChecks].some(({ command, at }) => command === 'lab wait' && at === swarm.world.now);
+  return [...openChecks].some(({ kind, at }) => kind === 'wait' && at === swarm.world.now);
 }
 
 function stopAfter(session: Session, events: number): void {

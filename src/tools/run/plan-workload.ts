@@ -19,7 +19,7 @@ import {
   type WorkloadIo,
 } from './workload.ts';
 
-type Lines = Pick<Plan, 'lines' | 'until'>;
+type Lines = Pick<Plan, 'lines' | 'until' | 'unrecorded'>;
 
 export function planWorkload(plan: Plan, fill?: Fill): Workload {
   return {
@@ -57,7 +57,9 @@ function typing(plan: Lines, session: Session, io: WorkloadIo, fill: Fill | unde
         if (!(error instanceof ScenarioFailure)) throw error;
         return { exitCode: 1, message: error.message, wasStopped: true };
       }
-      return undefined;
+      if (plan.unrecorded === undefined) return undefined;
+      const message = `not tested: this plan lacks the check that failed its run (${plan.unrecorded}). Repeat the run with its seed and schedule, or remove "unrecorded" to run only the commands`;
+      return { exitCode: 1, message, wasStopped: true };
     },
   };
 }

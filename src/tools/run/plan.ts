@@ -1,4 +1,4 @@
-// Runs a plan: with a transcript of its terminals, or to find the moment of its violation.
+// Runs a plan: with a transcript of its terminals, to compare it with its run, or to find the moment of its violation.
 
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { verdictsLine } from '../../lab/properties/lines.ts';
@@ -9,6 +9,8 @@ import { setupOfPlan } from '../../lab/session/races.ts';
 import { Session } from '../../lab/session/session.ts';
 import { Terminals } from '../../lab/shell/terminals.ts';
 import { formatDuration, minute, parseDuration } from '../../simulation/model/duration.ts';
+import { type CheckedRun, type CheckOptions, checkTest } from './check-test.ts';
+import { differenceOf } from './difference.ts';
 import { planWorkload, typeLines } from './plan-workload.ts';
 import { runAndPrint, type ScriptOptions, type ScriptOutcome } from './session-run.ts';
 import type { Fill } from './workload.ts';
@@ -34,8 +36,13 @@ export async function play(plan: Plan, session: Session, terminals: Terminals): 
   session.properties.finish();
 }
 
-/** Gives a recorded plan the end of its source. A recording also has the rest of the last command's microsecond. */
-export function withEndOf(source: Plan, recorded: Plan): Plan {
+/**
+ * Gives a recorded plan the end and the narration of its source. A recording also has the rest of the last
+ * command's microsecond.
+ */
+export function withEndOf(source: Plan, given: Plan): Plan {
+  const { narration, unrecorded } = source;
+  const recorded = { ...given, ...(narration && { narration }), ...(unrecorded && { unrecorded }) };
   if (source.until !== undefined) return { ...recorded, until: source.until };
   const { until = '0s', ...open } = recorded;
   const hasLineAtEnd = ({ lines }: Plan): boolean =>
@@ -43,6 +50,27 @@ export function withEndOf(source: Plan, recorded: Plan): Plan {
   // Some lines are not recorded, such as Ctrl-C at an idle prompt. If the run ended with one, only `until`
   // keeps its time.
   return hasLineAtEnd(source) && !hasLineAtEnd(recorded) ? recorded : open;
+}
+
+export interface Replay extends CheckedRun {
+  /** Undefined if it repeats the original run. */
+  readonly difference: string | undefined;
+}
+
+/**
+ * Replays a recording, and compares its verdict and final state with those of its run.
+ * @param original undefined if the plan is the only source, as the lines of a terminal are
+ */
+export async function replay(
+  plan: Plan,
+  original: CheckedRun | undefined,
+  options: CheckOptions = {},
+): Promise<Replay> {
+  const checked = await checkTest(
+    { workload: planWorkload(plan), seed: plan.seed },
+    { hasStory: false, ...options },
+  );
+  return { ...checked, difference: original && differenceOf(original, checked) };
 }
 
 export interface VerdictOptions {

@@ -7,6 +7,7 @@ import { Rejection, ScenarioFailure } from '../../lab/base/failure.ts';
 import { isError } from '../../lab/base/is-error.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { discardIfPromise, number, options, rejectMisspelt, time } from '../../lab/base/validate.ts';
+import { FailedExpectations } from '../../lab/session/plan/failed-expectations.ts';
 import { defaultCluster } from '../../lab/session/plan/read.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { isSimulatorError } from '../../lab/session/simulator-error.ts';
@@ -54,13 +55,14 @@ function runScript(
 ): WorkloadFailure | undefined {
   const { locate, staysOpen } = settings;
   let isRunning = true;
+  const expectations = new FailedExpectations(session);
   const lab = openLab(session, io, {
     ...settings,
     limits: scenario.limits,
     isRunning: () => isRunning,
     stopError: () => new Violation(),
     around: (action) => {
-      if (isRunning || staysOpen) return action();
+      if (isRunning || staysOpen) return expectations.watch(action);
       throw new ScenarioFailure(
         'the script has ended: call the lab only from synchronous code, such as fc.modelRun',
       );
@@ -81,6 +83,7 @@ function runScript(
       location,
       wasStopped: true,
       cause,
+      isInPlan: expectations.record(cause),
     };
   } finally {
     Error.stackTraceLimit = stackTraceLimit;

@@ -102,6 +102,7 @@ class ScriptExecution implements Execution {
   #lastStderr = { text: '', commands: 0 };
   /** The location of the first `docker stack deploy` that failed before any fault. */
   #failedDeploy: string | undefined;
+  readonly #failedLines = new Set<string>();
 
   constructor(script: Script, session: Session, io: WorkloadIo) {
     this.#script = script;
@@ -121,6 +122,8 @@ class ScriptExecution implements Execution {
       tools: this.#tools,
       interrupt: new Interrupt(),
       recorder,
+      // An exported plan has lines that were typed, and a typo at a prompt fails nothing.
+      checksRefusals: !isLineByLine(script.text),
       onFailure,
       onError: (failure) => this.#onError(failure),
       failsCommand:
@@ -142,6 +145,10 @@ class ScriptExecution implements Execution {
     return place === undefined
       ? file
       : `${place.file === nameOf(this.#script) ? file : place.file}: line ${place.line}`;
+  }
+
+  failedLines(): Iterable<string> {
+    return this.#failedLines;
   }
 
   failedDeploy(): string | undefined {
@@ -241,6 +248,8 @@ class ScriptExecution implements Execution {
       message: errorLine(message ?? '') || this.#messageOf(status, place),
     };
     this.#lastFailure = failure;
+    // A status without an error message is often an answer, as that of `grep -q` or `((n++))` is.
+    if (this.#lastStderr.commands === this.system.commands) this.#failedLines.add(location);
     // Report only a command's own error: not the bare status of a statement, and not an end by a signal.
     if (words === undefined || message === undefined || status >= firstSignalStatus) return;
     const isDeploy = words[0] === 'docker' && commandLine(words.slice(1)).startsWith('stack deploy ');

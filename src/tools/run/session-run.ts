@@ -3,7 +3,7 @@
 import type { Outcome } from '../../lab/api/scenario.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { propertyFailureText } from '../../lab/properties/failure.ts';
-import { type Check, checkText } from '../../lab/session/checks.ts';
+import { type Check, checkText, handledFailures } from '../../lab/session/checks.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { simulatorErrorText } from '../../lab/session/simulator-error.ts';
 import { runTest, type Test, type TestOptions, type TestRun } from './test.ts';
@@ -22,6 +22,8 @@ export interface ScriptOptions extends TestOptions {
 export interface ScriptOutcome extends Outcome {
   /** The exit status that bash would report. */
   readonly exitCode: number;
+  /** How many assertions of a passing run were false, with the failure handled. Absent if none. */
+  readonly handledFailures?: number;
 }
 
 /** Runs a test, and prints why it failed after the workload's own output. */
@@ -72,6 +74,7 @@ export function assertionLine(check: Check): string {
 export function scriptOutcome(run: TestRun): ScriptOutcome {
   const { beginning, properties, heldCount, timedOutWaits, unchecked, notSimulated } = run.session;
   const exitCode = run.failure?.exitCode ?? Number(problemLines(run).length > 0);
+  const handled = exitCode === 0 ? handledFailures(run.session) : 0;
   return {
     exitCode,
     seed: beginning.seed,
@@ -79,6 +82,7 @@ export function scriptOutcome(run: TestRun): ScriptOutcome {
     assertions: heldCount + properties.heldBesideFailure,
     promises: heldCount + properties.heldBesideFailure,
     ...(timedOutWaits > 0 && { timedOutWaits }),
+    ...(handled > 0 && { handledFailures: handled }),
     ...(unchecked !== undefined && { unchecked }),
     ...notSimulated.member,
     passed: exitCode === 0,

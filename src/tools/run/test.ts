@@ -74,6 +74,8 @@ export interface TestRun {
   readonly hasUnfinishedJobs: boolean;
   /** The location of a `docker stack deploy` whose failure a script has ignored, before any fault. */
   readonly failedDeploy: string | undefined;
+  /** The locations of a script's commands that printed an error, and whose failure it has not handled. */
+  readonly failedLines: readonly string[];
   /** The record of the run; undefined if its world was saved without commands. */
   plan(): Plan | undefined;
 }
@@ -188,6 +190,7 @@ function* stepsOf(
     wasCutShort,
     hasUnfinishedJobs: execution.location() !== undefined && execution.jobs?.areRunning() === true,
     failedDeploy: execution.failedDeploy?.(),
+    failedLines: [...(execution.failedLines?.() ?? [])],
     plan: () => session.history?.plan(session.beginning, planEnd ?? now()),
   };
 }

@@ -91,6 +91,8 @@ export interface Execution {
   verify?(): Promise<WorkloadFailure | undefined> | undefined;
   /** The background jobs that are still running at the end of `run`. */
   readonly jobs?: BackgroundJobs | undefined;
+  /** The locations of a script's commands that printed an error, and whose failure it has not handled. */
+  failedLines?(): Iterable<string> | undefined;
   /** The location of a `docker stack deploy` whose failure a script has ignored, before any fault. */
   failedDeploy?(): string | undefined;
   /** Where the workload is now, such as `shop.sh: line 3`; undefined for a plan. */
@@ -120,6 +122,8 @@ export interface WorkloadFailure {
   readonly hasTimedOut?: true;
   /** Lines for the reader, if a script has stopped at something that is not simulated. */
   readonly advice?: readonly string[];
+  /** Whether the plan of the run has a line that fails alike. */
+  readonly isInPlan?: boolean;
   /** What a client or a scenario has thrown. */
   readonly cause?: unknown;
 }

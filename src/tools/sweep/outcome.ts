@@ -123,7 +123,9 @@ export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
   // A script whose own machine was lost has stopped early, so its caveats and failed commands mean nothing.
   const hasPassedWhole = broken === undefined && lostOwnMachine === undefined;
   const caveats = lostOwnMachine === undefined ? workloadCaveats(run) : [];
-  const commands = [...new Set(commandFailures.map(({ location, line }) => location ?? line))];
+  const commands = [
+    ...new Set([...commandFailures.map(({ location, line }) => location ?? line), ...run.failedLines]),
+  ];
   return {
     run: name,
     faults,

@@ -100,7 +100,7 @@ lab property 'web.running >= 1 within 20s'
   });
 
   test.each([
-    [['echo Hidden > f', 'docker secret create key f'], 'it would hold the value of the secret key'],
+    [['echo Hidden > f', 'docker config create key f'], 'it would hold the value of the config key'],
     [
       ['echo A=Hidden > f', 'docker service create -d --env-file f nginx'],
       'it would hold the value of the variable A',

@@ -178,7 +178,7 @@ docker service ls --format '{{.Name}} {{.Replicas}} {{.Image}}'
     'cd /lab; TAG=1.27 docker stack deploy -d -c stack.yml shop',
     'docker service scale -d shop_web=2',
     'docker service scale -d shop_web=3',
-    'worker1: systemctl restart docker',
+    'worker1: systemctl restart docker &',
     'lab crash worker2',
   ]);
   const ls = {
@@ -311,7 +311,9 @@ test.each([
   const script = await playScript(
     `lab cluster --managers 1 --workers 0\n${line.replace('LOAD', load)}\ntrue\n`,
   );
-  expect(script.plan.lines.map(({ type }) => type)).toEqual([passes ? `${load} || true` : load]);
+  expect(script.plan.lines.map(({ type }) => type)).toEqual([
+    `${load}${passes ? ' || true' : ''}${line.includes('& wait') ? ' &' : ''}`,
+  ]);
   expect([script.passed, (await play(script.plan)).passed]).toEqual([passes, passes]);
 });
 

@@ -39,7 +39,12 @@ export function scheduleReplayer(
   return {
     command,
     run: ({ outcome: { seed, schedule = 'none' } }) => subject && underSchedule(subject, seed, schedule),
-    link: (address, { seed, schedule: faults = 'none' }) => linkToRun(address, subject, { seed, faults }),
+    link: (address, outcome) =>
+      linkToRun(address, subject, {
+        seed: outcome.seed,
+        faults: outcome.schedule ?? 'none',
+        replay: command(outcome) ?? '',
+      }),
     shrink: async (original, mayContinue) => {
       const { failure, replay } = original;
       const { lostOwnMachine: _, ...unshrunk } = original.outcome;

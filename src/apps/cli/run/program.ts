@@ -6,6 +6,7 @@ import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { BrokenInvariant } from '../../../simulation/invariants/harness/invariant.ts';
 import { WorldError } from '../../../simulation/sim/world.ts';
 import { type CheckedRun, type CheckOptions, checkTest } from '../../../tools/run/check-test.ts';
+import { runCommandLine } from '../../../tools/run/command-line.ts';
 import { failureText } from '../../../tools/run/scenario-workload.ts';
 import { problemLines, type ScriptOutcome, scriptOutcome, stopText } from '../../../tools/run/session-run.ts';
 import { caveatsOf } from '../../../tools/sweep/caveats.ts';
@@ -48,6 +49,11 @@ export async function checkProgram(
     { ...program.test(), seed, faults },
     { ...options, invariants, strict, keepsGoing: keepGoing, skipsRepair: !repair },
   );
+}
+
+/** The command that repeats a run exactly. */
+export function replayOf({ file, seed }: RunRequest, flags: RunFlags): string {
+  return runCommandLine(file === flags.swarm ? undefined : file, { ...flags, seed });
 }
 
 /** Why a run has failed, also if its workload has said so itself. Empty for a pass. */

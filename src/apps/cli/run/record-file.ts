@@ -15,9 +15,10 @@ import { printError, StreamWriter } from '../../../tools/io/output.ts';
 import { readSessionFile } from '../../../tools/io/session-file.ts';
 import { stopWatching } from '../../../tools/io/watchdog.ts';
 import { guessLines } from '../../../tools/project/guess-lines.ts';
-import { planToVerdict } from '../../../tools/run/plan.ts';
+import { differenceWarning } from '../../../tools/run/difference.ts';
+import { planToVerdict, replay } from '../../../tools/run/plan.ts';
 import type { RunFlags } from './flags.ts';
-import { failureLines, runProgram } from './program.ts';
+import { failureLines, replayOf, runProgram } from './program.ts';
 import { programsIn, type Runnable } from './programs.ts';
 
 export interface RecordedFile {
@@ -54,19 +55,19 @@ export async function recordFile(path: string | undefined, flags: RunFlags = {})
   }
 }
 
-export interface RecordedRun extends Pick<RecordedFile, 'hasFailed'> {
+interface RecordedRun extends Pick<RecordedFile, 'hasFailed'> {
   readonly plan: Plan;
   readonly chapters: readonly RecordedChapter[];
 }
 
-/** @param flags `quiet` drops what a script writes to stderr */
-export async function recordRun(file: string, program: Runnable, flags: RunFlags): Promise<RecordedRun> {
+async function recordRun(file: string, program: Runnable, flags: RunFlags): Promise<RecordedRun> {
   for (const line of guessLines(program.guesses)) printError(line);
   const seed = flags.seed ?? program.seed ?? '1';
   let recorder: ChapterRecorder | undefined;
   const writer = new StreamWriter();
-  const { outcome, checked } = await runProgram({ file, program, seed, name: seed }, flags, {
-    err: flags.quiet ? () => {} : writer.err,
+  const request = { file, program, seed, name: seed };
+  const { outcome, checked } = await runProgram(request, flags, {
+    err: writer.err,
     hasStory: false,
     onSession: (session) => {
       recorder = new ChapterRecorder(session);
@@ -80,19 +81,16 @@ export async function recordRun(file: string, program: Runnable, flags: RunFlags
   const { session, plan } = checked.run;
   const recorded = plan() ?? session.plan;
   const chapters = recorder?.chapters(failureLines(outcome)) ?? [];
-  if (!session.properties.hasFailed) {
-    // A project is a place to start from, and a violation opens at its moment. Any other run is told from its start.
-    const isStory = program.guesses === undefined;
-    return {
-      plan: isStory ? narratedPlan(recorded, program.title ?? program.name, chapters) : recorded,
-      chapters,
-      hasFailed: !result.passed,
-    };
-  }
-  // The replay is no scenario, and may take its time.
+  const settings = { skipsRepair: flags.repair === false, keepsGoing: flags.keepGoing === true };
+  // A project is a place to start from, and a violation opens at its moment. Any other run is told from its start.
+  const isViolated = session.properties.hasFailed;
+  const isStory = !isViolated && program.guesses === undefined;
+  const shown = isStory ? narratedPlan(recorded, program.title ?? program.name, chapters) : recorded;
+  // A replay is no scenario, and may take its time.
   stopWatching();
-  const judged = await planToVerdict(recorded, { skipsRepair: flags.repair === false });
-  if (judged.failure === undefined)
-    printError('warning: the page replays the recorded commands of the run, and those violate no property');
-  return { plan: judged.plan, chapters, hasFailed: true };
+  const { difference } = await replay(shown, checked, settings);
+  if (difference !== undefined)
+    printError(differenceWarning('the page', difference, replayOf(request, flags)));
+  if (!isViolated) return { plan: shown, chapters, hasFailed: !result.passed };
+  return { plan: (await planToVerdict(recorded, settings)).plan, chapters, hasFailed: true };
 }

@@ -7,6 +7,7 @@ import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { noColour } from '../../../lab/base/screen.ts';
 import { formatTime } from '../../../lab/base/time.ts';
+import { count, listOf } from '../../../lab/base/wording.ts';
 import { wrapped } from '../../../lab/base/wrap.ts';
 import { explanationText } from '../../../lab/explain/text.ts';
 import type { StoryLine } from '../../../lab/observe/story/story.ts';
@@ -16,6 +17,7 @@ import { isSameFailure } from '../../../lab/properties/failure.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { NarratedRun } from '../../../tools/chapters/html.ts';
+import { narratedPlan } from '../../../tools/chapters/narrated-plan.ts';
 import { ChapterRecorder, type RecordedChapter } from '../../../tools/chapters/record.ts';
 import { limitHeapGrowth } from '../../../tools/io/heap-growth.ts';
 import { masked } from '../../../tools/io/hiding/masks.ts';
@@ -39,6 +41,7 @@ import {
   type ProgramRun,
   type RunRequest,
   remarksOn,
+  replayOf,
   resultJson,
   runProgram,
 } from './program.ts';
@@ -75,13 +78,19 @@ export async function runOnce(
   const writer = new StreamWriter();
   const start = performance.now();
   const output = outputOf(program, flags, writer);
+  let isNarrated = false;
   let recorder: ChapterRecorder | undefined;
   const { outcome, checked } = await runWithProgress(request, flags, {
     ...options,
     ...output,
     onSession: (session) => {
       output.onSession?.(session);
-      if (flags.chapters || onPage) recorder = new ChapterRecorder(session);
+      if (flags.chapters || onPage || flags.plan !== undefined) recorder = new ChapterRecorder(session);
+      const { onChapter } = session;
+      session.onChapter = (text) => {
+        isNarrated = true;
+        onChapter(text);
+      };
     },
   });
   const wallMilliseconds = performance.now() - start;
@@ -104,7 +113,8 @@ export async function runOnce(
   // The swarm could not be formed, so there is nothing to explain or record.
   if (checked === undefined) return result.exitCode;
   const isExplained = printExplanation(checked.run.session, flags);
-  if (flags.plan !== undefined) await savePlan(flags.plan, checked, program);
+  if (flags.plan !== undefined)
+    await savePlan(flags.plan, request, flags, checked, isNarrated ? chapters : undefined);
   return result.exitCode || (isExplained ? exitCodes.passed : exitCodes.failed);
 }
 
@@ -121,7 +131,7 @@ async function pageOf(
   return {
     title,
     verdict: result.passed ? 'held' : (broken?.verdict ?? 'not tested'),
-    summary: outcomeText(name, result, wallMilliseconds, noColour),
+    summary: outcomeText(name, result, wallMilliseconds, noColour) + handledText(result),
     chapters,
     caveats: review.caveats.map(({ text }) => text),
     timeline: await rerunChart(
@@ -165,7 +175,10 @@ function printVerdict(
 ): void {
   const { file, program } = request;
   const headline = (stream: NodeJS.WriteStream): string =>
-    withCaveatCount(outcomeText(program.name, result, wallMilliseconds, painter(stream)), review.caveats);
+    withCaveatCount(
+      outcomeText(program.name, result, wallMilliseconds, painter(stream)) + handledText(result),
+      review.caveats,
+    );
   if (json) {
     const more = {
       ...(keepGoing && { properties: outcome.properties }),
@@ -177,6 +190,10 @@ function printVerdict(
   else printError(headline(process.stderr));
 }
 
+function handledText({ handledFailures }: ScriptOutcome): string {
+  return handledFailures === undefined ? '' : `; ${count(handledFailures, 'failed check')} handled`;
+}
+
 function printRemarks({ request: { program }, outcome, review, report }: FinishedRun, flags: RunFlags): void {
   const paint = painter(process.stderr);
   for (const line of outcome.problems) printError(paint(isScenario(program) ? 'red' : undefined, line));
@@ -185,7 +202,9 @@ function printRemarks({ request: { program }, outcome, review, report }: Finishe
   // Below a failure, the reader needs only the caveats that may be its cause.
   const showsAllCaveats = report === undefined || flags.verbose;
   const caveats = caveatLines(showsAllCaveats ? review.caveats : review.caveats.filter(mayCauseFailure));
-  const lines = outcome.result.passed ? [...outageNotes(outcome), ...caveats, ...remarksOn(review)] : caveats;
+  const lines = outcome.result.passed
+    ? [...failedCommandNote(program, outcome), ...outageNotes(outcome), ...caveats, ...remarksOn(review)]
+    : caveats;
   for (const line of lines) printError(line);
   if (caveats.length < caveatLines(review.caveats).length) printError('For all caveats, add --verbose.');
 
@@ -193,17 +212,36 @@ function printRemarks({ request: { program }, outcome, review, report }: Finishe
     printError(`warning: ${program.name} sets its own seed, so --seed is ignored`);
 }
 
+/** A plan gets no note: its lines were typed, and their errors are part of its transcript. */
+function failedCommandNote({ recorded }: Runnable, { failedCommands }: ProgramOutcome): readonly string[] {
+  if (failedCommands === undefined || recorded !== undefined) return [];
+  return [
+    `note: ${listOf(failedCommands, 3)} failed without stopping the script. Use \`set -e\`, or append "|| true" where a command may fail.`,
+  ];
+}
+
 /** A guessed startup time can cause a failure too, because it counts towards the time limit of a property. */
 function mayCauseFailure({ kind, id }: Caveat): boolean {
   return kind === 'not simulated' || id === 'startup-time';
 }
 
-async function savePlan(path: string, { run }: CheckedRun, program: Runnable): Promise<void> {
+/** @param chapters absent if the run has no `lab.say` */
+async function savePlan(
+  path: string,
+  request: RunRequest,
+  flags: RunFlags,
+  checked: CheckedRun,
+  chapters: readonly RecordedChapter[] | undefined,
+): Promise<void> {
+  const [{ run }, { recorded, name, title = name }] = [checked, request.program];
   // Exporting a script needs the bash parser, which is slow to load.
   const { writePlan } = await import('../../../tools/run/write-plan.ts');
   // A run that began with a saved world has no plan from the start, only the lines of its session.
   const plan = run.plan() ?? run.session.plan;
-  await writePlan(path, program.recorded?.(plan) ?? plan);
+  // The recording of a plan has the same lines, so it needs no comparison.
+  if (recorded !== undefined) return await writePlan(path, recorded(plan));
+  const original = { checked, command: replayOf(request, flags) };
+  await writePlan(path, chapters ? narratedPlan(plan, title, chapters) : plan, original);
 }
 
 /** What is printed during the run. */

@@ -12,17 +12,9 @@ import { followOutages, type Outages } from '../../../tools/export/outages.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
 import { causeKey, failureEntry } from '../../../tools/report/failure-entry.ts';
-import {
-  codeRow,
-  type Entry,
-  lastOf,
-  listRows,
-  numbered,
-  row,
-  verdictTags,
-} from '../../../tools/report/report.ts';
+import { repeatRow } from '../../../tools/report/repeat.ts';
+import { type Entry, lastOf, listRows, numbered, row, verdictTags } from '../../../tools/report/report.ts';
 import { reportText } from '../../../tools/report/text.ts';
-import { runCommandLine } from '../../../tools/run/command-line.ts';
 import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { caveatsMember } from '../../../tools/sweep/caveats.ts';
@@ -35,6 +27,7 @@ import {
   type ProgramOutcome,
   type RunRequest,
   remarksOn,
+  replayOf,
   resultJson,
   runProgram,
 } from './program.ts';
@@ -219,12 +212,8 @@ async function entryOf(alike: Group<SeedsOutcome>, flags: RunFlags): Promise<Ent
   const replay = replayOf(request, flags);
   const { checked } = await runProgram(request, flags, { sharesSometimes: true });
   if (checked?.broken === undefined)
-    return { title: `${program.name} fails.`, rows: [...observed, ...codeRow('repeat', replay)] };
+    return { title: `${program.name} fails.`, rows: [...observed, ...repeatRow(replay)] };
   return failureEntry(await diagnose(program.test(), checked, checked.broken), replay, observed);
-}
-
-function replayOf({ file, seed }: RunRequest, flags: RunFlags): string {
-  return runCommandLine(file === flags.swarm ? undefined : file, { ...flags, seed });
 }
 
 /** Lists each failed run with its output and the command that repeats it. */

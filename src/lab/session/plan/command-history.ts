@@ -23,6 +23,11 @@ export class CommandHistory {
   /** The last line that was entered at a shell's prompt, and not as a program's input. */
   #lastCommand: PlanLine | undefined;
 
+  /** A script's commands that took time in the foreground. Other lines of their moment must not wait for them. */
+  readonly #blocking = new WeakSet<PlanLine>();
+  /** For each command of a script that has not ended, a function that records it as far as it has come. */
+  readonly running = new Set<(history: CommandHistory) => void>();
+
   constructor(lines: readonly PlanLine[] = []) {
     this.#lines = [...lines];
   }
@@ -37,16 +42,21 @@ export class CommandHistory {
   }
 
   /** @param at microseconds */
-  add(at: number, machine: string, type: string): void {
-    this.#lines.push({ at: formatDuration(at), ...(machine !== firstMachine && { on: machine }), type });
+  add(at: number, machine: string, type: string, isBlocking = false): void {
+    const line = { at: formatDuration(at), ...(machine !== firstMachine && { on: machine }), type };
+    this.#lines.push(line);
+    if (isBlocking) this.#blocking.add(line);
   }
 
-  /** Returns a function that changes the text of the line that was added last, wherever it is by then. */
+  /** Returns a function that changes the line that was added last, wherever it is by then. An empty text removes it. */
   editorOfLast(): (edit: (type: string) => string) => void {
     const line = this.#lines.at(-1);
     return (edit) => {
-      const index = line === undefined ? -1 : this.#lines.indexOf(line);
-      if (line !== undefined && index >= 0) this.#lines[index] = { ...line, type: edit(line.type) };
+      const index = line === undefined ? -1 : this.#lines.lastIndexOf(line);
+      if (line === undefined || index < 0) return;
+      const edited = { ...line, type: edit(line.type) };
+      this.#lines.splice(index, 1, ...(edited.type === '' ? [] : [edited]));
+      if (this.#blocking.has(line)) this.#blocking.add(edited);
     };
   }
 
@@ -85,6 +95,10 @@ export class CommandHistory {
     const { seed, cluster, fresh } = setup;
     // A line without `on` goes to the first machine, which need not be manager1 even if there is one.
     const isExplicit = namesOf(cluster).findIndex(({ name }) => name === firstMachine) > 0;
+    const unfinished = new CommandHistory();
+    for (const record of this.running) record(unfinished);
+    const rank = (line: PlanLine): number =>
+      Number(this.#blocking.has(line) || unfinished.#blocking.has(line));
     return {
       swarmlab: 'plan',
       version: 1,
@@ -93,10 +107,10 @@ export class CommandHistory {
       ...(fresh && { fresh }),
       ...racesMember(setup),
       // A script's commands are recorded when they end, so they need sorting by start time.
-      lines: this.#lines
+      lines: [...this.#lines, ...unfinished.#lines]
+        .sort((a, b) => parseDuration(a.at) - parseDuration(b.at) || rank(a) - rank(b))
         .filter(({ type }) => !onlyExportsPlan.test(type))
-        .map((line) => (isExplicit ? { at: line.at, on: line.on ?? firstMachine, type: line.type } : line))
-        .sort((a, b) => parseDuration(a.at) - parseDuration(b.at)),
+        .map((line) => (isExplicit ? { at: line.at, on: line.on ?? firstMachine, type: line.type } : line)),
       until: formatDuration(now),
     };
   }

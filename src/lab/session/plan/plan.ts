@@ -28,4 +28,6 @@ export interface Plan {
   readonly until?: string;
   /** The title and the chapters that the playground shows. It has no effect on the run. */
   readonly narration?: Narration;
+  /** The failure of the recorded run, if no line can repeat it. The plan then does not pass. */
+  readonly unrecorded?: string;
 }

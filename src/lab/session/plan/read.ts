@@ -46,6 +46,7 @@ const shape: Shape<RawPlan> = {
   until: time,
   // Validated by `readNarration`.
   narration: acceptAny,
+  unrecorded: text,
   // In a plan of `plans()`, the data from which the lines were made.
   chainedValues: acceptAny,
   faultLines: acceptAny,
@@ -111,6 +112,7 @@ export function checkPlan(data: unknown): Plan {
     lines,
     ...(typeof until === 'string' && { until }),
     ...(data.narration !== undefined && { narration: readNarration(data.narration) }),
+    ...(typeof data.unrecorded === 'string' && { unrecorded: data.unrecorded }),
   };
 }
 

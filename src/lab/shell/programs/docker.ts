@@ -26,6 +26,7 @@ import { EmptyLogs } from '../empty-logs.ts';
 import { fileTreesOf, withGoError } from '../file-trees.ts';
 import { ForwardedInput } from '../forwarded-input.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
+import { watchForRefusal } from '../refusals.ts';
 import type { LabSystem } from '../system.ts';
 import { attempt } from '../wait-until.ts';
 
@@ -184,6 +185,8 @@ function withFailureReport(
   if (context.onFailure === undefined) return terminalProgram(context, command);
   return function* (call) {
     let message = '';
+    const onRefusal =
+      name === 'lab' && context.checksRefusals ? watchForRefusal(context.session, call.shell) : undefined;
     const status = yield* terminalProgram(context, (args, terminal) => {
       const err = (text: string): void => {
         message += text;
@@ -191,7 +194,10 @@ function withFailureReport(
       };
       return command(args, { ...terminal, err });
     })(call);
-    if (status !== 0) call.shell[report]({ status, words: [name, ...call.args], message });
+    if (status === 0) return status;
+    const failure = { status, words: [name, ...call.args], message };
+    onRefusal?.(failure);
+    call.shell[report](failure);
     return status;
   };
 }

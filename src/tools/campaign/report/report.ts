@@ -11,6 +11,7 @@ import { causeKey, failureEntry, faultRows, propertyRows } from '../../report/fa
 import type { PlaygroundLink } from '../../report/playground-link.ts';
 import { heldRows } from '../../report/properties.ts';
 import { namedTogether } from '../../report/property-names.ts';
+import { repeatRow } from '../../report/repeat.ts';
 import {
   atMost,
   codeRow,
@@ -149,7 +150,7 @@ function unshrunkEntry(group: Group<Violation>, replayOf: ReplayOf): Entry {
     only: 'full',
     tag: { text: 'also', tone: 'bad' },
     title: violationText(group),
-    rows: [...violatedRows(group), ...codeRow('repeat', replayOf(group[0].outcome))],
+    rows: [...violatedRows(group), ...repeatRow(replayOf(group[0].outcome))],
   };
 }
 

@@ -87,7 +87,7 @@ function rowHtml({ text, code }: Row): Content {
 
 function linkHtml(link: PlaygroundLink): Html {
   if ('missing' in link) return note(linkLine(link));
-  return html`<p><a href="${link.url}" rel="noreferrer">Open it in the playground</a></p>`;
+  return html`<p><a href="${link.url}" rel="noreferrer">Open it in the playground</a></p>${link.warning !== undefined && note(link.warning)}`;
 }
 
 export function sectionHtml(content: Section): Content {

@@ -7,7 +7,7 @@ import { caveatRows, footerOf } from '../../report/caveats.ts';
 import { failureEntry, faultRows } from '../../report/failure-entry.ts';
 import type { PlaygroundLink } from '../../report/playground-link.ts';
 import { namedTogether } from '../../report/property-names.ts';
-import { shortReplay } from '../../report/repeat.ts';
+import { repeatRow, shortReplay } from '../../report/repeat.ts';
 import {
   atMost,
   codeRow,
@@ -158,7 +158,7 @@ function entryOf(group: CauseGroup, similar: readonly Row[], context: EntryConte
           ...observed,
           ...faultRows(parseSchedule('a counterexample', faults)),
           ...row('why', causeKind && cause),
-          ...codeRow('repeat', shortReplay(replay)),
+          ...repeatRow(shortReplay(replay)),
         ],
         shorter: [observed],
       };

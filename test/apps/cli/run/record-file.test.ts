@@ -16,9 +16,13 @@ const scenario = (body: string) =>
 
 test.each([
   ['good.sh', 'echo hello; lab crash worker1', undefined],
-  ['bad.sh', 'lab crash worker1; printf oops >&2; exit 3', /^oops\n.*bad\.sh: exit code 3\n$/],
+  ['bad.sh', 'lab crash worker1; printf oops >&2; exit 3', /^oops\n.*bad\.sh: exit code 3\nwarning: .*\n$/],
   ['good.cjs', scenario("lab.crash('worker1');"), undefined],
-  ['bad.cjs', scenario("lab.crash('worker1');\nthrow new Error('oops');"), /^.*bad\.cjs:3:\d+: .*oops\n$/],
+  [
+    'bad.cjs',
+    scenario("lab.crash('worker1');\nthrow new Error('oops');"),
+    /^.*bad\.cjs:3:\d+: .*oops\nwarning: .*\n$/,
+  ],
 ])('%s is recorded, and only a failure is printed', async (name, content, message) => {
   const file = join(folder, name);
   writeFileSync(file, content);

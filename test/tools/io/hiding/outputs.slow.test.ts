@@ -3,6 +3,7 @@
 import { chmodSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
+import { inflateSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { OutputOption } from '../../../../src/apps/cli/output-option.ts';
 import { assertScenario, holds, type Lab, plans } from '../../../../src/testing.ts';
@@ -25,6 +26,9 @@ docker secret create file secret.txt
 docker config create settings app.ini
 docker node update --label-add "hook=Authorization: Basic $(echo ci:$NOTE | base64)" manager1
 docker stack deploy -c stack.yml app
+docker service create -d --name cache --replicas 0 --log-opt splunk-token=${mark}19 \\
+  --mount dst=/data,volume-opt=o=password=${mark}20 --label 'basicauth.users=ci:$apr1$${mark}$${mark}21' \\
+  --health-cmd "mysqladmin ping -p${mark}22; redis-cli -a ${mark}23" redis redis-server --requirepass "$IN_STACK"
 docker service create -q --name web --with-registry-auth --secret piped --constraint node.hostname==worker1 \\
   -e DB_PASSWORD="$DB_PASSWORD" -e SETTING="$SOURCED" -e URL="redis://:$(cat url.txt)@cache" --label note="$NOTE" registry.example/web:1
 `;
@@ -38,7 +42,7 @@ const files = {
   'login.txt': `${mark}6`,
   'piped.txt': `first ${mark}7\nsecond ${mark}8\n`,
   'secret.txt': `${mark}9\u0001`,
-  'app.ini': `password = ${mark}18`,
+  'app.ini': `password = ${mark}18\nrequirepass ${mark}24\n`,
   'url.txt': `${mark}10`,
   'stack.yml':
     'services: { db: { image: nginx, environment: { A: $IN_STACK }, ports: ["80:80"] } }\nsecrets: { api_key: {file: ./url.txt} }',
@@ -53,10 +57,18 @@ function typed(lab: Lab) {
   lab.untilConverged();
 }
 
-/** Also looks inside base 64. */
+function linksIn(text: string) {
+  return (text.match(/(?<=#1~[\w.]+~)[\w-]+/g) ?? []).map((data) =>
+    String(inflateSync(Buffer.from(data, 'base64url'))),
+  );
+}
+
+/** Also looks inside base 64 and links. */
 function leaksIn(text: string) {
   const decoded = (text.match(/[\w+/-]{12,}/g) ?? []).map((each) => Buffer.from(each, 'base64').toString());
-  return [text, ...decoded].flatMap((each) => each.match(/Qz7mark.{0,20}|SWMTKN-1-\w{50}/g) ?? []);
+  return [text, ...decoded, ...linksIn(text)].flatMap(
+    (each) => each.match(/Qz7mark.{0,20}|SWMTKN-1-\w{50}/g) ?? [],
+  );
 }
 
 const modeOf = (path: string) => statSync(path).mode & 0o777;
@@ -111,13 +123,19 @@ describe.each(definitions.filter(({ name }) => name in argumentsOf))(
         kind.example,
         ...(flag === '--export' ? ['--allow-unsafe'] : []),
       ]);
+      const hasLinks = name !== 'run';
+      if (hasLinks) flags.push('--playground', 'https://example.org/');
       for (const [i, format] of formats.entries()) {
         const folder = folderWith(files);
         const { out, err } = await run(folder, name, ...args, format, ...(i === 0 ? flags : []));
         expect(out + err).toContain('.running >= ');
         expect(leaksIn(out + err), format).toEqual([]);
-        for (const { flag, kind } of i === 0 ? written : [])
-          expect(leaksIn(readFileSync(join(folder, kind.example), 'utf8')), flag).toEqual([]);
+        for (const { flag, kind } of i === 0 ? written : []) {
+          const text = readFileSync(join(folder, kind.example), 'utf8');
+          expect(leaksIn(text), flag).toEqual([]);
+          if (hasLinks && flag === '--html')
+            expect(linksIn(text), /no link.*/.exec(text)?.[0]).not.toEqual([]);
+        }
       }
     });
   },
@@ -177,6 +195,13 @@ test('a script and docker print real values, and `lab explain` does not', async 
 sleep 5; docker service inspect web -f '{{.Spec.TaskTemplate.ContainerSpec.Env}}'; lab explain web`;
   const { out } = await run(folderWith({ 'a.sh': script }), 'run', 'a.sh');
   expect(out.match(/PASSWORD=\w+/g)).toEqual([`PASSWORD=${mark}`, 'PASSWORD=redacted']);
+});
+
+test('a report shows the key of a label, and explains a placeholder in its command', async () => {
+  const script = `lab cluster --managers 1 --workers 0; ZONE_KEY=com.example.zone; PASSWORD=$1
+docker node update --label-add $ZONE_KEY=a manager1; echo "has $ZONE_KEY" >&2; exit 1`;
+  const { err } = await run(folderWith({ 'a.sh': script }), 'run', 'a.sh', '--seeds', '1', '--arg', mark);
+  expect(err).toMatch(/has com.example.zone.*Replace each "redacted".*--arg=redacted/s);
 });
 
 describe('a plan', () => {

@@ -1,0 +1,39 @@
+// Ends the plan of a scenario with the built-in `lab.expect` that has failed it. One that the scenario catches is left out.
+
+import { quoted } from '../../base/shell-words.ts';
+import type { Session } from '../session.ts';
+
+export class FailedExpectations {
+  readonly #session: Session;
+  #latest: { readonly error: unknown; readonly at: number; readonly line: string } | undefined;
+
+  constructor(session: Session) {
+    this.#session = session;
+  }
+
+  /** Makes a call of the lab object. */
+  watch<R>(call: () => R): R {
+    const [earlier, at] = [this.#session.unmetExpectation, this.#session.swarm.world.now];
+    try {
+      return call();
+    } catch (error) {
+      const unmet = this.#session.unmetExpectation;
+      if (unmet !== undefined && unmet !== earlier) {
+        const words = ['lab', 'expect', ...(unmet.isNegated ? ['--not'] : []), ...unmet.words];
+        this.#latest = { error, at, line: words.map(quoted).join(' ') };
+      }
+      throw error;
+    }
+  }
+
+  /**
+   * @param error has ended the scenario
+   * @returns whether it is that of a built-in assertion, which the plan now has
+   */
+  record(error: unknown): boolean {
+    const { history, swarm } = this.#session;
+    if (this.#latest === undefined || this.#latest.error !== error) return false;
+    history?.add(this.#latest.at, swarm.machines[0]?.name ?? '', this.#latest.line);
+    return true;
+  }
+}
