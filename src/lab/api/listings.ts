@@ -12,7 +12,7 @@ import { listServices, modeText, replicasText } from '../../simulation/docker/se
 import type { Config, Network, Node, Secret, VolumeList } from '../../simulation/engine/api.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { taskStateNames } from '../../simulation/model/state.ts';
-import { availabilities, type NodeView, nodeStates, type TaskView } from '../observe/views.ts';
+import { availabilities, type NodeView, nodeStates, type TaskView, withJson } from '../observe/views.ts';
 import type { VolumeView } from '../setup/cluster-volume.ts';
 
 const modes = ['replicated', 'global', 'replicated job', 'global job'] as const;
@@ -70,7 +70,7 @@ export function* nodes(client: ApiClient): Fiber<readonly NodeView[]> {
       status: expectOneOf(nodeStates, node.Status.State),
       availability: expectOneOf(availabilities, node.Spec.Availability),
       manager: expectOneOf(['', 'Leader', 'Reachable', 'Unreachable'], managerStatus({ node })),
-      labels: new Map(Object.entries(node.Spec.Labels ?? {})),
+      labels: withJson(new Map(Object.entries(node.Spec.Labels ?? {}))),
     }))
     .sort((a, b) => compareText(a.name, b.name));
 }

@@ -98,7 +98,7 @@ export function nodeView(node: Node, manager: NodeView['manager']): NodeView {
 }
 
 /** Lets `JSON.stringify` write a Map as an object. It would otherwise drop the entries. */
-function withJson(map: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+export function withJson(map: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   return Object.defineProperty(map, 'toJSON', { value: () => Object.fromEntries(map) });
 }
 

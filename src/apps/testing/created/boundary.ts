@@ -22,7 +22,7 @@ export function withBoundary<Root extends object>(root: Root, { onError, onEnd }
       isInside = true;
       try {
         const result = method(args);
-        return result instanceof Operator || result instanceof Traffic ? guarded(result) : result;
+        return result instanceof Operator || result instanceof Traffic ? guardedPart(result) : result;
       } catch (error) {
         if (error instanceof ScenarioFailure || error instanceof Rejection) {
           onError(error);
@@ -35,13 +35,19 @@ export function withBoundary<Root extends object>(root: Root, { onError, onEnd }
       }
     };
 
+  const parts = new WeakMap<object, object>();
+  const guardedPart = (part: object): object | undefined => {
+    if (!parts.has(part)) parts.set(part, guarded(part));
+    return parts.get(part);
+  };
+
   const guarded = <Target extends object>(target: Target): Target => {
     const calls = new WeakMap<object, unknown>();
     return new Proxy(target, {
       get(_, key) {
         const value: unknown = Reflect.get(target, key);
-        if (typeof value !== 'function') return isMethodGroup(value) ? guarded(value) : value;
-        // A function with fields of its own is a spy of the test runner.
+        if (typeof value !== 'function') return isMethodGroup(value) ? guardedPart(value) : value;
+        // A test runner has to recognise its own spy.
         if (key === 'constructor' || 'mock' in value) return value;
         if (!calls.has(value))
           calls.set(

@@ -47,3 +47,9 @@ test('onLine gets the story', () => {
   deployed({}, { onLine: ({ text }) => lines.push(text) }).crash('worker1');
   expect(lines).toContain('worker1 loses power');
 });
+
+test('the parts of a lab keep their identity, and listed labels survive JSON', () => {
+  const lab = createLab({ managers: 1, nodes: { manager1: { labels: { zone: 'a' } } } });
+  expect(lab.at('manager1').node).toBe(lab.node);
+  expect(JSON.stringify(lab.node.ls())).toContain('{"zone":"a"}');
+});
