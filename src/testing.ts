@@ -6,6 +6,7 @@ import type { HostProgram } from './tools/run/client.ts';
 import type { FaultOptions } from './tools/search/fault-options.ts';
 
 export { assertScenario, type ScenarioOptions } from './apps/testing/assert-scenario.ts';
+export type { CreatedLab } from './apps/testing/create-lab.ts';
 export { clusters, faults, planOf, services } from './apps/testing/generators.ts';
 export { type HoldsOptions, holds, keeps, type PlanPredicate } from './apps/testing/holds.ts';
 export { type CommandKind, type CommandOptions, swarmCommands } from './apps/testing/model/commands.ts';
@@ -14,6 +15,7 @@ export type { SwarmCommand } from './apps/testing/model/steps.ts';
 export type { TestTarget } from './apps/testing/open-system.ts';
 export type { ClusterOptions, PlanOptions, TestPlan } from './apps/testing/plan-options.ts';
 export { plans } from './apps/testing/plans.ts';
+export { createLab, type ProjectLabOptions } from './apps/testing/project-lab.ts';
 export type { LinesReplay, Replay } from './apps/testing/replay.ts';
 export type { FaultEntry, Schedule } from './apps/testing/schedule.ts';
 export type { ToleranceOptions } from './apps/testing/tolerance.ts';

@@ -7,7 +7,6 @@ import { Session } from '../../lab/session/session.ts';
 import { type ClusterRequest, withEngine } from '../../lab/setup/cluster.ts';
 import type { WorldSetup } from '../../lab/setup/world-setup.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
-import type { ChosenSwarm } from '../../tools/project/project.ts';
 import { requireProjectFor, type SystemOptions } from '../../tools/project/system.ts';
 
 export interface StartRequest extends Omit<WorldSetup, 'cluster'> {
@@ -38,7 +37,7 @@ export async function swarmStart(request: StartRequest): Promise<SwarmStart> {
 
   // Only a test with a project loads the code for it.
   const { readStart } = await import('../../tools/project/load/read-project.ts');
-  const { onSwarm } = await import('../../tools/project/project.ts');
+  const { chosenSwarm, onSwarm } = await import('../../tools/project/project.ts');
   const { Deployments } = await import('../../tools/project/workload.ts');
   const swarm =
     system.cluster === undefined ? chosenSwarm(machines, setup.cluster) : { cluster: setup.cluster };
@@ -70,10 +69,4 @@ function clusterOf({ system: { cluster, engine }, machines }: StartRequest): Clu
   if (cluster !== undefined) return withEngine(cluster, engine);
   const { managers = 3, workers = 3 } = machines;
   return { ...machines, ...(engine !== undefined && { engine }), managers, workers };
-}
-
-function chosenSwarm(machines: Partial<ClusterRequest>, cluster: ClusterRequest): ChosenSwarm {
-  const keys = Object.keys(machines);
-  if (keys.length === 0) return {};
-  return keys.every((key) => key === 'managers' || key === 'workers') ? { size: machines } : { cluster };
 }

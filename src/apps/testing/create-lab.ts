@@ -3,10 +3,20 @@
 import type { Lab } from '../../lab/api/lab.ts';
 import type { Outcome, Scenario } from '../../lab/api/scenario.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import { boolean, callback, seed as checkSeed, options, type Seed } from '../../lab/base/validate.ts';
+import {
+  boolean,
+  callback,
+  seed as checkSeed,
+  options,
+  type Seed,
+  type Shape,
+} from '../../lab/base/validate.ts';
 import { defaultCluster } from '../../lab/session/plan/read.ts';
+import type { Session } from '../../lab/session/session.ts';
 import { type ClusterRequest, clusterChecks } from '../../lab/setup/cluster.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 import { assert } from '../../simulation/sim/assert.ts';
+import type { Assumption } from '../../tools/project/assumptions.ts';
 import { openLab } from '../../tools/run/open-lab.ts';
 import { outcomeOfRun, type RunOptions } from '../../tools/run/scenario.ts';
 import { checkLimits } from '../../tools/run/scenario-workload.ts';
@@ -14,6 +24,7 @@ import { startTest } from '../../tools/run/test.ts';
 import type { Workload } from '../../tools/run/workload.ts';
 import { caveatsMember, type WithCaveats } from '../../tools/sweep/caveats.ts';
 import { reviewSession } from '../../tools/sweep/judge-session.ts';
+import type { CaveatOptions } from '../../tools/sweep/review.ts';
 import { withBoundary } from './created/boundary.ts';
 import { LabErrors } from './created/errors.ts';
 import { watchVerdicts } from './created/unfinished.ts';
@@ -43,13 +54,25 @@ export interface CreatedLab extends Lab {
   finish(): Outcome & WithCaveats;
 }
 
-const checkOptions = options<LabOptions>({
+/** @internal */
+export const labChecks: Shape<LabOptions> = {
   ...clusterChecks,
   seed: checkSeed,
   invariants: boolean,
   limits: checkLimits,
   onLine: callback,
-});
+};
+
+/**
+ * A project with which a lab starts.
+ * @internal
+ */
+export interface LabProject {
+  readonly cwd: string | undefined;
+  readonly caveatOptions: CaveatOptions;
+  /** Replaces the world of a session with the deployed project. Returns what was assumed about it. */
+  readonly enter: (session: Session) => readonly Assumption[];
+}
 
 /**
  * Forms a simulated swarm, and returns its lab object. It is synchronous, and opens no port or timer.
@@ -57,12 +80,30 @@ const checkOptions = options<LabOptions>({
  * @throws ScenarioFailure if an option is invalid
  */
 export function createLab(given: LabOptions = {}): CreatedLab {
-  checkOptions('createLab', given);
-  const { seed = 1, invariants = false, limits, onLine, managers, ...rest } = given;
+  if (isRecord(given) && 'project' in given)
+    throw new ScenarioFailure(
+      "the option project reads files: import createLab from 'swarmlab/testing' for it",
+    );
+  options(labChecks)('createLab', given);
+  return startLab(given, createLab);
+}
+
+/**
+ * @internal
+ * @param entry the function that the user has called
+ */
+export function startLab(
+  given: LabOptions,
+  entry: () => CreatedLab,
+  readProject?: (machines: Partial<ClusterRequest>, cluster: ClusterRequest) => LabProject,
+): CreatedLab {
+  const { seed = 1, invariants = false, limits, onLine, ...machines } = given;
+  const { managers, ...rest } = machines;
   const cluster = managers === undefined ? { ...defaultCluster, ...rest } : { managers, ...rest };
+  const project = readProject?.(machines, cluster);
   let started: Parameters<Workload['start']> | undefined;
   const workload: Workload = {
-    setup: { cluster, fresh: false },
+    setup: { cluster, fresh: project !== undefined },
     start: (...args) => {
       started = args;
       return { location: () => undefined, run: () => undefined };
@@ -74,33 +115,40 @@ export function createLab(given: LabOptions = {}): CreatedLab {
   );
   assert(started !== undefined, 'the runner has started the workload');
   const [session, io] = started;
+  const guesses = project?.enter(session);
   const errors = new LabErrors(session);
   let isRunning = true;
-  const lab = openLab(session, io, {
-    folder: '.',
-    locate: () => 'createLab',
-    locations: new Map(),
-    limits,
-    isRunning: () => isRunning,
-    stopError: () => errors.ofRun(),
-    around: (action) => {
-      if (!isRunning) throw new ScenarioFailure('the lab has finished, and can only be read: create another');
-      const result = action();
-      if (session.properties.hasFailed) throw errors.ofRun();
-      return result;
+  const lab = openLab(
+    session,
+    { ...io, cwd: project?.cwd },
+    {
+      folder: '.',
+      locate: () => 'createLab',
+      locations: new Map(),
+      limits,
+      isRunning: () => isRunning,
+      stopError: () => errors.ofRun(),
+      around: (action) => {
+        if (!isRunning)
+          throw new ScenarioFailure('the lab has finished, and can only be read: create another');
+        const result = action();
+        if (session.properties.hasFailed) throw errors.ofRun();
+        return result;
+      },
     },
-  });
+  );
   const finish: CreatedLab['finish'] = () => {
     isRunning = false;
     const outcome = outcomeOfRun(endRun());
     if (!outcome.passed) throw errors.ofRun(outcome.failure);
-    const review = reviewSession(session, {});
+    const review = reviewSession(session, project?.caveatOptions ?? {}, guesses);
     printNewCaveats('createLab', review);
     return { ...outcome, ...caveatsMember(review.caveats) };
   };
   const creation = new Error();
-  Error.captureStackTrace?.(creation, createLab);
+  Error.captureStackTrace?.(creation, entry);
   const noteVerdicts = watchVerdicts(session.properties, creation);
+  noteVerdicts(isRunning);
   return withBoundary(Object.assign(lab, { finish }), {
     onError: (error) => errors.complete(error),
     onEnd: () => noteVerdicts(isRunning),

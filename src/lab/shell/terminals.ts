@@ -137,18 +137,27 @@ export class Terminals {
    * @returns true once `limit` is reached and all its events are handled
    */
   async advance(limit: number, mayContinue: () => boolean): Promise<boolean> {
+    for (;;) {
+      const stop = this.advanceSync(limit, mayContinue);
+      if (stop !== 'async program') return stop === 'limit';
+      await this.#asyncPrograms.runNext();
+    }
+  }
+
+  /** As `advance`, but it also stops at an asynchronous program. Returns why it has stopped. */
+  advanceSync(limit: number, mayContinue: () => boolean): 'limit' | 'caller' | 'async program' {
     while (mayContinue()) {
       const { swarm, fibers } = this.#session;
       if (this.#runReady()) continue;
       if ((swarm.world.nextAt ?? Number.POSITIVE_INFINITY) <= swarm.world.now) {
         fibers.step(swarm.world.now);
       } else if (!this.#read()) {
-        if (this.#asyncPrograms.isWaiting) await this.#asyncPrograms.runNext();
-        else if (swarm.world.now >= limit) return true;
-        else fibers.step(limit);
+        if (this.#asyncPrograms.isWaiting) return 'async program';
+        if (swarm.world.now >= limit) return 'limit';
+        fibers.step(limit);
       }
     }
-    return false;
+    return 'caller';
   }
 
   /** For a caller that advances time itself, once every terminal is at its prompt. */

@@ -63,6 +63,13 @@ export function onSwarm(project: Project, { cluster, size }: ChosenSwarm): Proje
   return { ...project, cluster: swarm };
 }
 
+/** @param machines the members of `cluster` that the user has given. Numbers alone only resize the project's swarm */
+export function chosenSwarm(machines: Partial<ClusterRequest>, cluster: ClusterRequest): ChosenSwarm {
+  const keys = Object.keys(machines);
+  if (keys.length === 0) return {};
+  return keys.every((key) => key === 'managers' || key === 'workers') ? { size: machines } : { cluster };
+}
+
 /** A project with its files parsed, and its swarm chosen. */
 export interface OpenProject<S extends Settings = Settings> {
   readonly stacks: readonly OpenStack[];

@@ -120,9 +120,14 @@ export function openSource(spec: SourceSpec, files: WorkloadFiles, watchdog: boo
 export function sourceOfWorkload(workload: Workload, options: StackOptions, swarm: ChosenSwarm = {}): Source {
   if (options.project === undefined)
     return { subject: (properties) => ({ workload: onEngine(workload, options.engine), properties }) };
-  const { root, path } = commonFolder('.', options.project);
-  const project = onSwarm(readStart(options.project, options, { root, ignoresCommands: true }), swarm);
-  return sourceOfProject({ ...project, cwd: path === '' ? folder : `${folder}/${path}` }, workload);
+  return sourceOfProject(projectOfTest(options.project, options, swarm), workload);
+}
+
+/** Reads a project for a test that runs in the current folder. */
+export function projectOfTest(file: string, options: StackOptions, swarm: ChosenSwarm): Project {
+  const { root, path } = commonFolder('.', file);
+  const project = onSwarm(readStart(file, options, { root, ignoresCommands: true }), swarm);
+  return { ...project, cwd: path === '' ? folder : `${folder}/${path}` };
 }
 
 function sourceOfProject(project: Project, next: Workload | undefined): Source {

@@ -30,13 +30,17 @@ import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
  * service (its program) is inferred from this description.
  * @throws StackRejection if docker rejects a stack
  */
-export async function describeServices(project: OpenProject): Promise<readonly StackService[]> {
-  const { session, terminals, rejected } = await deployStacksOnly(project, project.stacks);
-  if (rejected !== undefined) throw await rejectionOf(project, rejected);
-  await terminals.advance(session.swarm.world.now + allocationTimeout, () => awaitsPorts(session));
+export function describeServicesSync(project: OpenProject): readonly StackService[] {
+  const { session, terminals, rejected } = deployStacksOnly(project, project.stacks);
+  if (rejected !== undefined) throw rejectionOf(project, rejected);
+  terminals.advanceSync(session.swarm.world.now + allocationTimeout, () => awaitsPorts(session));
   const services = routedServices(session.swarm, project);
   if (services.length === 0) throw new ScenarioFailure('no service runs in this swarm');
   return services;
+}
+
+export async function describeServices(project: OpenProject): Promise<readonly StackService[]> {
+  return describeServicesSync(project);
 }
 
 /**
@@ -50,9 +54,9 @@ export async function withoutRejected(project: Project): Promise<Project> {
   const { engine } = project.options;
   const settings = { ...readSettings(...project.settings), ...(engine !== undefined && { engine }) };
   const open = openProject(stackFilesOf(project), settings, project.cluster);
-  const { rejected } = await deployStacksOnly(open, open.stacks);
+  const { rejected } = deployStacksOnly(open, open.stacks);
   if (rejected === undefined) return project;
-  const rejection = await rejectionOf(open, rejected);
+  const rejection = rejectionOf(open, rejected);
   if (open.stacks.length === 1) throw withOtherMistakes(rejection, skippedEarlier);
   const skippedStack = rejectedStack(rejected.stack, rejection);
   const others = open.stacks.filter(({ stack }) => stack !== skippedStack.stack);
@@ -68,7 +72,7 @@ export async function withoutRejected(project: Project): Promise<Project> {
 }
 
 /** Runs only the deployment commands: sets no programs or host paths, and does not wait for any task. */
-function deployStacksOnly(project: OpenProject, stacks: readonly OpenStack[]): Promise<Deployment> {
+function deployStacksOnly(project: OpenProject, stacks: readonly OpenStack[]): Deployment {
   return typeDeployment(
     { ...project, stacks: stacks.map(({ realFiles, ...stack }) => stack) },
     /* services */ [],
@@ -78,19 +82,19 @@ function deployStacksOnly(project: OpenProject, stacks: readonly OpenStack[]): P
 }
 
 /** Finds the place in a rejected stack that causes docker's error, by deploying edited versions of it. */
-async function rejectionOf(
+function rejectionOf(
   project: OpenProject,
   { stack, before, error }: NonNullable<Deployment['rejected']>,
-): Promise<StackRejection> {
+): StackRejection {
   // Each step of the search for the cause deploys again, so omit the earlier stacks where possible.
   const needed = before.filter((other) => neededFrom(stack, other) !== undefined);
-  const failsWithoutOthers = (await deployStacksOnly(project, [...needed, stack])).rejected?.error === error;
+  const failsWithoutOthers = deployStacksOnly(project, [...needed, stack]).rejected?.error === error;
   const search = searchCause(sourcesOf(stack), stack.contents, error);
   let step = search.next();
   while (!step.done) {
     const changed = { ...withTexts(stack, step.value.map(emitYaml)), contents: step.value };
     step = search.next(
-      (await deployStacksOnly(project, [...(failsWithoutOthers ? needed : before), changed])).rejected?.error,
+      deployStacksOnly(project, [...(failsWithoutOthers ? needed : before), changed]).rejected?.error,
     );
   }
   return new StackRejection(step.value, error, stack.unset);
@@ -112,25 +116,19 @@ function awaitsPorts({ swarm }: Session): boolean {
  * every machine, shows which machines those are.
  * @param described the services from `describeServices`, which determine the programs and the host paths
  */
-export async function deploy(
+export function deploy(
   project: OpenProject,
   described: readonly StackService[],
   seed: string,
   amendService?: ServiceAmendment,
-): Promise<SettledSwarm> {
-  const deployWith = async (pathsOn: PathsOn): Promise<SettledSwarm> => {
-    const { session, terminals, rejected } = await typeDeployment(
-      project,
-      described,
-      seed,
-      pathsOn,
-      amendService,
-    );
+): SettledSwarm {
+  const deployWith = (pathsOn: PathsOn): SettledSwarm => {
+    const { session, terminals, rejected } = typeDeployment(project, described, seed, pathsOn, amendService);
     if (rejected !== undefined) throw new ScenarioFailure(rejected.error);
-    return await settle(session, terminals, () => routedServices(session.swarm, project));
+    return settle(session, terminals, () => routedServices(session.swarm, project));
   };
   const paths = hostPaths(described);
-  const first = await deployWith(() => paths);
+  const first = deployWith(() => paths);
   const isLocal = ({ type, scope }: Storage): boolean => type === 'bind' && scope === 'local';
   const users = (path: string): readonly StackService[] =>
     first.services.filter(({ storage }) => storage.some((each) => isLocal(each) && each.source === path));
@@ -138,7 +136,7 @@ export async function deploy(
   // Nothing shows where a job, or a service without a running task, is meant to run.
   const runsOn = ({ hosts, role }: StackService, machine: string): boolean =>
     hosts.includes(machine) || hosts.length === 0 || role === 'job';
-  return await deployWith((machine) =>
+  return deployWith((machine) =>
     paths.filter((path) => users(path).length === 0 || users(path).some((user) => runsOn(user, machine))),
   );
 }
@@ -182,13 +180,13 @@ interface Deployment {
   };
 }
 
-async function typeDeployment(
+function typeDeployment(
   project: OpenProject,
   services: readonly StackService[],
   seed: string,
   pathsOn: PathsOn,
   amendService?: ServiceAmendment,
-): Promise<Deployment> {
+): Deployment {
   const { stacks, settings, setup } = project;
   const session = new Session(
     { seed, cluster: clusterFor(project, services, pathsOn), fresh: false },
@@ -207,29 +205,29 @@ async function typeDeployment(
       }
     },
   });
-  const enter = async (line: Pick<PlanLine, 'on' | 'type'>): Promise<void> => {
+  const enter = (line: Pick<PlanLine, 'on' | 'type'>): void => {
     failures.length = 0;
     terminals.type(line.on ?? machines[0]?.name ?? '', line.type);
-    await terminals.advance(world.now + startupTimeout, () => terminals.isBusy);
+    terminals.advanceSync(world.now + startupTimeout, () => terminals.isBusy);
   };
   const directories: Directories = new Map(machines.map(({ name }) => [name, pathsOn(name)]));
-  for (const line of directoryLines(directories)) await enter(line);
-  for (const image of new Set(services.map(({ image }) => image))) await enter({ type: pushLine(image) });
+  for (const line of directoryLines(directories)) enter(line);
+  for (const image of new Set(services.map(({ image }) => image))) enter({ type: pushLine(image) });
   definePrograms(session, services);
   for (const line of stacks.length > 0 ? ingressLines(settings) : []) {
-    await enter({ type: line });
+    enter({ type: line });
     if (failures[0] !== undefined)
       throw new ScenarioFailure(`${errorOf(failures[0])}: correct the setting "ingress" in swarmlab.yml`);
   }
   // If an external object cannot be created, docker rejects only the stacks that use it.
-  for (const line of setup.lines) await enter({ type: line });
+  for (const line of setup.lines) enter({ type: line });
   const shown = new ShownValues(stacks);
   for (const [i, stack] of stacks.entries()) {
-    for (const line of stackLines(stack, stacks[i - 1], shown.of(stack.stack))) await enter({ type: line });
+    for (const line of stackLines(stack, stacks[i - 1], shown.of(stack.stack))) enter({ type: line });
     // Set the real values of the variables without a command: commands are recorded, and may be shared.
     const shell = terminals.shellAt(machines[0]?.name ?? '');
     for (const [name, value] of stack.variables) shell?.variables.set(name, value);
-    await enter({ type: deployLine(stack) });
+    enter({ type: deployLine(stack) });
     const [failure] = failures;
     if (failure !== undefined)
       return { session, terminals, rejected: { stack, before: stacks.slice(0, i), error: errorOf(failure) } };

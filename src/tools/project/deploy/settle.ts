@@ -41,11 +41,11 @@ export const settleTime = 2 * second;
 const restartLoopTasks = 4;
 
 /** @param services returns the current services, whose placement changes until they have settled */
-export async function settle(
+export function settle(
   session: Session,
   terminals: Terminals,
   services: () => readonly StackService[],
-): Promise<SettledSwarm> {
+): SettledSwarm {
   const { swarm } = session;
   const tasksOf = ({ id }: StackService): readonly Task[] => swarm.state()?.tasksOfService(id) ?? [];
   const isLooping = (service: StackService): boolean =>
@@ -66,7 +66,7 @@ export async function settle(
     let unsettledAt = began;
     world.now - unsettledAt <= settleTime && world.now < began + startupTimeout;
   ) {
-    await terminals.advance(world.now + sampleInterval, () => true);
+    terminals.advanceSync(world.now + sampleInterval, () => true);
     const unfinished = awaited.filter((service) => !isDone(service));
     if (unfinished.length > 0) unsettledAt = world.now;
     if (quiescence.isReached() || (unfinished.length > 0 && unfinished.every(isLooping))) break;
@@ -75,7 +75,7 @@ export async function settle(
   const haveProxiesPolled = (): boolean =>
     awaited.every(({ fullName }) => hasPolledSince(swarm, fullName, upAt - settleTime));
   while (!haveProxiesPolled() && world.now < upAt + startupTimeout)
-    await terminals.advance(world.now + sampleInterval, () => true);
+    terminals.advanceSync(world.now + sampleInterval, () => true);
   const finalServices = services();
   const hasFailed = (service: StackService): boolean =>
     isLongRunning(service) ? !isDone(service) : hasJobFailed(tasksOf(service));

@@ -1,0 +1,74 @@
+// `createLab` of `swarmlab/testing`, which can start with a project. The main entry lacks that option, because reading a
+// project needs Node.js and loads bash.
+
+import { options } from '../../lab/base/validate.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { type Assumption, assumptionInEnglish } from '../../tools/project/assumptions.ts';
+import { deploy, describeServicesSync } from '../../tools/project/deploy/deploy.ts';
+import { guessesOf } from '../../tools/project/guesses.ts';
+import { readSettings } from '../../tools/project/load/settings.ts';
+import {
+  chosenSwarm,
+  openProject,
+  type Project,
+  requireWhole,
+  stackFilesOf,
+} from '../../tools/project/project.ts';
+import { userProperties } from '../../tools/project/properties.ts';
+import { projectOfTest } from '../../tools/project/source.ts';
+import {
+  requireProjectFor,
+  type SystemOptions,
+  stackOptionsIn,
+  systemChecks,
+} from '../../tools/project/system.ts';
+import { withSettings } from '../../tools/sweep/caveat-options.ts';
+import { type CreatedLab, type LabOptions, labChecks, startLab } from './create-lab.ts';
+
+export interface ProjectLabOptions extends LabOptions, Omit<SystemOptions, 'cluster' | 'engine'> {}
+
+const { cluster: _cluster, ...projectChecks } = systemChecks;
+const checkOptions = options<ProjectLabOptions>({ ...projectChecks, ...labChecks });
+
+/**
+ * As `createLab` of `swarmlab`. With `project`, it deploys those stacks first, and states the properties of their
+ * `swarmlab.yml`.
+ * @throws ScenarioFailure if an option is invalid, or the project has a mistake
+ */
+export function createLab(given: ProjectLabOptions = {}): CreatedLab {
+  checkOptions('createLab', given);
+  const stackOptions = stackOptionsIn({ ...given, engine: given.engine?.toString() });
+  requireProjectFor('createLab', stackOptions);
+  const { project: file, name, envFile, swarm, ...rest } = given;
+  if (file === undefined) return startLab(rest, createLab);
+  return startLab(rest, createLab, ({ engine, ...machines }, cluster) => {
+    const project = projectOfTest(file, stackOptions, chosenSwarm(machines, cluster));
+    return {
+      cwd: project.cwd,
+      caveatOptions: withSettings({}, file),
+      enter: (session) => enter(project, session),
+    };
+  });
+}
+
+function enter(project: Project, session: Session): readonly Assumption[] {
+  requireWhole(project);
+  const {
+    size,
+    proxyFiles,
+    options: { engine },
+  } = project;
+  const settings = {
+    ...readSettings(...project.settings),
+    ...size,
+    proxyFiles,
+    ...(engine !== undefined && { engine }),
+  };
+  const open = openProject(stackFilesOf(project), settings, project.cluster);
+  const { session: deployed, services } = deploy(open, describeServicesSync(open), session.beginning.seed);
+  session.copy(deployed);
+  for (const { fullName } of services) session.subjects.state.described.add(fullName);
+  for (const property of userProperties(settings.properties, services, /* mayGrow */ true))
+    session.properties.add(property, /* isPersistent */ true);
+  return guessesOf(open, services).map(assumptionInEnglish);
+}
