@@ -13,7 +13,7 @@ import { Deployments } from '../../tools/project/workload.ts';
  * @returns the guesses
  * @throws ScenarioFailure if a file has a mistake
  */
-export async function enterProject(
+export function enterProject(
   session: Session,
   path: string,
   {
@@ -27,10 +27,10 @@ export async function enterProject(
     readonly envFile?: readonly string[];
     readonly property?: readonly string[];
   },
-): Promise<readonly Assumption[]> {
+): readonly Assumption[] {
   const deployments = new Deployments(readStart(path, { swarm: from, envFile, engine }));
-  await deployments.enter(session, property, true);
-  const guesses = await deployments.guesses();
+  deployments.enter(session, property, true);
+  const guesses = deployments.guesses();
   for (const line of guessLines(guesses)) printError(line);
   return guesses;
 }

@@ -134,9 +134,7 @@ async function openSession(flags: ServeFlags): Promise<Served> {
   if (load !== undefined) loadSession(session, load);
   if (project === undefined) for (const each of properties) session.properties.add(each, true);
   const guesses =
-    project === undefined
-      ? []
-      : await (await import('./enter-project.ts')).enterProject(session, project, flags);
+    project === undefined ? [] : (await import('./enter-project.ts')).enterProject(session, project, flags);
   // Without a project, `--fail-on` takes the accepted caveats from `swarmlab.yml` in the current folder.
   const hasEntries = (project ?? flags.failOn) !== undefined;
   return {

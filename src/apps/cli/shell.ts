@@ -53,8 +53,7 @@ export async function runShell(beginning: Beginning, flags: ShellFlags): Promise
     if (plan !== undefined) hideValuesIn(session);
     save = sessionOutput(flags.save);
     if (load !== undefined) loadSession(session, load);
-    if (project !== undefined)
-      await (await import('./enter-project.ts')).enterProject(session, project, flags);
+    if (project !== undefined) (await import('./enter-project.ts')).enterProject(session, project, flags);
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     printError(error.message);

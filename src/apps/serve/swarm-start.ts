@@ -43,14 +43,14 @@ export async function swarmStart(request: StartRequest): Promise<SwarmStart> {
     system.cluster === undefined ? chosenSwarm(machines, setup.cluster) : { cluster: setup.cluster };
   const deployments = new Deployments(onSwarm(readStart(system.project, system), swarm));
   const session = new Session({ ...setup, fresh: true });
-  const stated = await deployments.copyInto(session, properties, true);
+  const stated = deployments.copyInto(session, properties, true);
   const { described } = session.subjects.state;
   return {
     setup,
     described,
     state: session.save(),
     properties: stated,
-    guesses: await deployments.guesses(),
+    guesses: deployments.guesses(),
   };
 }
 

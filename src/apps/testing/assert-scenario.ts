@@ -95,7 +95,7 @@ async function assertSeeds<Result>(
   );
   const caveatOptions = withSettings(given, given.project ?? file);
   const { source } = openSystem(workload ?? file, given);
-  const guesses = await source.deployments?.guesses();
+  const guesses = source.deployments?.guesses();
   const test = { ...source.subject(properties), faults: schedule && fromSchedule(schedule) };
   const isUnderFaults = schedule !== undefined && schedule.faults.length > 0;
   const settings = { strict, invariants, keepsGoing: keepGoing, skipsRepair: !repair, sharesSometimes: true };

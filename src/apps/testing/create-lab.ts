@@ -16,6 +16,7 @@ import type { Session } from '../../lab/session/session.ts';
 import { type ClusterRequest, clusterChecks } from '../../lab/setup/cluster.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { assert } from '../../simulation/sim/assert.ts';
+import { separateValues } from '../../tools/io/hiding/masks.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
 import { openLab } from '../../tools/run/open-lab.ts';
 import { outcomeOfRun, type RunOptions } from '../../tools/run/scenario.ts';
@@ -25,7 +26,7 @@ import type { Workload } from '../../tools/run/workload.ts';
 import { caveatsMember, type WithCaveats } from '../../tools/sweep/caveats.ts';
 import { reviewSession } from '../../tools/sweep/judge-session.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
-import { withBoundary } from './created/boundary.ts';
+import { type CallHooks, withBoundary } from './created/boundary.ts';
 import { LabErrors } from './created/errors.ts';
 import { watchVerdicts } from './created/unfinished.ts';
 import { printNewCaveats } from './review-text.ts';
@@ -95,8 +96,23 @@ export function createLab(given: LabOptions = {}): CreatedLab {
 export function startLab(
   given: LabOptions,
   entry: () => CreatedLab,
-  readProject?: (machines: Partial<ClusterRequest>, cluster: ClusterRequest) => LabProject,
+  readProject?: ProjectReader,
 ): CreatedLab {
+  const creation = new Error();
+  Error.captureStackTrace?.(creation, entry);
+  // The passwords of one lab must not mask the text of another.
+  const withOwnValues = separateValues();
+  const { lab, ...hooks } = withOwnValues(() => assembleLab(given, creation, readProject));
+  return withBoundary(lab, { ...hooks, around: withOwnValues });
+}
+
+type ProjectReader = (machines: Partial<ClusterRequest>, cluster: ClusterRequest) => LabProject;
+
+function assembleLab(
+  given: LabOptions,
+  creation: Error,
+  readProject: ProjectReader | undefined,
+): Omit<CallHooks, 'around'> & { readonly lab: CreatedLab } {
   const { seed = 1, invariants = false, limits, onLine, ...machines } = given;
   const { managers, ...rest } = machines;
   const cluster = managers === undefined ? { ...defaultCluster, ...rest } : { managers, ...rest };
@@ -145,12 +161,11 @@ export function startLab(
     printNewCaveats('createLab', review);
     return { ...outcome, ...caveatsMember(review.caveats) };
   };
-  const creation = new Error();
-  Error.captureStackTrace?.(creation, entry);
   const noteVerdicts = watchVerdicts(session.properties, creation);
   noteVerdicts(isRunning);
-  return withBoundary(Object.assign(lab, { finish }), {
+  return {
+    lab: Object.assign(lab, { finish }),
     onError: (error) => errors.complete(error),
     onEnd: () => noteVerdicts(isRunning),
-  });
+  };
 }

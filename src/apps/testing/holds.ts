@@ -270,7 +270,7 @@ class PlanTests {
         replays,
         deployments,
       } = await testEveryRequest(plan, { ...this.#expectations, progress: new TestProgress(signal) });
-      await this.#addProject(plan, deployments);
+      this.#addProject(plan, deployments);
       const result = this.#withCaveats(searchResult);
       for (const outcome of result.outcomes) this.#outcomes.push({ ...outcome, run: this.#nextName });
       this.runs += result.outcomes.length;
@@ -298,7 +298,7 @@ class PlanTests {
     await progress.step(`${count(this.runs, 'run')} with random faults`);
     const expectations = { ...this.#expectations, progress };
     const verdict = (await this.#replaySaved(plan, expectations)) ?? (await testPlan(plan, expectations));
-    await this.#addProject(plan, verdict.deployments);
+    this.#addProject(plan, verdict.deployments);
     this.runs += 1;
     this.#isUnderFaults ||= hasGeneratedFaults(plan);
     return { ...verdict, outcome: this.#record(planToRun(plan), verdict) };
@@ -331,11 +331,10 @@ class PlanTests {
     return outcome;
   }
 
-  async #addProject(plan: TestPlan, deployments: Deployments | undefined): Promise<void> {
+  #addProject(plan: TestPlan, deployments: Deployments | undefined): void {
     this.#caveatOptions = withSettings(this.#userOptions, plan.project ?? plan.file);
     const key = JSON.stringify([stackOptionsIn(plan), plan.projectSwarm]);
-    if (deployments !== undefined && !this.#guesses.has(key))
-      this.#guesses.set(key, await deployments.guesses());
+    if (deployments !== undefined && !this.#guesses.has(key)) this.#guesses.set(key, deployments.guesses());
   }
 
   #withCaveats<J extends Judgement>(judgement: J): J & Review {

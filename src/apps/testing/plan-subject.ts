@@ -76,7 +76,10 @@ function sourceOf(plan: TestPlan, setup: Workload, signal: AbortSignal | undefin
 
   const { deployments } = openSystem(project, { name, cluster }).source;
   assert(deployments !== undefined, 'a stack file is a project');
-  const prepared = aroundRun(setup, (run, session) => deployments.prepare(session).then(run));
+  const prepared = aroundRun(setup, (run, session) => {
+    deployments.prepare(session);
+    return run();
+  });
   return { ...openSystem(prepared, { engine, signal }).source, deployments };
 }
 

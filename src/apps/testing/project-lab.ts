@@ -3,18 +3,8 @@
 
 import { options } from '../../lab/base/validate.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { type Assumption, assumptionInEnglish } from '../../tools/project/assumptions.ts';
-import { deploy, describeServicesSync } from '../../tools/project/deploy/deploy.ts';
-import { guessesOf } from '../../tools/project/guesses.ts';
-import { readSettings } from '../../tools/project/load/settings.ts';
-import {
-  chosenSwarm,
-  openProject,
-  type Project,
-  requireWhole,
-  stackFilesOf,
-} from '../../tools/project/project.ts';
-import { userProperties } from '../../tools/project/properties.ts';
+import type { Assumption } from '../../tools/project/assumptions.ts';
+import { chosenSwarm, type Project } from '../../tools/project/project.ts';
 import { projectOfTest } from '../../tools/project/source.ts';
 import {
   requireProjectFor,
@@ -22,6 +12,7 @@ import {
   stackOptionsIn,
   systemChecks,
 } from '../../tools/project/system.ts';
+import { Deployments } from '../../tools/project/workload.ts';
 import { withSettings } from '../../tools/sweep/caveat-options.ts';
 import { type CreatedLab, type LabOptions, labChecks, startLab } from './create-lab.ts';
 
@@ -52,23 +43,8 @@ export function createLab(given: ProjectLabOptions = {}): CreatedLab {
 }
 
 function enter(project: Project, session: Session): readonly Assumption[] {
-  requireWhole(project);
-  const {
-    size,
-    proxyFiles,
-    options: { engine },
-  } = project;
-  const settings = {
-    ...readSettings(...project.settings),
-    ...size,
-    proxyFiles,
-    ...(engine !== undefined && { engine }),
-  };
-  const open = openProject(stackFilesOf(project), settings, project.cluster);
-  const { session: deployed, services } = deploy(open, describeServicesSync(open), session.beginning.seed);
-  session.copy(deployed);
-  for (const { fullName } of services) session.subjects.state.described.add(fullName);
-  for (const property of userProperties(settings.properties, services, /* mayGrow */ true))
+  const deployments = new Deployments(project);
+  for (const property of deployments.copyInto(session, [], /* mayGrow */ true))
     session.properties.add(property, /* isPersistent */ true);
-  return guessesOf(open, services).map(assumptionInEnglish);
+  return deployments.guesses(session.beginning.seed);
 }

@@ -39,7 +39,7 @@ export async function prepareCampaign(
   });
   const options = { ...given, properties: baseline.properties };
   const { properties, invariants, faults } = options;
-  const [guesses, addresses] = [await deployments?.guesses(), await deployments?.addresses()];
+  const [guesses, addresses] = [deployments?.guesses(), deployments?.addresses()];
   const sourceOptions = optionsOf(source);
   const record = {
     campaign: hashOf([release, options, sourceHash(source), files.data.texts]),

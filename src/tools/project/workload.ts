@@ -25,10 +25,10 @@ const maxKept = 32;
 export class Deployments {
   readonly #project: OpenProject;
   readonly #cwd: string | undefined;
-  readonly #bySeed = new Map<string, Promise<SettledSwarm>>();
+  readonly #bySeed = new Map<string, SettledSwarm>();
   /** The same for each fix that is being tried. */
-  readonly #byFix = new WeakMap<ServiceAmendment, Map<string, Promise<SettledSwarm>>>();
-  #described: Promise<readonly StackService[]> | undefined;
+  readonly #byFix = new WeakMap<ServiceAmendment, Map<string, SettledSwarm>>();
+  #described: readonly StackService[] | undefined;
 
   /** @throws ScenarioFailure if a file has a mistake */
   constructor(project: Project) {
@@ -64,15 +64,11 @@ export class Deployments {
           },
           verify: () => execution?.verify?.(),
           run: async () => {
-            const defaults = given.length > 0 ? [] : await this.defaultProperties();
+            const defaults = given.length > 0 ? [] : this.defaultProperties();
             // The end of a run repairs all faults, after which no replica may be missing.
             const converges = defaults.length > 0 ? ['all converged'] : [];
             const lines = given.filter((each) => typeof each === 'string');
-            const stated = await this.enter(
-              session,
-              [...lines, ...defaults, ...converges],
-              next !== undefined,
-            );
+            const stated = this.enter(session, [...lines, ...defaults, ...converges], next !== undefined);
             for (const each of given) if (typeof each !== 'string') session.properties.add(each);
             const { swarm, history } = session;
             for (const property of stated)
@@ -94,15 +90,15 @@ export class Deployments {
    * Replaces the world of a session with the deployed project, and states these properties and those of `swarmlab.yml`.
    * @param mayGrow a property may be about a service that is created later
    */
-  async enter(session: Session, given: readonly string[], mayGrow: boolean): Promise<readonly Property[]> {
-    const properties = await this.copyInto(session, given, mayGrow);
+  enter(session: Session, given: readonly string[], mayGrow: boolean): readonly Property[] {
+    const properties = this.copyInto(session, given, mayGrow);
     for (const property of properties) session.properties.add(property);
     return properties;
   }
 
   /** As `enter`, but it only returns the properties. */
-  async copyInto(session: Session, given: readonly string[], mayGrow: boolean): Promise<readonly Property[]> {
-    const deployed = await this.#deploy(session.beginning.seed, session);
+  copyInto(session: Session, given: readonly string[], mayGrow: boolean): readonly Property[] {
+    const deployed = this.#deploy(session.beginning.seed, session);
     const lines = [...new Set([...this.#project.settings.properties, ...given])];
     session.copy(deployed.session);
     // The deployment is not under test, and no run can repeat it with another side of a race.
@@ -115,8 +111,8 @@ export class Deployments {
    * For a workload that deploys the stacks itself: gives their services their programs, and states the
    * properties of `swarmlab.yml`.
    */
-  async prepare(session: Session): Promise<void> {
-    const services = await this.services();
+  prepare(session: Session): void {
+    const services = this.services();
     definePrograms(session, services);
     for (const { fullName } of services) session.subjects.state.described.add(fullName);
     for (const property of userProperties(this.#project.settings.properties, services, true))
@@ -124,26 +120,26 @@ export class Deployments {
   }
 
   /** Empty if `swarmlab.yml` has properties. */
-  async defaultProperties(): Promise<readonly string[]> {
+  defaultProperties(): readonly string[] {
     const { settings } = this.#project;
-    return settings.properties.length > 0 ? [] : projectProperties(await this.services(), settings);
+    return settings.properties.length > 0 ? [] : projectProperties(this.services(), settings);
   }
 
-  async guesses(): Promise<readonly Assumption[]> {
-    return guessesOf(this.#project, (await this.#deploy('1')).services).map(assumptionInEnglish);
+  guesses(seed = '1'): readonly Assumption[] {
+    return guessesOf(this.#project, this.#deploy(seed).services).map(assumptionInEnglish);
   }
 
-  async addresses(): Promise<readonly ProjectAddress[]> {
-    return addressesOf(await this.services());
+  addresses(): readonly ProjectAddress[] {
+    return addressesOf(this.services());
   }
 
   /** As they are before any runs. */
-  services(): Promise<readonly StackService[]> {
+  services(): readonly StackService[] {
     this.#described ??= describeServices(this.#project);
     return this.#described;
   }
 
-  #deploy(seed: string, session?: Session): Promise<SettledSwarm> {
+  #deploy(seed: string, session?: Session): SettledSwarm {
     const fix = session?.amendService;
     let [project, bySeed] = [this.#project, this.#bySeed];
     if (session && fix) {
@@ -154,8 +150,7 @@ export class Deployments {
         setup: { ...project.setup, cluster: session.amendCluster(project.setup.cluster) },
       };
     }
-    const deployed =
-      bySeed.get(seed) ?? this.services().then((services) => deploy(project, services, seed, fix));
+    const deployed = bySeed.get(seed) ?? deploy(project, this.services(), seed, fix);
     bySeed.set(seed, deployed);
     for (const old of [...bySeed.keys()].slice(0, -maxKept)) bySeed.delete(old);
     return deployed;

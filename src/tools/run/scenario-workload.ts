@@ -97,7 +97,7 @@ function checkResult(result: unknown): void {
     throw new ScenarioFailure(
       'the script is async, but virtual time passes in the calls of the lab: write it without async and await',
     );
-  if (isRecord(result) && typeof result.throw === 'function')
+  if (isRecord(result) && Symbol.iterator in result && typeof result.throw === 'function')
     throw new ScenarioFailure('the script is a generator, which nothing runs: write it without * and yield');
   if (result === false)
     throw new ScenarioFailure('the script returned false, which checks nothing: pass it to lab.expect');

@@ -61,7 +61,7 @@ export async function checkStack(
   overrides: CheckSettings = {},
 ): Promise<StackResult> {
   const files = [stacks].flat();
-  const project = await projectOf(files, { ...defaults, ...overrides });
+  const project = projectOf(files, { ...defaults, ...overrides });
   const { settings, isReal } = project;
   const trials = await trialsOn(project);
   const { managers, workers, services } = trials;
@@ -85,7 +85,7 @@ export async function checkStack(
       images: workingImages(settings, findings, services),
     };
     // Evaluate with the user's original settings, so that a value set by the repair does not count as stated.
-    return await trialsOn(await projectOf(fixedFiles, repairedSettings), settings);
+    return await trialsOn(projectOf(fixedFiles, repairedSettings), settings);
   };
   return {
     stack: files.length === 0 ? 'the swarm' : listOf(files.map(({ stack }) => stack)),
@@ -97,18 +97,15 @@ export async function checkStack(
   };
 }
 
-async function projectOf(
-  files: readonly StackFile[],
-  given: CheckedProject['settings'],
-): Promise<CheckedProject> {
+function projectOf(files: readonly StackFile[], given: CheckedProject['settings']): CheckedProject {
   const { setup, ...open } = openProject(files, given, given.cluster);
   const own = { ...open, setup: { ...setup, lines: [...setup.lines, ...(given.lines ?? [])] } };
   // The user's addresses may lead through the proxy that is yet to be assumed.
   const { addresses, ...settings } = own.settings;
-  const described = await describeServices({ ...own, settings });
+  const described = describeServices({ ...own, settings });
   const project = withAssumedProxy(own, described);
   const isDescribed = project === own && addresses === undefined;
-  return { ...project, described: isDescribed ? described : await describeServices(project) };
+  return { ...project, described: isDescribed ? described : describeServices(project) };
 }
 
 async function alsoOnOneMachine(
@@ -120,9 +117,7 @@ async function alsoOnOneMachine(
   const smallest = smallestSwarm(several.services, withRepository(settings, files.map(openStack)));
   const isOpen = cluster === undefined && survive.length === 0 && isOneMachine(smallest);
   if (isOneMachine(several) || !(isAsked ?? isOpen)) return several;
-  const single = await trialsOn(
-    await projectOf(files, { ...settings, managers: 1, workers: 0, properties: [] }),
-  );
+  const single = await trialsOn(projectOf(files, { ...settings, managers: 1, workers: 0, properties: [] }));
   return !isAsked && needsSeveralMachines(several, single)
     ? several
     : withOneMachine(several, single, settings);

@@ -11,14 +11,11 @@ import type { Deployments } from '../project/workload.ts';
 import type { ToleranceFault } from './result.ts';
 
 /** Empty if `swarmlab.yml` has properties. */
-export async function defaultsOfProject(
-  deployments: Deployments,
-  fault: ToleranceFault,
-): Promise<readonly string[]> {
-  const defaults = (await deployments.defaultProperties()).map((text) =>
-    text === rejoinProperty ? quorumProperty : text,
-  );
-  const services = (await deployments.services()).filter(isLongRunning);
+export function defaultsOfProject(deployments: Deployments, fault: ToleranceFault): readonly string[] {
+  const defaults = deployments
+    .defaultProperties()
+    .map((text) => (text === rejoinProperty ? quorumProperty : text));
+  const services = deployments.services().filter(isLongRunning);
   return defaults.length === 0 ? [] : [...defaults, ...requestProperties(services, fault)];
 }
 

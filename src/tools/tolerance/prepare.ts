@@ -97,7 +97,7 @@ export async function planSearch(
   const { by, momentSeeds = 1 } = options;
   const { deployments } = source;
   // The properties that `swarmlab run` states by itself, so that a replay command need not list them.
-  const implied = deployments ? await defaultsOfProject(deployments, 'crash') : [];
+  const implied = deployments ? defaultsOfProject(deployments, 'crash') : [];
   const staysUp = sparedInGroups(first.settled.layout, options);
   const decisions = { fault, hasDefaultProperties, isRecording, hasWindow, judged, needsLeader };
   const plan: SearchPlan = {
@@ -108,7 +108,7 @@ export async function planSearch(
     ...(hasUnlabelled(first.settled.layout, options) && { hasUnlabelled: true }),
     ...scope,
     hasDefaultProperties,
-    ...(deployments && { guesses: await deployments.guesses(), addresses: await deployments.addresses() }),
+    ...(deployments && { guesses: deployments.guesses(), addresses: deployments.addresses() }),
     seeds: baselines.map((each, i) => seedPlanOf(each.seed, each, hasMoments && i < momentSeeds)),
     closerSeeds: isRecording ? [] : nearMissSeedsBeside(seeds),
     properties: judged.map((text) =>
@@ -149,7 +149,7 @@ async function openTest(
   checkProperties(requested, custom);
   const isChosen = requested.length + custom.length > 0;
   const { deployments } = source;
-  let added = !isChosen && deployments ? await defaultsOfProject(deployments, options.fault) : requested;
+  let added = !isChosen && deployments ? defaultsOfProject(deployments, options.fault) : requested;
   let runner = new Runner(source.subject([...added, ...custom]));
 
   const ownSeed = runner.subject.workload.seed;

@@ -57,8 +57,8 @@ test('lists all commands', () => {
       'property',
     ],
     ...[
-      'random',
       'race',
+      'random',
       'reboot',
       'registry',
       'repair',

@@ -212,13 +212,13 @@ test('data in a container is lost with it, also if no other takes its place', as
   ]);
 });
 
-test('the address of the service that is created last has a default property too', async () => {
+test('the address of the service that is created last has a default property too', () => {
   const web = (port: number) => `{ image: example/web, ports: ["${port}:80"], environment: [DB_HOST=db] }`;
   const root = folderWith({
     'shop.yml': `services: { db: { ${postgres} }, web1: ${web(81)}, web2: ${web(82)} }`,
     'swarmlab.yml': small,
   });
-  expect(await new Deployments(readProject([join(root, 'shop.yml')], {})).defaultProperties()).toEqual(
+  expect(new Deployments(readProject([join(root, 'shop.yml')], {})).defaultProperties()).toEqual(
     expect.arrayContaining(['web1:81 responds within 2m', 'web2:82 responds within 2m']),
   );
 });
@@ -226,14 +226,14 @@ test('the address of the service that is created last has a default property too
 test.each([
   ['localhost', ['single writer', 'single writer', 'single writer']],
   ['a_search', ['quorum member', 'quorum member', 'quorum member']],
-])('the servers of three stacks are one cluster only if they name each other: %s', async (seed, roles) => {
+])('the servers of three stacks are one cluster only if they name each other: %s', (seed, roles) => {
   const text = `services: { search: { image: elasticsearch:8.15.0, networks: [front], environment: ["discovery.seed_hosts=${seed}:9300"] } }
 networks: { front: { external: true } }`;
   const root = folderWith({
     'search.yml': text,
     'swarmlab.yml': `stacks: { a: search.yml, b: search.yml, c: search.yml }\n${small}`,
   });
-  const services = await new Deployments(readProject([root], {})).services();
+  const services = new Deployments(readProject([root], {})).services();
   expect(services.map(({ role }) => role)).toEqual(roles);
 });
 
@@ -277,7 +277,7 @@ test('the shell, the server and the playground start with all stacks', async () 
   const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
   let plan = '';
   await captured(async () => {
-    await enterProject(session, root, {});
+    enterProject(session, root, {});
     plan = (await recordFile(root)).text;
     return 0;
   });

@@ -34,7 +34,7 @@ const stack = (...services: string[]) =>
   `services:\n  ${services.join('\n  ')}\nnetworks: { back: {} }\nvolumes: { rows: {} }\n`;
 
 async function inferred(text: string, settings = ''): Promise<readonly string[]> {
-  const services = await describeServices(
+  const services = describeServices(
     openProject([fileOf(text)], readSettings(`managers: 1\nworkers: 0\n${settings}`, 'swarmlab.yml')),
   );
   return [
@@ -243,7 +243,7 @@ test('labels that one proxy rejects are those of another', async () => {
   expect(result.addresses.map(({ address }) => address)).toEqual(['http://a.test:81', 'edge:80']);
 });
 
-test('an unset variable gives the routers of two stacks different names', async () => {
+test('an unset variable gives the routers of two stacks different names', () => {
   const own = web(`${rule('Host(`$N.test`)')}, ${port}`.replaceAll('.w.', '.$N.'));
   const project = openProject([fileOf(stack(traefik, own))], readSettings('', 'swarmlab.yml'));
   const contents = project.stacks[0]?.contents ?? [];

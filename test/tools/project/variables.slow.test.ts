@@ -37,7 +37,7 @@ function projectOf(stack: object, variables: Record<string, string>) {
 
 async function queuedJob({ project }: ReturnType<typeof projectOf>) {
   const files = { listings: [], texts: [] };
-  return (await withoutHiddenValues((runs) => ({ spec: { project }, files, runs })))(['1']);
+  return withoutHiddenValues((runs) => ({ spec: { project }, files, runs }))(['1']);
 }
 
 test('moving values into variables changes no verdict', async () => {
@@ -143,7 +143,7 @@ test('a marked secret appears in nothing that leaves the process', async () => {
         texts.links += JSON.stringify(await readLink(link));
     }
     const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
-    await captured(async () => (await enterProject(session, file, { envFile })).length);
+    await captured(async () => enterProject(session, file, { envFile }).length);
     // As the playground gets it, without masks.
     texts.plan = JSON.stringify(session.plan);
     sessionOutput(join(folder, 'saved.json'))?.write(session.save());

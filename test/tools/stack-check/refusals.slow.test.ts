@@ -54,9 +54,9 @@ const examples = [
   ['starts', `${mongoUser}], env_file: db.env`],
 ] as const;
 
-test('a refusal follows from the version and from what the file says, and from no guess', async () => {
+test('a refusal follows from the version and from what the file says, and from no guess', () => {
   const file = fileOf(stack(examples.map(([, keys]) => keys)));
-  const services = await describeServices(openProject([file], { ...noSettings, managers: 1, workers: 0 }));
+  const services = describeServices(openProject([file], { ...noSettings, managers: 1, workers: 0 }));
   const outcomes = services.map(({ refusal }) =>
     [refusal?.reason ?? 'starts', refusal?.unlessDataIn].filter(Boolean).join(' unless '),
   );

@@ -110,7 +110,7 @@ async function prepare(
   const { spec, files } = readSource(file, given, { isRedeployed: true, ignoresCommands: true });
   const { subject, deployments } = openSource(spec, files, true);
   const { workload: setup, properties } = subject(property);
-  const guesses = await deployments?.guesses();
+  const guesses = deployments?.guesses();
   const workload = programWorkload(setup, given, given, signal);
   const test = {
     subject: { workload, properties, invariants, strict, needsProperty: true },

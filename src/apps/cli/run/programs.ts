@@ -86,7 +86,7 @@ async function programOf(file: string | undefined, name: string, flags: RunFlags
   return {
     name,
     test: () => ({ ...test, workload }),
-    guesses: await deployments?.guesses(),
+    guesses: deployments?.guesses(),
     ...(read?.kind === 'scenario' && { title: name }),
     ...(read?.kind === 'script' && !project && { source: { ...read, files } }),
     ...(!read && project?.stacks[0] && { source: { kind: 'stack', stacks: project.stacks } }),

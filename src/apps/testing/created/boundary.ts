@@ -7,13 +7,15 @@ import { Traffic } from '../../../lab/observe/traffic.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 
 /** The hooks are called only for the outermost call, not for the queries of an invariant or a listener. */
-interface CallHooks {
+export interface CallHooks {
+  /** Wraps the method and each of the other hooks. */
+  readonly around: <Result>(action: () => Result) => Result;
   readonly onError: (error: ScenarioFailure | Rejection) => void;
   readonly onEnd: () => void;
 }
 
 /** Returns `root` with hooks around its methods, and around the methods of parts such as `lab.at(machine).service`. */
-export function withBoundary<Root extends object>(root: Root, { onError, onEnd }: CallHooks): Root {
+export function withBoundary<Root extends object>(root: Root, { around, onError, onEnd }: CallHooks): Root {
   let isInside = false;
 
   const guardedCall = (method: (args: readonly unknown[]) => unknown) =>
@@ -21,17 +23,17 @@ export function withBoundary<Root extends object>(root: Root, { onError, onEnd }
       if (isInside) return method(args);
       isInside = true;
       try {
-        const result = method(args);
+        const result = around(() => method(args));
         return result instanceof Operator || result instanceof Traffic ? guardedPart(result) : result;
       } catch (error) {
         if (error instanceof ScenarioFailure || error instanceof Rejection) {
-          onError(error);
+          around(() => onError(error));
           Error.captureStackTrace?.(error, call);
         }
         throw error;
       } finally {
         isInside = false;
-        onEnd();
+        around(onEnd);
       }
     };
 

@@ -45,7 +45,7 @@ export interface QueuedSweep<Outcome>
  * @throws ScenarioFailure when some of them have no outcome
  */
 export async function runOnQueue<Outcome>(address: string, sweep: QueuedSweep<Outcome>): Promise<void> {
-  const jobOf = await withoutHiddenValues(sweep.jobOf);
+  const jobOf = withoutHiddenValues(sweep.jobOf);
   const link = await openLink(address, sweep.onMessage, sweep);
   try {
     await new Dispatcher(link, { ...sweep, jobOf }).run();

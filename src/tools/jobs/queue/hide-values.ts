@@ -19,13 +19,13 @@ type Texts = readonly (readonly [path: string, text: string])[];
 const comparedTime = 120 * second;
 
 /** @throws UsageError if hiding the values changes behaviour, so that workers would test another system */
-export async function withoutHiddenValues(jobOf: JobOf): Promise<JobOf> {
+export function withoutHiddenValues(jobOf: JobOf): JobOf {
   const { project: real } = jobOf([]).spec;
   if (real === undefined) return jobOf;
   const shown = withShownValues(real);
   const hidden = changedVariables(real, shown);
   if (hidden.length === 0) return jobOf;
-  if ((await behaviourOf(real)) !== (await behaviourOf(shown)))
+  if (behaviourOf(real) !== behaviourOf(shown))
     throw new UsageError(
       `--queue: jobs do not carry the values of ${listOf(hidden, 5)}, and the project behaves differently without them: use --shard, or write what is no secret into the stack file`,
     );
@@ -49,16 +49,13 @@ function changedVariables(real: Project, shown: Project): readonly string[] {
 }
 
 /** A fingerprint of the project: its deployment, default properties, and event count without faults. */
-async function behaviourOf(project: Project): Promise<string> {
+function behaviourOf(project: Project): string {
   const deployments = new Deployments(project);
   const session = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true });
-  await deployments.enter(session, [], true);
+  deployments.enter(session, [], true);
   const { world } = session.swarm;
   world.runUntil(world.now + comparedTime);
-  return masked(
-    JSON.stringify([session.plan, await deployments.defaultProperties(), world.handled]),
-    'project',
-  );
+  return masked(JSON.stringify([session.plan, deployments.defaultProperties(), world.handled]), 'project');
 }
 
 function maskedTexts(texts: Texts): Texts {

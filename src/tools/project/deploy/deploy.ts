@@ -30,17 +30,13 @@ import { type SettledSwarm, settle, startupTimeout } from './settle.ts';
  * service (its program) is inferred from this description.
  * @throws StackRejection if docker rejects a stack
  */
-export function describeServicesSync(project: OpenProject): readonly StackService[] {
+export function describeServices(project: OpenProject): readonly StackService[] {
   const { session, terminals, rejected } = deployStacksOnly(project, project.stacks);
   if (rejected !== undefined) throw rejectionOf(project, rejected);
   terminals.advanceSync(session.swarm.world.now + allocationTimeout, () => awaitsPorts(session));
   const services = routedServices(session.swarm, project);
   if (services.length === 0) throw new ScenarioFailure('no service runs in this swarm');
   return services;
-}
-
-export async function describeServices(project: OpenProject): Promise<readonly StackService[]> {
-  return describeServicesSync(project);
 }
 
 /**

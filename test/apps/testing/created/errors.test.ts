@@ -112,6 +112,11 @@ test("a rejection keeps docker's message, and has the report as its cause", () =
   expect(remove).toThrow(/manager1, which is down.*atLeader/);
 });
 
+test("one lab's password is ordinary text in another lab", () => {
+  deployed({ env: ['DB_PASSWORD=tr0ub4dor-and-3'] });
+  expect(() => deployed().expect('tr0ub4dor-and-3', false)).toThrow('tr0ub4dor-and-3');
+});
+
 test('a report hides the passwords of commands', () => {
   const lab = deployed({ env: ['DB_PASSWORD=tr0ub4dor-and-3'] });
   const { stack } = thrownBy(() => lab.next('leader', '1s'));

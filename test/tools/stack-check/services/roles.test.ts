@@ -40,7 +40,7 @@ const examples = [
   ['quorum member', 'image: mongo:7, command: --replSet rs0'],
 ] as const;
 
-test('roles follow from image, command, environment and mounts, unless the user sets them', async () => {
+test('roles follow from image, command, environment and mounts, unless the user sets them', () => {
   const lines = [...examples.map(([, keys], i) => `  s${i}: { ${keys} }`), '  cache: { image: redis }'];
   const text = `services:\n${lines.join('\n')}\nvolumes: { data: {} }`;
   const stack = openStack({ stack: 'shop', text, env: new Map() });
@@ -50,7 +50,7 @@ test('roles follow from image, command, environment and mounts, unless the user 
     workers: 0,
     roles: new Map([['cache', 'stateless'] as const]),
   };
-  const services = await describeServices(openProject([stack], settings));
+  const services = describeServices(openProject([stack], settings));
   expect(services.map(({ role }, i) => [role, examples[i]?.[1]])).toEqual([
     ...examples,
     ['stateless', undefined],
@@ -76,14 +76,14 @@ test.each([
   expect(hostsIn(value, key)).toEqual([]);
 });
 
-test('a name in extra_hosts is not that of a service', async () => {
+test('a name in extra_hosts is not that of a service', () => {
   const client = 'image: example/api, environment: { DB_HOST: db }';
   const text = `services:
   db: { image: postgres }
   inside: { ${client} }
   outside: { ${client}, extra_hosts: ['db:10.9.9.9'] }`;
   const stack = openStack({ stack: 'shop', text, env: new Map() });
-  const services = await describeServices(openProject([stack], { ...noSettings, managers: 1, workers: 0 }));
+  const services = describeServices(openProject([stack], { ...noSettings, managers: 1, workers: 0 }));
   expect(services.filter(({ dependencies }) => dependencies.length > 0).map(({ key }) => key)).toEqual([
     'inside',
   ]);
