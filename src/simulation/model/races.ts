@@ -73,7 +73,7 @@ export function isUpdateRace(name: unknown): name is UpdateRace {
   return updateRaces.some((each) => each === name);
 }
 
-/** The odds as a rough percentage. */
+/** The odds as a whole percentage. */
 export function percentOf({ odds }: Pick<Race, 'odds'>): number {
-  return 5 * Math.round((20 * odds.num) / odds.den);
+  return Math.round((100 * odds.num) / odds.den);
 }

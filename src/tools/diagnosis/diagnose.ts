@@ -7,6 +7,8 @@ import { causeAmong } from '../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { MetRace } from '../../lab/session/races.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
 import { isUpdateRace } from '../../simulation/model/races.ts';
 import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
 import { optionalStep, type StepErrors } from '../run/optional-step.ts';
@@ -82,9 +84,22 @@ export function racesBehind(checked: CheckedRun, failure: PropertyFailure): read
   const service = cause?.service.spec.name;
   const harms = metRaces.filter(({ name, subject, isHarmful, at }) => {
     const isRelated = isUpdateRace(name)
-      ? subject === (service ?? subject)
+      ? subject === (service ?? subject) &&
+        (name === 'leftover-tasks' || !hadRolledBack(checked.run.session, subject, failure))
       : faults.schedule.races?.some((each) => each.name === name);
     return isHarmful && at <= failure.at && isRelated;
   });
   return groupsOf(harms.toReversed(), ({ name }) => name).map(([latest]) => latest);
+}
+
+/** Whether a rollback had restored all tasks of the service before the outage of a failure began. */
+function hadRolledBack(
+  { swarm, properties }: Session,
+  service: string,
+  { property, at }: PropertyFailure,
+): boolean {
+  const { spec, updateStatus } = swarm.state()?.findByName('service', service) ?? {};
+  if (updateStatus?.state !== 'rollback_completed') return false;
+  const outageStart = properties.results.find(({ text }) => text === property)?.outages.at(-1)?.from ?? at;
+  return (updateStatus.completedAt ?? at) + (spec?.task.restart?.delay ?? defaultRestartDelay) < outageStart;
 }

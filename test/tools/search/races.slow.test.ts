@@ -107,6 +107,20 @@ describe.each(cases)('$race', (each) => {
   });
 });
 
+test('a race whose harm a rollback has undone is not blamed for a later crash', async () => {
+  const lines = [
+    cluster,
+    'lab race extra-slot always',
+    ...extraSlot.setup('--update-failure-action rollback'),
+    extraSlot.action,
+  ];
+  const { code, text } = await run([
+    ...lines,
+    "lab property 'web.running >= 1'; lab crash manager1; sleep 5",
+  ]);
+  expect([code, text]).toEqual([1, expect.not.stringContaining('extra-slot')]);
+});
+
 test('a search respects `never`, and keeps the caveat', async () => {
   const { code, text } = await campaign([cluster, 'lab race extra-slot never', ...linesOf(extraSlot)], {
     ...quick,
