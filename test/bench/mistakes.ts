@@ -2,7 +2,8 @@
 
 import type { Lab } from '../../src/index.ts';
 
-export type Action = (lab: Lab) => unknown;
+/** `line` is set if the action is a docker command on the leader. */
+export type Action = ((lab: Lab) => unknown) & { readonly line?: string };
 
 /** `trigger` exposes a mistake that does no harm by itself. */
 type Mistake = readonly [
@@ -18,7 +19,7 @@ export interface Sample {
   readonly mistakes: readonly Mistake[];
 }
 
-const docker = (line: string) => (lab: Lab) => lab.atLeader().docker(line);
+const docker = (line: string): Action => Object.assign((lab: Lab) => lab.atLeader().docker(line), { line });
 const short = (service: string, wanted: number) => (lab: Lab) => lab.alive(service).length < wanted;
 const outdated = (lab: Lab) => lab.alive('web').some((task) => task.image !== 'web:2');
 const noLeader = (lab: Lab) => lab.leader() === undefined;

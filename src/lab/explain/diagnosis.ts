@@ -1,5 +1,6 @@
 // An explanation before it is rendered in a language: the same structure, with messages instead of strings.
 
+import { equalData } from '../../simulation/model/equal.ts';
 import type { Catalogue } from './catalogue/english.ts';
 import { type Message, msg, render, type Text } from './catalogue/message.ts';
 import type { Explanation, ExplanationLink, NodeRow, Remedy, Rule, Suggestion } from './explanation.ts';
@@ -45,7 +46,7 @@ export function localize(diagnosis: Diagnosis, catalogue: Catalogue): Explanatio
     ...(faults && { faults: faults.map(link) }),
     ...(since && { since: { at: since.at, what: text(since.what) } }),
     ...(diagnosis.picture && { picture: text(diagnosis.picture) }),
-    ...(nodes && { nodes: nodes.map((row) => localizeRow(row, text)) }),
+    ...(nodes && { nodes: localizeRows(nodes, catalogue) }),
     ...(decidedBy && { decidedBy }),
     ...(rule && { rule: { ...rule, text: text(rule.text) } }),
     ...(next && { next: text(next) }),
@@ -58,11 +59,21 @@ export function localize(diagnosis: Diagnosis, catalogue: Catalogue): Explanatio
   };
 }
 
-function localizeRow({ ifOnly, ...row }: NodeFindings, text: (value: Text) => string): NodeRow {
+function localizeRows(rows: readonly NodeFindings[], catalogue: Catalogue): readonly NodeRow[] {
+  // Released programs compare `rejected`, so it keeps its wording.
+  const released = { ...catalogue, tooLittleFree: catalogue.unreserved };
+  return rows.map((row) => localizeRow(row, catalogue, released));
+}
+
+function localizeRow({ ifOnly, ...row }: NodeFindings, catalogue: Catalogue, released: Catalogue): NodeRow {
+  const text = (value: Text) => render(value, catalogue);
+  const reasons = row.rejected.map(text);
+  const rejected = row.rejected.map((reason) => render(reason, released));
   return {
     ...row,
     checks: row.checks.map((check) => ({ ...check, finding: text(check.finding) })),
-    rejected: row.rejected.map(text),
+    rejected,
+    ...(!equalData(reasons, rejected) && { reasons }),
     ...(ifOnly && { ifOnly: { ...ifOnly, changes: ifOnly.changes.map(text) } }),
   };
 }

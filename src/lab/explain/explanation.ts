@@ -50,6 +50,8 @@ export interface NodeRow<Text = string> {
   readonly checks: readonly FilterCheck<Text>[];
   /** The reason of every filter that rejects the node; empty if it qualifies. */
   readonly rejected: readonly Text[];
+  /** `rejected` as it is shown to people, if that differs: `1 CPU free (needs 2)` for `1 of 2 CPU unreserved`. */
+  readonly reasons?: readonly string[];
   /** Recent failures of the service's tasks on the node. Fewer than five count as 0. */
   readonly failures: number;
   /** The service's active tasks on the node. `allTasks` counts the active tasks of every service. */
@@ -110,7 +112,7 @@ export interface Explanation<Text = string> {
   readonly line: Text;
   /** What the commands that are still running wait for. Absent if none waits for the subject. */
   readonly waits?: Text;
-  /** At most six links, oldest first. The first is something that the user did or configured. */
+  /** At most six links, oldest first. The first is something that the user did or configured, if that is known. */
   readonly chain: readonly ExplanationLink<Text>[];
   /** Active faults on the chain's machines that the chain does not mention. Absent if there are none. */
   readonly faults?: readonly ExplanationLink<Text>[];
@@ -132,7 +134,7 @@ export interface Explanation<Text = string> {
   readonly ifOnly?: Text;
   /** The suggestions as sentences. */
   readonly youCan?: Text;
-  /** Fixes that were verified by a trial. */
+  /** The steps of a fix that was verified by a trial, followed by what it leaves broken or harms. */
   readonly suggestions?: readonly Suggestion<Text>[];
   /** For a stack, or without a subject: further subjects with which something is or was wrong. */
   readonly others?: readonly string[];
@@ -173,7 +175,9 @@ export function chainOf<Text>(
   const chain = sorted.slice(Math.max(0, sorted.findIndex(isUserCause)));
   // A client's request is where a failure shows, so it does not use up a root.
   const causes = chain.filter((link, i) => isUserCause(link) && (i === 0 || link.actor !== 'client'));
-  const kept = new Set(chain.filter((link) => origins.includes(link)));
+  const kept = new Set(
+    chain.filter((link, i) => origins.includes(link) || (i === 0 && link.facts.origin === 'unknown')),
+  );
   for (const link of [...causes.slice(0, 1), ...causes.toReversed()])
     if (kept.size < maxLinks && causes.filter((each) => kept.has(each)).length < maxRoots) kept.add(link);
   for (const link of chain.toReversed()) if (kept.size < maxLinks && !causes.includes(link)) kept.add(link);

@@ -19,6 +19,7 @@ import type { Watcher } from '../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../simulation/store/event.ts';
 import type { Reader } from '../../simulation/store/reader.ts';
 import { reader } from '../../simulation/store/store.ts';
+import { type Commit, watchCommits } from '../observe/events/change-feed.ts';
 import { SplitVotes } from '../observe/raft/split-vote.ts';
 import type { RequestTraces } from '../observe/view-model/network/request-traces.ts';
 import type { SplitVote } from '../observe/view-model/view-model.ts';
@@ -43,7 +44,7 @@ export interface ChangeOrigin {
   readonly begun: number;
 }
 
-/** A committed change of one record. `seq` is the event in which the leader applied it. */
+/** A committed change of one record. `seq` is the event in which the first manager applied it. */
 export interface Change<K extends Kind = Kind> {
   readonly at: number;
   readonly seq: number;
@@ -116,6 +117,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
   readonly #changesBySeq = new Map<number, Change[]>();
   readonly #run: ReplayableRun;
   #swarm: SwarmState | undefined;
+  #foundings: readonly Event[] | undefined;
   #senders: ReadonlyMap<unknown, Sender | undefined> | undefined;
   /** Caches the last past state requested, because the next question is often about the same moment. */
   #past: { readonly seq: number; readonly world: SwarmWorld } | undefined;
@@ -134,6 +136,7 @@ export class RunRecord implements Watcher<SwarmTypes> {
     this.world = world;
     this.standalone = new ContainerHistory(world);
     this.outages = new OutageHistory(world);
+    watchCommits(world, (commit) => this.#commit(commit));
     this.#skippedEvents = world.handled;
     this.since = world.handled === 0 ? undefined : world.now;
     for (const { id, description } of stateOf(world)?.list('node') ?? []) {
@@ -216,15 +219,17 @@ export class RunRecord implements Watcher<SwarmTypes> {
     const at = this.world.now;
     this.notes.push({ at, host, note, seq });
     this.#splitVotes.note(host, note);
-    if (note.kind !== 'store.changed') return;
-    const origin = this.#inFlight.get(host);
+  }
+
+  #commit({ host, entry, events }: Commit): void {
+    const { at, seq } = this.last;
+    // The leader that proposed the entry may not be the one that commits it.
+    const origin = this.proposals.get(`${entry.term}/${entry.index}`);
     const first = this.changes.length;
-    const changes = note.events.map(
-      (event, i): Change => ({ at, seq, index: first + i, host, event, origin }),
-    );
+    const changes = events.map((event, i): Change => ({ at, seq, index: first + i, host, event, origin }));
     this.changes.push(...changes);
     this.#changesBySeq.set(seq, [...this.changesIn(seq), ...changes]);
-    for (const event of note.events) {
+    for (const event of events) {
       if (event.kind === 'node' && event.action !== 'remove') {
         this.#nodeNames.set(event.id, event.after.description?.hostname ?? event.id);
       }
@@ -371,6 +376,18 @@ export class RunRecord implements Watcher<SwarmTypes> {
     return this.#swarm;
   }
 
+  /** The commands `docker swarm init` that were not refused, with or without `--force-new-cluster`. */
+  get foundings(): readonly Event[] {
+    this.#foundings ??= this.events.filter(
+      ({ body }) =>
+        body.kind === 'node.init' &&
+        !this.notes.some(
+          ({ note }) => note.kind === 'answer' && note.command === body.command && 'error' in note,
+        ),
+    );
+    return this.#foundings;
+  }
+
   /** The last event of the run. */
   get last(): Event {
     const event = this.events.at(-1);
@@ -486,18 +503,20 @@ function stopsRegistry(world: SwarmWorld, body: Event['body']): boolean {
   return before.role === 'registry' && !before.state.down;
 }
 
-type Leader = readonly [host: string, manager: ManagerState];
+export type Leader = readonly [host: string, manager: ManagerState];
+
+/** All managers that claim to lead. */
+export function leadersOf(world: SwarmWorld): readonly Leader[] {
+  return world.hostNames().flatMap((host): readonly Leader[] => {
+    const manager = managerOn(world, host);
+    return manager?.leadership === undefined ? [] : [[host, manager]];
+  });
+}
 
 /** The leader. If several managers claim to lead, the one with the highest term. */
 export function leaderOf(world: SwarmWorld): Leader | undefined {
-  let found: Leader | undefined;
-  for (const host of world.hostNames()) {
-    const manager = managerOn(world, host);
-    const term = manager?.leadership?.term;
-    if (manager === undefined || term === undefined) continue;
-    if (term > (found?.[1].leadership?.term ?? -1)) found = [host, manager];
-  }
-  return found;
+  const termOf = ([, { leadership }]: Leader): number => leadership?.term ?? 0;
+  return leadersOf(world).toSorted((a, b) => termOf(b) - termOf(a))[0];
 }
 
 /** The manager running on `host`, if any. */

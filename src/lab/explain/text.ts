@@ -79,13 +79,13 @@ function tableText(nodes: readonly NodeRow[], catalogue: Catalogue): string[] {
     ].join('  ');
   return [
     line(catalogue.nodeColumn(), activeFilters, rankNames, catalogue.verdictColumn()),
-    ...nodes.map(({ node, checks, rejected, failures, serviceTasks, allTasks, chosen }) =>
+    ...nodes.map(({ node, checks, rejected, reasons = rejected, failures, serviceTasks, allTasks, chosen }) =>
       line(
         node,
         activeFilters.map((filter) => marks[checks.find((each) => each.filter === filter)?.verdict ?? 'off']),
         [failures, serviceTasks, allTasks].map(String),
         rejected.length > 0
-          ? catalogue.verdictRejected(catalogue.list(rejected, 7))
+          ? catalogue.verdictRejected(catalogue.list(reasons, 7))
           : chosen
             ? catalogue.verdictChosen()
             : catalogue.verdictQualifies(),

@@ -10,6 +10,7 @@ import { requestsOf } from './network/recorded-requests.ts';
 import { hasFailed } from './network/request.ts';
 import { electionCount } from './raft/election.ts';
 import { hasQuorumLeader } from './raft/manager-reach.ts';
+import { isSwarmSplit } from './raft/several-leaders.ts';
 import type { RunRecord } from './record.ts';
 import { lastOutageOf } from './services/hindsight.ts';
 import { explainService } from './services/service.ts';
@@ -24,7 +25,7 @@ export function troubledServices(record: RunRecord, services: readonly Service[]
 }
 
 export function troubledSubjects(record: RunRecord): readonly string[] {
-  if (!hasQuorumLeader(record)) return ['leader'];
+  if (!hasQuorumLeader(record) || isSwarmSplit(record)) return ['leader'];
   const state = record.state();
   const servicesWith = byConcern(record, state?.list('service') ?? []);
   const unavailable = (state?.list('node') ?? [])

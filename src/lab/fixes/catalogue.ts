@@ -56,7 +56,7 @@ export const edits = {
     placement(({ constraints }) => ({ constraints: constraints.filter((each) => !removed.includes(each)) })),
   correctConstraint: (written: string, meant: string) =>
     placement(({ constraints }) => ({
-      constraints: constraints.map((each) => (each === written ? meant : each)),
+      constraints: [...new Set(constraints.map((each) => (each === written ? meant : each)))],
     })),
   correctPreference: (written: string, meant: string) =>
     placement(({ spread }) => ({ spread: [...spread.filter((each) => each !== written), meant] })),

@@ -13,7 +13,7 @@ const create = (name: string, options: string) => (lab: Lab) => {
   lab.wait('20s');
 };
 
-test.each<[string, string, (lab: Lab) => void, string | undefined]>([
+test.each<[string, string, (lab: Lab) => void, string]>([
   [
     'web.1',
     'a label that no node has',
@@ -68,12 +68,12 @@ test.each<[string, string, (lab: Lab) => void, string | undefined]>([
   ],
   [
     'web.1',
-    'a port that is free on no node, of an image that does not start',
+    'a label that no node has, and an image that does not start',
     (lab) => {
       lab.image('nginx', { startError: 'no' });
       create('web', '--constraint node.labels.ssd==yes')(lab);
     },
-    undefined,
+    'Label the node: docker node update --label-add ssd=yes worker1. Even then, tasks of web fail.',
   ],
 ])('%s: %s', (subject, _, script, youCan) => {
   expect(explained(small, script, subject).youCan).toBe(youCan);

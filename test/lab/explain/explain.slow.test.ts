@@ -136,7 +136,7 @@ test('E3: a pending task lists every filter that blocks it, with numbers', () =>
   expect(sentences(explanation)).toContain(
     'The scheduler finds constraint "node.labels.rack==b" not met by manager1, worker1 and worker2.',
   );
-  expect(sentences(explanation)).toContain('The scheduler finds 0.3 of 0.5 CPU unreserved on worker3.');
+  expect(sentences(explanation)).toContain('The scheduler finds 0.3 CPU free (needs 0.5) on worker3.');
   expect(sentences(explanation)).toContain('The scheduler counts the reservations there: db.1, 0.7 CPU.');
   expect(explanation.youCan).toBe('Label the node: docker node update --label-add rack=b worker2.');
   expect(explanation.next).toBe('Nothing, unless one of these happens.');
@@ -148,8 +148,8 @@ test('E3: a pending task lists every filter that blocks it, with numbers', () =>
 test.each([
   [{ genericResources: ['gpu=2'] }, 'no gpu=2 on manager1', '--generic-resource-rm gpu'],
   [{ reserveCpus: 0.5, genericResources: ['gpu=2'] }, 'no gpu=2 on manager1', '--generic-resource-rm gpu'],
-  [{ reserveMemory: '6g' }, '4096 of 6144 MiB unreserved on manager1', '--reserve-memory 4096m'],
-  [{ reserveMemory: '20g' }, '4096 of 20480 MiB unreserved on manager1', '--reserve-memory 4096m'],
+  [{ reserveMemory: '6g' }, '4096 MiB free (needs 6144) on manager1', '--reserve-memory 4096m'],
+  [{ reserveMemory: '20g' }, '4096 MiB free (needs 20480) on manager1', '--reserve-memory 4096m'],
 ])('E3: a pending task names the missing resource and a fix: %j', (options, short, help) => {
   const explanation = explained(
     { managers: 1, workers: 0 },
@@ -538,7 +538,7 @@ test('E9: an update waits for a pending task, even one that is no longer wanted'
   const waiting = explained(small, update, 'agent');
   expect(waiting.line).toBe('The update of agent waits for agent.worker1: insufficient resources on 1 node.');
   expect(waiting.chain[0]?.root).toBe('command');
-  expect(sentences(waiting)).toContain('The scheduler finds 1 of 2 CPU unreserved on worker1.');
+  expect(sentences(waiting)).toContain('The scheduler finds 1 CPU free (needs 2) on worker1.');
   expect(waiting.rule?.reference).toBe('R-O80');
   expect(waiting.ifOnly).toBe('With 1 CPU more, worker1 can run agent.worker1.');
   const drained = explained(

@@ -11,7 +11,7 @@ test.each(
   [basic, ...further].flatMap((sample) => sample.mistakes.map(([name], i) => [name, sample, i + 1] as const)),
 )('the mistake is a root: %s', (_, sample, number) => {
   const noisy = sample === basic ? 1 : cases(0, 1);
-  expect(playSession(sample, number + noisy * sample.mistakes.length, true)).toEqual({
+  expect(playSession(sample, number + noisy * sample.mistakes.length, true)).toMatchObject({
     hasSymptom: true,
     isNamed: true,
   });

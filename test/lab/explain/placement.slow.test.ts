@@ -128,7 +128,7 @@ describe('a pending task', () => {
   test('can be explained for a single node', () => {
     const why = explain(world, 'why-not worker4 for api.1');
     expect(why.line).toBe(
-      'worker4 does not qualify for api.1: pause; 1 of 2 CPU unreserved; constraint node.labels.zone==b.',
+      'worker4 does not qualify for api.1: pause; 1 CPU free (needs 2); constraint node.labels.zone==b.',
     );
     expect(why.nodes?.map(({ node }) => node)).toEqual(['worker4']);
     expect(why.ifOnly).toBe('With availability active, 1 CPU more and label zone=b, worker4 qualifies.');

@@ -75,7 +75,7 @@ test('a service with too many tasks names the slot with two, and an update trims
     lab.wait('60s');
   });
   expect(explain(trimmed.world, 'w').line).toMatch(
-    /^w runs 2 of 2 tasks: its last update replaced 2 tasks, because labels changed\.$/,
+    /^w runs 2 of 2 tasks: its last update replaced 2 tasks, because image changed\.$/,
   );
   expect(
     reader(trimmed)

@@ -1,7 +1,8 @@
-// Finds the last external input that made a machine unreachable or restored it: a fault, or `docker swarm
-// leave`.
+// Finds the last external input that made a machine unreachable or restored it: a fault, `docker swarm
+// leave`, or a forced new cluster on another manager.
 
 import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { minute } from '../../../simulation/model/duration.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink } from '../diagnosis.ts';
@@ -26,7 +27,36 @@ export function lastDisruption(
   seq: number,
   kinds?: readonly Event['body']['kind'][],
 ): Disruption | undefined {
-  return findDisruption(record, host, seq, kinds, (event) => !isUndone(record, event, host, seq));
+  return (
+    findDisruption(record, host, seq, kinds, (event) => !isUndone(record, event, host, seq)) ??
+    (kinds === undefined ? expulsion(record, host, seq) : undefined)
+  );
+}
+
+/** An expelled manager may register once more before it learns of its expulsion and restarts. */
+const expulsionTime = minute;
+
+/** The forced new cluster that has expelled `host` from Raft, unless the machine has registered again since. */
+function expulsion(record: RunRecord, host: string, seq: number): Disruption | undefined {
+  const forced = record.foundings.findLast(
+    (event) =>
+      event.body.kind === 'node.init' && event.body.forceNewCluster && !record.isBefore(seq, event.seq),
+  );
+  if (forced === undefined || forced.to === host) return undefined;
+  const changes = record.changesOf('node').filter(({ event }) => record.nodeName(event.id) === host);
+  const wasManager = changes.some(({ event }) => record.nodeBefore(event.id, forced.seq)?.role === 'manager');
+  const isBack = changes.some(
+    ({ event, seq: at }) =>
+      record.isBefore(forced.seq, at) &&
+      record.isBefore(at, seq) &&
+      event.action === 'update' &&
+      event.before.status.state !== 'ready' &&
+      event.after.status.state === 'ready',
+  );
+  const isRecent = record.eventOf(seq).at - forced.at < expulsionTime;
+  return wasManager && (isRecent || !isBack)
+    ? toDisruption(record, forced, () => msg('theNewCluster'))
+    : undefined;
 }
 
 /** The last input between time `since` and event `seq` that made `host` unreachable, even if it was undone. */

@@ -3,7 +3,7 @@
 
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { isFault, recordOf } from '../../../simulation/faults/records.ts';
-import { formatDuration } from '../../../simulation/model/duration.ts';
+import { formatDuration, minute, second } from '../../../simulation/model/duration.ts';
 import { defaultMtu } from '../../../simulation/model/networking/traffic.ts';
 import type { Node, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
@@ -15,6 +15,7 @@ import type { ChainLink } from '../diagnosis.ts';
 import type { Facts, Root } from '../explanation.ts';
 import { duration, list, quote } from '../phrases.ts';
 import type { Change, Event, Note, RunRecord } from '../record.ts';
+import { isSameSlot } from '../tasks/slot.ts';
 import { describeCommand, type Statement } from './command-text.ts';
 import { commandOutcome } from './container-commands.ts';
 
@@ -238,8 +239,9 @@ function taskText(
   record: RunRecord,
   before: Task | undefined,
   after: Task,
-  { host, origin, seq }: Change,
+  change: Change,
 ): Statement | undefined {
+  const { host, origin, seq } = change;
   const reactor = origin?.job.reactor;
   const name = record.taskName(after);
   const node = record.nodeName(after.nodeId);
@@ -250,7 +252,14 @@ function taskText(
   if (before.desiredState !== after.desiredState && !isTerminal(state)) {
     // A job's task has the desired state complete.
     if (after.desiredState <= TaskState.Complete) {
-      return ['restart supervisor', msg('taskMayStart', name)];
+      // The permission means nothing to a task that has no node.
+      const latest = record.state()?.get('task', after.id) ?? after;
+      if (state <= TaskState.Pending && (err !== '' || latest.status.state <= TaskState.Pending))
+        return undefined;
+      return [
+        'restart supervisor',
+        msg(endsWaitForOldTask(record, change) ? 'startsBesideOldTask' : 'taskMayStart', name),
+      ];
     }
     return ['orchestrator', msg('taskStopRequested', name, node || msg('noNode'))];
   }
@@ -289,6 +298,36 @@ function taskText(
     default:
       return undefined;
   }
+}
+
+/** Whether a change lets a task start because the old task of its slot has not stopped in time (R-O82). */
+export function endsWaitForOldTask(record: RunRecord, change: Change): boolean {
+  const { event, at, seq } = change;
+  if (event.kind !== 'task' || event.action !== 'update') return false;
+  const { before, after } = event;
+  if (
+    before.desiredState !== TaskState.Ready ||
+    after.desiredState !== TaskState.Running ||
+    after.nodeId === ''
+  )
+    return false;
+  const last = record.lastChange(
+    change,
+    ({ event: other }) =>
+      other.kind === 'task' &&
+      other.action === 'update' &&
+      other.id !== after.id &&
+      isSameSlot(other.after, after),
+  );
+  if (last?.event.kind !== 'task' || last.event.action !== 'update') return false;
+  const { status, nodeId } = last.event.after;
+  // The wait begins a moment before the request to stop is committed.
+  const hasWaited = at - last.at >= minute - second;
+  return (
+    hasWaited &&
+    status.state === TaskState.Running &&
+    record.nodeBefore(nodeId, seq)?.status.state === 'ready'
+  );
 }
 
 /** Why the image pull failed, which the node does not report to the managers. */

@@ -1,6 +1,7 @@
 // Finds what the user did or configured that made a timer expire. An explanation is a chain of "links", each
 // one sentence about an event. A chain never starts at a timer, but at a command, a fault or the behaviour of
 // an image. For example, if the heartbeat timeout of worker1 expires, the chain starts at worker1's crash.
+// If no such input is found, the chain says that its origin is unknown.
 
 import { second } from '../../../simulation/model/duration.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -9,8 +10,15 @@ import { msg } from '../catalogue/message.ts';
 import type { ChainLink } from '../diagnosis.ts';
 import { raftNotes, rootBefore } from '../raft/raft-facts.ts';
 import { type ChangeOrigin, type Event, isExternal, type RunRecord } from '../record.ts';
-import { type Disruption, disruptionSince, lastDisruption, managerBefore } from './disruptions.ts';
-import { changeLink, rootLink } from './links.ts';
+import {
+  type Disruption,
+  disruptionSince,
+  lastDisruption,
+  lastRecovery,
+  managerBefore,
+} from './disruptions.ts';
+import { changeLink, linkAt, rootLink } from './links.ts';
+import { isTrigger } from './root.ts';
 import { specChange } from './spec-origins.ts';
 
 /** How long before a timeout a fault that has since been repaired may still be its cause. */
@@ -42,7 +50,41 @@ export function timerOrigin(record: RunRecord, event: Event): readonly ChainLink
     const fault = previousWin && faultAround(record, [previousWin.host, event.to], event);
     links = fault ? [fault.link] : [];
   }
-  return links.length > 0 ? links : [rootLink(record, inputBefore(record, event.seq))];
+  if (links.length > 0) return links;
+  const input = inputBefore(record, event.seq);
+  if (!isMereAncestor(record, input, event)) return [rootLink(record, input)];
+  const unknown = { ...linkAt(event, 'swarmlab', msg('originUnknown')), facts: { origin: 'unknown' } };
+  return [faultBehindPeriodicTimer(record, event) ?? unknown];
+}
+
+/** A tick or a heartbeat matters when something has happened to its machine, or to a manager that it talks to. */
+function faultBehindPeriodicTimer(record: RunRecord, event: Event): ChainLink | undefined {
+  const managers = record
+    .changesOf('node')
+    .flatMap(({ event: { action, id } }) =>
+      action === 'create' && record.nodeBefore(id, event.seq)?.role === 'manager' ? record.nodeName(id) : [],
+    );
+  const peers =
+    event.body.kind === 'manager.tick' ? managers : [managerBefore(record, event.to, event.seq) ?? event.to];
+  // The fault may have been repaired just now, after it had lasted for long.
+  const repair = lastRecovery(record, event.to, event.seq)?.event;
+  const moments =
+    repair && event.at - repair.at <= faultWindow
+      ? [event, record.eventOf(record.previous(repair.seq))]
+      : [event];
+  const [fault] = moments.flatMap((moment) => faultAround(record, [event.to, ...peers], moment) ?? []);
+  return fault?.link;
+}
+
+/**
+ * A periodic timer descends from the input that first started it, such as a join, whatever has made it matter
+ * now. That input counts as a cause only if it is recent, and did not set up the swarm.
+ */
+function isMereAncestor(record: RunRecord, input: Event, timer: Event): boolean {
+  if (!isTrigger(timer) || isExternal(timer) || timer.body.kind === 'agent.container') return false;
+  const isSetup =
+    input.body.kind === 'node.join' || input.body.kind === 'add' || input === record.foundings[0];
+  return isSetup || timer.at - input.at > faultWindow;
 }
 
 /** The command or fault from which an event descends. */

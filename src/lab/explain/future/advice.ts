@@ -1,86 +1,41 @@
-// Suggested fixes. Each is tried on a copy of the world first, and is offered only if it works there.
+// The steps that fixes are made of, as commands and as inputs. trial.ts tests them.
 
 import { managersPort } from '../../../simulation/cluster/ports.ts';
 import type { NodeCommand, SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
-import { minute, second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
-import { isJob } from '../../../simulation/model/job.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import type { NodeSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import type { Input } from '../../../simulation/sim/event.ts';
 import { edits, type SpecEdit } from '../../fixes/catalogue.ts';
 import { fileKeys, nodeCommand, updateCommand } from '../../fixes/forms.ts';
-import { causeOf } from '../../observe/cause/cause-of.ts';
+import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';
 import type { Fix } from '../diagnosis.ts';
 import { stackOf } from '../network/service-names.ts';
 import { list } from '../phrases.ts';
 import { leaderOf, type RunRecord, stateOf } from '../record.ts';
-import { isSameSlot } from '../tasks/slot.ts';
-import { runAhead } from './look-ahead.ts';
-
-/** A suggested fix: its description, and the inputs that carry it out. */
-export interface Advice {
-  readonly fix: Fix;
-  readonly inputs: readonly Input<SwarmTypes>[];
-  /** The inputs of a second command, which needs the first to have ended. */
-  readonly later?: readonly Input<SwarmTypes>[];
-}
-
-/** The time between the two commands of a fix. */
-const commandInterval = 30 * second;
+import { type Advice, type Goal, verifiedAdvice } from './trial.ts';
 
 /**
- * Tries each fix and returns those that work. Returns undefined if none works, or if the
- * problem resolves itself.
+ * The advice to restore a machine, if a trial shows that it works.
+ * @param serviceId the service that needs the machine. If it needs other lost machines too, they are included.
  */
-export function verifiedAdvice(
+export function restoreAdvice(
   record: RunRecord,
-  advice: readonly Advice[],
-  helps: (world: SwarmWorld) => boolean,
+  host: string,
+  serviceId?: string,
 ): readonly Fix[] | undefined {
-  if (advice.length === 0 || comesTrue(record, helps)) return undefined;
-  const working = advice.filter((each) => comesTrue(record, helps, each));
-  return working.length === 0 ? undefined : working.map(({ fix }) => fix);
-}
-
-/** Tries the steps of one fix together, and returns all of them or none. */
-export function verifiedSteps(
-  record: RunRecord,
-  candidates: readonly (Advice | undefined)[],
-  helps: (world: SwarmWorld) => boolean,
-): readonly Fix[] | undefined {
-  const steps = candidates.filter((step) => step !== undefined);
-  const [first] = steps;
-  if (first === undefined) return undefined;
-  const whole = { fix: first.fix, inputs: steps.flatMap(({ inputs }) => inputs) };
-  return verifiedAdvice(record, [whole], helps) && steps.map(({ fix }) => fix);
-}
-
-/** Whether a condition becomes true in a copy of the world: by itself, or with the fix. */
-export function comesTrue(
-  record: RunRecord,
-  condition: (world: SwarmWorld) => boolean,
-  advice?: Advice,
-): boolean {
-  const world = record.world.fork();
-  for (const input of advice?.inputs ?? []) world.inject(input);
-  world.schedule(advice?.later?.map((input) => ({ at: world.now + commandInterval, input })) ?? []);
-  let isTrue = false;
-  // Test the condition only after the first step, because the inputs have had no effect before it.
-  runAhead(world, () => {
-    isTrue = condition(world);
-    return isTrue;
-  });
-  return isTrue;
-}
-
-/** The advice to restore these machines, if a trial shows that it works. */
-export function restoreAdvice(record: RunRecord, hosts: readonly string[]): readonly Fix[] | undefined {
-  const restore = restoreHosts(record, hosts);
-  return restore && verifiedAdvice(record, [restore], haveReconnected(record, hosts));
+  const restore = restoreHosts(record, [host]);
+  const tasks = record.state()?.tasksOfService(serviceId ?? '') ?? [];
+  const hosts = record.world
+    .hostNames()
+    .filter((name) => name === host || tasks.some(({ nodeId }) => record.nodeName(nodeId) === name));
+  const all = serviceId === undefined ? undefined : restoreHosts(record, hosts);
+  return (
+    restore && verifiedAdvice(record, [restore, all], { serviceId, isMet: hasReconnected(record, host) })
+  );
 }
 
 /** The fix for machines that are off, paused, locked or unreachable. Undefined if all of them are available. */
@@ -173,6 +128,7 @@ export function rejoin(record: RunRecord, host: string): Advice | undefined {
 export function providePath(fix: Fix, host: string, path: string): Advice {
   return {
     fix,
+    copies: path,
     inputs: [commandInput(host, { kind: 'node.make-volume', name: path, options: [], labels: [] })],
   };
 }
@@ -203,7 +159,7 @@ export function changeService(
 }
 
 /** The last file in the last deploy of the service's stack. Empty if it is not known. */
-function stackFileOf({ world }: RunRecord, service: Service): string {
+export function stackFileOf({ world }: RunRecord, service: Service): string {
   const words = world.journal
     .map(({ sender }) => sender?.words ?? [])
     .findLast((each) => ['stack', 'deploy', stackOf(service) ?? ''].every((word) => each.includes(word)));
@@ -229,31 +185,6 @@ export function forceUpdateAdvice(
   return changeService(record, text, service, edits.force());
 }
 
-/**
- * Suggests `--force` for a slot that its restart policy leaves empty, if the new task then keeps running.
- * @param repair a fix to apply together with `--force`, if `--force` alone does not help
- */
-export function refillAdvice(record: RunRecord, task: Task, repair?: Advice): readonly Fix[] | undefined {
-  const service = record.state()?.get('service', task.serviceId);
-  const force = service && !isJob(service.spec.mode) ? forceUpdateAdvice(record, service) : undefined;
-  if (force === undefined) return undefined;
-  const helps = staysInSlot(task);
-  return verifiedAdvice(record, [force], helps) ?? (repair && verifiedSteps(record, [repair, force], helps));
-}
-
-/** Success condition: one task has been running in this task's slot for a minute. */
-function staysInSlot(task: Task): (world: SwarmWorld) => boolean {
-  const starts = new WeakMap<SwarmWorld, { readonly id: string; readonly at: number }>();
-  return (world) => {
-    const running = runningTasks(world, task.serviceId).find((each) => isSameSlot(each, task));
-    if (running === undefined) return false;
-    const start = starts.get(world);
-    if (start?.id === running.id) return world.now - start.at >= minute;
-    starts.set(world, { id: running.id, at: world.now });
-    return false;
-  };
-}
-
 export function changeNode(
   record: RunRecord,
   text: Message,
@@ -275,109 +206,21 @@ export function isUsable(world: SwarmWorld, nodeId: string): boolean {
   return node?.status.state === 'ready' && node.spec.availability === 'active';
 }
 
-/** Success condition: the service has running tasks in more slots than now. */
-export function runsMoreSlots(record: RunRecord, serviceId: string): (world: SwarmWorld) => boolean {
-  const runningSlots = (world: SwarmWorld) =>
-    new Set(runningTasks(world, serviceId).map(({ slot, nodeId }) => (slot === 0 ? nodeId : slot))).size;
-  const before = runningSlots(record.world);
-  return (world) => runningSlots(world) > before;
-}
-
-/** Success condition: a task is running in this task's slot that is not running now. */
-export function runsInSlot(record: RunRecord, task: Task): (world: SwarmWorld) => boolean {
-  const running = (world: SwarmWorld) =>
-    runningTasks(world, task.serviceId).filter((each) => isSameSlot(each, task));
-  const before = new Set(running(record.world).map(({ id }) => id));
-  return (world) => running(world).some(({ id }) => !before.has(id));
-}
-
-function runningTasks(world: SwarmWorld, serviceId: string): readonly Task[] {
-  return (stateOf(world)?.tasksOfService(serviceId) ?? []).filter(
-    ({ desiredState, status }) => desiredState <= TaskState.Running && status.state === TaskState.Running,
-  );
-}
-
-/** Success condition: the leader has heard from all these machines again. */
-function haveReconnected(record: RunRecord, hosts: readonly string[]): (world: SwarmWorld) => boolean {
+/** Whether the leader has heard from a machine again. */
+function hasReconnected(record: RunRecord, host: string): (world: SwarmWorld) => boolean {
   // Each heartbeat starts a new grace period, so the node's timer changes.
-  const graceTimerOf = (world: SwarmWorld, host: string) => {
+  const graceTimerIn = (world: SwarmWorld) => {
     const [, manager] = leaderOf(world) ?? [];
     const known = manager?.leadership?.reactors?.dispatcher.nodes.get(record.nodeId(host) ?? '');
     return known?.session && `${manager?.leadership?.term}/${known.timer}`;
   };
-  const before = new Map(hosts.map((host) => [host, graceTimerOf(record.world, host)]));
-  return (world) =>
-    hosts.every((host) => {
-      const grace = graceTimerOf(world, host);
-      return grace !== undefined && grace !== before.get(host);
-    });
+  const before = graceTimerIn(record.world);
+  return (world) => (graceTimerIn(world) ?? before) !== before;
 }
 
-/** Success condition: the service has a running task that is not running now. */
-export function runsNewTask(record: RunRecord, serviceId: string): (world: SwarmWorld) => boolean {
-  const running = (world: SwarmWorld) =>
-    (stateOf(world)?.tasksOfService(serviceId) ?? []).filter(
-      ({ status }) => status.state === TaskState.Running,
-    );
-  const before = new Set(running(record.world).map(({ id }) => id));
-  return (world) => running(world).some(({ id }) => !before.has(id));
-}
-
-/** Suggests a rollback, if the previous spec's tasks would run. */
-export function rollbackAdvice(record: RunRecord, service: Service): readonly Fix[] | undefined {
-  const { id, previousSpec, spec } = service;
-  const cause = causeOf(record.swarm, { service: spec.name, about: 'update' });
-  const loss = cause?.kind === 'update stopped' ? cause.loss : undefined;
-  // A task that has done its work and ended, such as a migration, must not run again in its old version.
-  if (previousSpec === undefined || (loss?.kind === 'exit' && loss.code === 0)) return undefined;
-  const fix = {
-    text: msg('rollBack'),
-    command: `docker service rollback ${spec.name}`,
-    ...(stackOf(service) !== undefined && { note: msg('revertStackFile', stackFileOf(record, service)) }),
-  };
-  const rollback = callLeader(record, fix, {
-    method: 'service.update',
-    serviceId: id,
-    version: service.meta.version,
-    spec,
-    rollback: 'previous',
-  });
-  // A task in a crash loop also runs for a moment, so only new tasks of the previous spec count.
-  const known = new Set(
-    record
-      .state()
-      ?.tasksOfService(id)
-      .map((task) => task.id),
-  );
-  const runsPreviousSpec = (world: SwarmWorld) =>
-    runningTasks(world, id).some((task) => !known.has(task.id) && equalData(task.spec, previousSpec.task));
-  return rollback && verifiedAdvice(record, [rollback], runsPreviousSpec);
-}
-
-/** Suggests a rollback if the task belongs to a paused update, or has failed during an update. */
-export function failedUpdateAdvice(record: RunRecord, task: Task): readonly Fix[] | undefined {
-  const service = record.state()?.get('service', task.serviceId);
-  if (service === undefined || !equalData(service.spec.task, task.spec)) return undefined;
-  const update = service.updateStatus?.state;
-  const hasFailed = task.status.state === TaskState.Failed || task.status.state === TaskState.Rejected;
-  return update === 'paused' || (update === 'updating' && hasFailed)
-    ? rollbackAdvice(record, service)
-    : undefined;
-}
-
-/** Suggests the image before the current one, which a rollback does not restore after a further change. */
-export function formerImageAdvice(record: RunRecord, service: Service): readonly Fix[] | undefined {
-  const image = record
-    .changesOf('service')
-    .flatMap(({ event }) =>
-      event.id === service.id && event.action === 'update' ? event.before.spec.task.container.image : [],
-    )
-    .findLast((each) => each !== service.spec.task.container.image);
-  if (image === undefined) return undefined;
-  // The digest stays, because the tag may have moved.
-  const advice = changeService(record, msg('restoreImage'), service, edits.image(image));
-  return verifiedSteps(record, [advice], (world) => {
-    const { spec, updateStatus } = stateOf(world)?.get('service', service.id) ?? {};
-    return spec?.task.container.image === image && updateStatus?.state === 'completed';
-  });
+/** The goal for a service that has converged, but to the wrong spec: it must converge to the changed one. */
+export function withChangedSpec({ id: serviceId, spec }: Service): Goal {
+  const isChanged = (task: Task) =>
+    task.status.state === TaskState.Running && !equalData(task.spec, spec.task) && shouldRun(task);
+  return { serviceId, isMet: (world) => stateOf(world)?.tasksOfService(serviceId).some(isChanged) === true };
 }

@@ -7,6 +7,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
+import { watchCommits } from '../../observe/events/change-feed.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { containerOf, type Event, type RunRecord } from '../record.ts';
 
@@ -16,13 +17,13 @@ export const horizon = 3 * minute;
 const maxEvents = 100_000;
 
 /**
- * Steps a world until `isDone`, the horizon or the event limit.
- * @returns for how long it has run; the horizon only if nothing has ended it sooner
+ * Steps a world until `isDone`, the end of `span` or the event limit.
+ * @returns for how long it has run; `span` only if nothing has ended it sooner
  */
-export function runAhead(world: SwarmWorld, isDone: () => boolean = () => false): number {
+export function runAhead(world: SwarmWorld, isDone: () => boolean = () => false, span = horizon): number {
   const [start, lastEvent] = [world.now, world.handled + maxEvents];
-  while (world.step(start + horizon)) if (isDone() || world.handled >= lastEvent) return world.now - start;
-  return horizon;
+  while (world.step(start + span)) if (isDone() || world.handled >= lastEvent) return world.now - start;
+  return span;
 }
 
 /** A change in the future. Its optional members say what it concerns. */
@@ -77,6 +78,9 @@ class MilestoneWatcher implements Watcher<SwarmTypes> {
   constructor(record: RunRecord, world: SwarmWorld) {
     this.#record = record;
     this.#world = world;
+    watchCommits(world, ({ events }) => {
+      for (const event of events) this.#change(event);
+    });
     for (const { id, status } of record.state()?.list('node') ?? []) this.#nodeStates.set(id, status.state);
   }
 
@@ -112,7 +116,6 @@ class MilestoneWatcher implements Watcher<SwarmTypes> {
     if (note.kind === 'raft.elected') this.#add({ clause: msg('willLead', host), isLeadership: true });
     else if (note.kind === 'raft.deposed')
       this.#add({ clause: msg('willStepDown', host), isLeadership: true });
-    else if (note.kind === 'store.changed') for (const event of note.events) this.#change(event);
   }
 
   #change(event: StoreEvent): void {

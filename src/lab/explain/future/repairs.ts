@@ -1,30 +1,26 @@
 // Suggests undoing the faults that are in force.
 
 import { managersPort } from '../../../simulation/cluster/ports.ts';
-import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { isFault, recordOf } from '../../../simulation/faults/records.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { faultsInForce } from '../causes/faults-in-force.ts';
 import { faultSummary } from '../causes/links.ts';
-import type { Fix } from '../diagnosis.ts';
 import type { RunRecord } from '../record.ts';
-import { type Advice, comesTrue, restoreHosts, verifiedSteps } from './advice.ts';
+import { restoreHosts } from './advice.ts';
+import type { Advice, Candidate } from './trial.ts';
 
-/** The repairs of one fault that helps by itself, or else of all faults. Undefined if that does not help either. */
-export function repairAdvice(
-  record: RunRecord,
-  helps: (world: SwarmWorld) => boolean,
-): readonly Fix[] | undefined {
+/** Each single repair costs a trial. */
+const maxSingleRepairs = 4;
+
+/** The candidates that undo one of the latest faults, followed by the candidate that undoes all faults. */
+export function faultRepairs(record: RunRecord): readonly Candidate[] {
   const repairs = faultsInForce(record).flatMap(({ body }) =>
     isFault(body) ? (repairOf(record, body) ?? []) : [],
   );
   const distinct = groupsOf(repairs, ({ fix }) => fix).map(([first]) => first);
-  const all = verifiedSteps(record, distinct, helps);
-  const single =
-    all && distinct.length > 1 ? distinct.find((each) => comesTrue(record, helps, each)) : undefined;
-  return single ? [single.fix] : all;
+  return [...distinct.slice(-maxSingleRepairs), distinct];
 }
 
 function repairOf(record: RunRecord, fault: Fault): Advice | undefined {

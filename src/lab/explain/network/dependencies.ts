@@ -9,7 +9,8 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { specLinks } from '../causes/origins.ts';
 import type { ChainLink, CitedRule, Diagnosis, Fix } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { type Advice, changeService, verifiedAdvice } from '../future/advice.ts';
+import { changeService } from '../future/advice.ts';
+import { type Advice, verifiedAdvice } from '../future/trial.ts';
 import { list } from '../phrases.ts';
 import { containerOf, type RunRecord, stateOf } from '../record.ts';
 
@@ -38,14 +39,14 @@ export function networkGap(record: RunRecord, client: Task, target: Service): Ne
       facts: {},
       event: record.last.seq,
     },
-    youCan:
-      attach &&
-      verifiedAdvice(record, [attach], (world) =>
+    youCan: verifiedAdvice(record, [attach], {
+      serviceId: client.serviceId,
+      isMet: (world) =>
         (stateOf(world)?.tasksOfService(client.serviceId) ?? []).some(
           ({ networks, status }) =>
             status.state === TaskState.Running && networks.some(({ networkId }) => networkId === missing),
         ),
-      ),
+    }),
   };
 }
 

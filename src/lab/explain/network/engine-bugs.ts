@@ -8,7 +8,8 @@ import { msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import type { CitedRule, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { forceUpdateAdvice, verifiedAdvice } from '../future/advice.ts';
+import { forceUpdateAdvice } from '../future/advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { list } from '../phrases.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 
@@ -26,9 +27,10 @@ export function explainEngineBug(record: RunRecord, service: Service): Diagnosis
     );
   const { at, seq } = record.last;
   const force = forceUpdateAdvice(record, service, msg('workAroundBug'));
-  const advice =
-    force &&
-    verifiedAdvice(record, [force], (world) => findBug(world, stateOf(world), service)?.what !== what);
+  const advice = verifiedAdvice(record, [force], {
+    serviceId: service.id,
+    isMet: (world) => findBug(world, stateOf(world), service)?.what !== what,
+  });
   return {
     subject: name,
     line: msg('engineBug', what, name, list([...hosts].sort(compareStrings), 3)),

@@ -10,7 +10,7 @@ import { rootLink } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { containerOf, type RunRecord } from '../record.ts';
 import { explainService } from '../services/service.ts';
-import { diagnoseNetworkFault, remainderOf, sendTestRequests } from './network-faults.ts';
+import { diagnoseNetworkFault, networkAdvice, remainderOf, sendTestRequests } from './network-faults.ts';
 import type { Request } from './recorded-requests.ts';
 
 /** How many test requests are sent for a diagnosis. */
@@ -51,7 +51,8 @@ export class Incident {
     const rest = remainderOf(record, fault, isLookup);
     if (rest !== undefined) {
       const text = rest.undo.length === fault.undo.length ? fault.text : fault.pastText;
-      return { ...found, text, next: msg('managersSeeNoFault'), youCan: rest.youCan };
+      const youCan = networkAdvice(record, rest, this.#hasClient() ? [request] : []);
+      return { ...found, text, next: msg('managersSeeNoFault'), ...(youCan && { youCan }) };
     }
     const retry = this.retry();
     return {

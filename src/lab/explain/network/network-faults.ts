@@ -17,6 +17,7 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { rootLink } from '../causes/links.ts';
 import type { CitedRule, Diagnosis, Fix } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { list } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
 
@@ -30,7 +31,7 @@ export interface NetworkFault {
   readonly pastText: Message;
   readonly undo: readonly Input<SwarmTypes>[];
   /** The description of `undo`. */
-  readonly youCan: readonly Fix[];
+  readonly repairs: readonly Message[];
   readonly rule: CitedRule;
   readonly blocksGossip: boolean;
 }
@@ -98,7 +99,7 @@ function together([first, ...others]: readonly NetworkFault[]): readonly Network
       ...first,
       causes: [...new Set(all.flatMap(({ causes }) => causes))],
       undo: all.flatMap(({ undo }) => undo),
-      youCan: all.flatMap(({ youCan }) => youCan),
+      repairs: all.flatMap(({ repairs }) => repairs),
     },
   ];
 }
@@ -129,7 +130,7 @@ function closedPort(port: string, closings: ReadonlyMap<string, Event>): Network
         (each): Input<SwarmTypes> => ({ kind: 'fault', fault: { kind: 'open', host, port: each } }),
       ),
     ),
-    youCan: [{ text: msg('openPort', port, list(hosts)) }],
+    repairs: [msg('openPort', port, list(hosts))],
     blocksGossip: isGossip,
     rule: isGossip
       ? {
@@ -154,7 +155,7 @@ function lowMtu(cause: Event, hosts: readonly string[], mtu: number): NetworkFau
     pastText: msg('largeResponsesWereLost', mtu - vxlanOverhead, list(hosts, 3)),
     undo:
       mtu < defaultMtu ? [{ kind: 'fault', fault: { kind: 'link', from: hosts, to: hosts, settings } }] : [],
-    youCan: [{ text: msg('raiseMtu', defaultMtu, list(hosts, 3)) }],
+    repairs: [msg('raiseMtu', defaultMtu, list(hosts, 3))],
     rule: {
       text: msg('ruleMtu'),
       tag: 'src',
@@ -273,6 +274,22 @@ export function diagnoseNetworkFault(
   });
 }
 
+/** The repair of a diagnosed fault. If requests would still fail, the repair of a wider fault that includes it. */
+export function networkAdvice(
+  record: RunRecord,
+  fault: NetworkFault,
+  sources: readonly RequestSource[],
+): readonly Fix[] | undefined {
+  const wider = activeNetworkFaults(record).filter(({ undo }) => isPartOf(fault.undo, undo));
+  const candidates = [fault, ...wider].map(({ repairs, undo }) =>
+    repairs.map((text, i) => ({ fix: { text }, inputs: i === 0 ? undo : [] })),
+  );
+  return verifiedAdvice(record, candidates, {
+    remainder: (world) =>
+      sendTestRequests({ world }, sources, 2 * maxTasks).failed > 0 ? msg('requestsStillFail') : undefined,
+  });
+}
+
 /**
  * Explains why a service whose tasks are all running is not reachable from everywhere.
  * @param summary the start of the line, which says how many tasks are running
@@ -284,16 +301,18 @@ export function explainUnreachable(
 ): Diagnosis | undefined {
   if (activeNetworkFaults(record).length === 0) return undefined;
   const tasks = (record.state()?.tasksOfService(service.id) ?? []).filter(isRunning);
-  const found = diagnoseNetworkFault(record, clientsOf(record, service), tasks.length);
+  const clients = clientsOf(record, service);
+  const found = diagnoseNetworkFault(record, clients, tasks.length);
   if (found === undefined) return undefined;
-  const { causes, text, rule, youCan } = found;
+  const { causes, text, rule } = found;
+  const youCan = networkAdvice(record, found, clients);
   return {
     subject: service.spec.name,
     line: msg('but', summary, text),
     chain: chainOf(causes.map((cause) => rootLink(record, cause))),
     rule,
     ifQuiet: msg('managersSeeNoFault'),
-    youCan,
+    ...(youCan && { youCan }),
   };
 }
 

@@ -15,7 +15,7 @@ export function explainLocked(record: RunRecord, host: string): Diagnosis | unde
   const outage = currentOutage(record, host);
   if (outage?.state !== 'locked') return undefined;
   const { cause } = outage;
-  const advice = restoreAdvice(record, [host]);
+  const advice = restoreAdvice(record, host);
   return {
     subject: host,
     line: msg('managerLocked', host),

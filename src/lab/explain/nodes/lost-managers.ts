@@ -5,7 +5,8 @@ import { lastDisruption } from '../causes/disruptions.ts';
 import { linkAt, rootLink } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { rejoin, verifiedAdvice } from '../future/advice.ts';
+import { rejoin } from '../future/advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { list } from '../phrases.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 
@@ -21,13 +22,12 @@ export function explainLostManagers(record: RunRecord, host: string): Diagnosis 
   if (known.length === 0 || known.some((each) => members.includes(each))) return undefined;
   const recovery = record.events.findLast(({ body }) => body.kind === 'node.init');
   const advice = rejoin(record, host);
-  const youCan =
-    advice &&
-    verifiedAdvice(record, [advice], (world) =>
+  const youCan = verifiedAdvice(record, [advice], {
+    isMet: (world) =>
       (stateOf(world)?.list('node') ?? []).some(
         ({ description, status }) => description?.hostname === host && status.state === 'ready',
       ),
-    );
+  });
   const now = { at: record.world.now, seq: record.last.seq };
   return {
     subject: host,

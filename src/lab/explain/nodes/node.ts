@@ -18,16 +18,9 @@ import { heartbeatSilence, timerOrigin } from '../causes/origins.ts';
 import { changeThatMade } from '../causes/spec-origins.ts';
 import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
-import {
-  forceUpdateAdvice,
-  isReady,
-  isUsable,
-  restoreAdvice,
-  restoreHosts,
-  verifiedAdvice,
-  verifiedSteps,
-} from '../future/advice.ts';
-import { repairAdvice } from '../future/repairs.ts';
+import { forceUpdateAdvice, isReady, isUsable, restoreAdvice, restoreHosts } from '../future/advice.ts';
+import { faultRepairs } from '../future/repairs.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { duration, list, quantity } from '../phrases.ts';
 import { activate } from '../placement/remedies.ts';
 import { schedulerViewOf } from '../placement/scheduler-view.ts';
@@ -60,7 +53,6 @@ export function explainNode(record: RunRecord, host: string): Diagnosis | undefi
     explainLocked(record, host) ??
     explainExpiredCertificate(record, host);
   if (blocked !== undefined) return blocked;
-  // Prefer the store: a change that a leader proposed but never applied is missing from the record.
   const node = record.state()?.get('node', id) ?? last.event.after;
   const stateChange = changes.findLast(
     ({ event }) =>
@@ -100,7 +92,7 @@ function explainUnnoticed(
   stateChange: Change<'node'>,
 ): Diagnosis {
   const grace = currentGrace(record, node);
-  const advice = restoreAdvice(record, [host]);
+  const advice = restoreAdvice(record, host);
   if (record.leader() === undefined) {
     // Drop the advice for the leader: restoring a leader does not necessarily restore this machine.
     const { youCan: _, ...noLeader } = explainLeader(record);
@@ -218,8 +210,8 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
   const { isHealthy } = heartbeatSilence(record, host, expired);
   const disruption = lastDisruption(record, host, expired.seq);
   const recovery = restoreHosts(record, [host]);
-  const helps = (world: SwarmWorld) => isReady(world, node.id);
-  const advice = verifiedSteps(record, [recovery], helps) ?? repairAdvice(record, helps);
+  const isMet = (world: SwarmWorld) => isReady(world, node.id);
+  const advice = verifiedAdvice(record, [recovery, ...faultRepairs(record)], { isMet });
   const limit = periods * grace.period;
   const silent = expired.at - grace.begun.at;
   const chain: ChainLink[] = [
@@ -356,7 +348,7 @@ function explainInactive(
   const changes = record.changesOf('node').filter(({ event }) => event.id === node.id);
   const change = changeThatMade(changes, ({ spec }) => spec.availability === availability) ?? stateChange;
   const active = activate(record, node);
-  const advice = active && verifiedAdvice(record, [active], (world) => isUsable(world, node.id));
+  const advice = verifiedAdvice(record, [active], { isMet: (world) => isUsable(world, node.id) });
   const standalone = record.standalone.all
     .filter(({ container }) => containerOf(record.world, host, container.key)?.phase === 'running')
     .map(({ container }) => container.config.name);
@@ -413,9 +405,10 @@ function explainEmpty(
   const [service] = services;
   const id = change.event.id;
   const force = service && forceUpdateAdvice(record, service, msg('rebalance'));
-  const advice =
-    force &&
-    verifiedAdvice(record, [force], (world) => (stateOf(world)?.tasksOfNode(id) ?? []).some(isMeantToRun));
+  const advice = verifiedAdvice(record, [force], {
+    serviceId: service?.id,
+    isMet: (world) => (stateOf(world)?.tasksOfNode(id) ?? []).some(isMeantToRun),
+  });
   const { at, seq } = change;
   const linkOf = (actor: string, sentence: Message, facts: ChainLink['facts']): ChainLink => ({
     at,

@@ -5,7 +5,11 @@ import { hasLeft } from '../../observe/cause/outages.ts';
 import { msg } from '../catalogue/message.ts';
 import { originsOf } from '../causes/fact-origins.ts';
 import type { Diagnosis, Fix } from '../diagnosis.ts';
-import { callLeader, leave, verifiedAdvice } from '../future/advice.ts';
+import { chainOf } from '../explanation.ts';
+import { callLeader, leave } from '../future/advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
+import { managerReach } from '../raft/manager-reach.ts';
+import { explainNoLeader } from '../raft/quorum.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 
 /** Returns undefined unless the machine runs, and no longer is this node. */
@@ -14,6 +18,13 @@ export function explainLeft(record: RunRecord, host: string, nodeId: string): Di
     ? originsOf(record, [{ kind: 'left', host, nodeId }])
     : [];
   if (chain.length === 0) return undefined;
+  const { hasQuorum, members, group } = managerReach(record);
+  // Without a quorum, the managers can neither remove the node nor admit it again.
+  if (!hasQuorum && members.includes(host)) {
+    const noLeader = explainNoLeader(record);
+    const line = msg('leftWithoutQuorum', host, group.length, members.length);
+    return { ...noLeader, subject: host, line, chain: chainOf(noLeader.chain, chain) };
+  }
   const youCan = removalAdvice(record, nodeId);
   return { subject: host, line: msg('leftAndListed', host), chain, ...(youCan && { youCan }) };
 }
@@ -39,10 +50,10 @@ export function removalAdvice(record: RunRecord, nodeId: string): readonly Fix[]
       : hasLeft(record.swarm, host, nodeId)
         ? undefined
         : leave(host);
-  const whole = { fix, inputs: first?.inputs ?? [], later: remove.inputs };
+  const removal = { fix, inputs: [], later: remove.inputs };
   const isRemoved = (world: SwarmWorld) =>
     stateOf(world)
       ?.list('node')
       .every(({ id }) => id !== nodeId) === true;
-  return verifiedAdvice(record, [whole], isRemoved) && [...(first ? [first.fix] : []), fix];
+  return verifiedAdvice(record, [[first, removal]], { isMet: isRemoved });
 }

@@ -7,7 +7,8 @@ import { currentOutage } from '../causes/availability.ts';
 import { originsOf } from '../causes/fact-origins.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { isReady } from '../future/advice.ts';
-import { repairAdvice } from '../future/repairs.ts';
+import { faultRepairs } from '../future/repairs.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { leaderOf, type RunRecord } from '../record.ts';
 
 /** Returns undefined unless the machine runs such a manager, or is a worker and all managers are such. */
@@ -20,13 +21,12 @@ export function explainWrongAddress(record: RunRecord, host: string, nodeId: str
   const member =
     lost.find((each) => each.nodeId === nodeId) ?? (lost.length === members.length ? lost[0] : undefined);
   if (member === undefined || currentOutage(record, host) !== undefined) return undefined;
-  const youCan = repairAdvice(
-    record,
-    (world) =>
+  const youCan = verifiedAdvice(record, faultRepairs(record), {
+    isMet: (world) =>
       world.addresses.reach(member) === member.host &&
       leaderOf(world) !== undefined &&
       isReady(world, nodeId),
-  );
+  });
   return {
     subject: host,
     line: msg('notAtAddress', member.host, member.addr, record.world.addresses.current(member.host)),

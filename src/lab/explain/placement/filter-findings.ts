@@ -258,7 +258,7 @@ function resourcesFinding({ task, info }: FilterInput): FindingDetails {
     text: msg('needsResources', msg('allOf', needs), msg('allOf', free)),
     reason: msg('allOf', [
       ...short.map(({ unit: [name, size], needs: amount, free: left }) =>
-        msg('unreserved', decimal(left / size), decimal(amount / size), name),
+        msg('tooLittleFree', decimal(left / size), decimal(amount / size), name),
       ),
       ...missing.map((resource) => msg('lacks', genericText(resource))),
     ]),

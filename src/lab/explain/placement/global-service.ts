@@ -7,6 +7,7 @@ import { isJob } from '../../../simulation/model/job.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/state.ts';
 import { eligibilityFacts } from '../../observe/cause/facts.ts';
+import { isYetToComplete } from '../../observe/converged.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import { originsOf } from '../causes/fact-origins.ts';
@@ -14,19 +15,14 @@ import { linkAt } from '../causes/links.ts';
 import { commandedChanges } from '../causes/spec-origins.ts';
 import type { ChainLink, CitedRule, Diagnosis, NodeFindings } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import {
-  type Advice,
-  forceUpdateAdvice,
-  runsMoreSlots,
-  verifiedAdvice,
-  verifiedSteps,
-} from '../future/advice.ts';
+import { forceUpdateAdvice } from '../future/advice.ts';
+import { type Advice, type Goal, verifiedAdvice } from '../future/trial.ts';
 import { fitLine, list } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 import type { Surprise } from '../services/surprises.ts';
 import { missedConstraint } from './near-misses.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
-import { activate, dropConstraints, labelNode } from './remedies.ts';
+import { activate, bringBack, dropConstraints, labelNode, labelsFor, withNodeRepairs } from './remedies.ts';
 import { schedulerViewOf } from './scheduler-view.ts';
 
 /** Whether a service is global or a global job, as opposed to replicated. */
@@ -45,7 +41,9 @@ export function explainGlobalService(record: RunRecord, service: Service): Diagn
   );
   const created = record.changesOf('service').find(({ event }) => event.id === service.id);
   const typo = missedConstraint(record, service);
-  const youCan = verifiedSteps(record, [typo?.correction], runsMoreSlots(record, service.id));
+  const youCan =
+    skippedNodes(record, service)?.youCan ??
+    verifiedAdvice(record, [typo?.correction], moreTasks(record, service, 1));
   return {
     subject: name,
     line:
@@ -72,10 +70,11 @@ export function explainAbsent(record: RunRecord, service: Service, nodeId: strin
   if (found === undefined || found.nodeStatus.task !== undefined) return undefined;
   const { node, nodeStatus, row } = found;
   const host = record.nodeName(node.id);
-  const helps = runsMoreSlots(record, service.id);
-  const advice = remediesOf(record, service, node, nodeStatus.fixable)
-    .map((remedy) => remedy && verifiedAdvice(record, [remedy], helps))
-    .find((text) => text !== undefined);
+  const advice = verifiedAdvice(
+    record,
+    remediesOf(record, service, node, nodeStatus.fixable),
+    moreTasks(record, service, 1),
+  );
   const { name } = service.spec;
   return {
     subject: `${host} for ${name}`,
@@ -87,6 +86,16 @@ export function explainAbsent(record: RunRecord, service: Service, nodeId: strin
     ...(row.ifOnly && { ifOnly: msg('ifOnlyQualifiesFor', remedyText(row.ifOnly), host, name) }),
     ...(advice !== undefined && { youCan: advice }),
   };
+}
+
+/** The goal that the service runs on `count` more nodes than now. */
+function moreTasks(record: RunRecord, { id: serviceId }: Service, count: number): Goal {
+  const nodes = record
+    .state()
+    ?.tasksOfService(serviceId)
+    .filter(isYetToComplete)
+    .map(({ nodeId }) => nodeId);
+  return { serviceId, tasks: new Set(nodes).size + count };
 }
 
 function explainRemovedNode(record: RunRecord, service: Service, nodeId: string): Diagnosis {
@@ -178,7 +187,7 @@ function remediesOf(
     case 'constraints':
       return [
         missedConstraint(record, service)?.correction,
-        labelNode(record, service, [node]),
+        labelNode(record, service, node),
         dropConstraints(record, service, [node]),
       ];
     case 'availability':
@@ -268,14 +277,6 @@ export function skippedNodes(record: RunRecord, service: Service): Surprise | un
   const state = record.state();
   if (state === undefined || service.spec.mode.kind !== 'global') return undefined;
   const without = nodeStatuses(record, service).filter(({ nodeStatus }) => nodeStatus.task === undefined);
-  const origins = originsOf(
-    record,
-    eligibilityFacts(
-      { swarm: record.swarm, state, service },
-      without.map(({ node }) => node),
-    ),
-  );
-  if (origins.length === 0) return undefined;
   const used = new Set(
     record
       .changesOf('task')
@@ -283,26 +284,46 @@ export function skippedNodes(record: RunRecord, service: Service): Surprise | un
         event.action === 'create' && event.after.serviceId === service.id ? event.after.nodeId : [],
       ),
   );
+  const [created] = commandedChanges(record, service.id);
+  // A node that joins later and only lacks a label was probably meant to get a task.
+  const joins = record
+    .changesOf('node')
+    .filter(
+      ({ event, index }) =>
+        event.action === 'create' &&
+        index > (created?.index ?? 0) &&
+        !used.has(event.id) &&
+        without.some(({ node }) => node.id === event.id && labelsFor(service, node) !== undefined),
+    );
   const lost = without.filter(
-    ({ node, nodeStatus }) => used.has(node.id) || nodeStatus.fixable !== 'constraints',
+    ({ node, nodeStatus }) =>
+      used.has(node.id) ||
+      nodeStatus.fixable !== 'constraints' ||
+      joins.some(({ event }) => event.id === node.id),
   );
-  const [first] = lost;
+  const nodes = lost.map(({ node }) => node);
+  const listed = state.list('node').map(({ id }) => record.nodeName(id));
+  const removed = [...used].map((id) => record.nodeName(id)).filter((host) => !listed.includes(host));
+  const hosts = [...new Set([...nodes.map(({ id }) => record.nodeName(id)), ...removed])];
+  const origins = [
+    ...originsOf(record, eligibilityFacts({ swarm: record.swarm, state, service }, nodes)),
+    ...joins.slice(-1).flatMap((join) => causesOf(record, join).slice(0, 1)),
+  ];
+  if (hosts.length === 0 || origins.length === 0) return undefined;
   const links = lost
     .slice(0, 3)
     .map(({ node, nodeStatus }) =>
       linkAt(record.last, 'orchestrator', msg('nodeSkipped', record.nodeName(node.id), nodeStatus.reason)),
     );
-  const clause =
-    first === undefined
-      ? msg('nodeWasTaken')
-      : msg(
-          'hasNoTaskOn',
-          list(
-            lost.map(({ node }) => record.nodeName(node.id)),
-            2,
-          ),
-        );
-  return { clause, links, origins, youCan: first && explainAbsent(record, service, first.node.id)?.youCan };
+  const candidates = [
+    ...withNodeRepairs(record, service, [missedConstraint(record, service)?.correction]),
+    bringBack(record, nodes, service),
+    ...lost
+      .slice(0, 1)
+      .flatMap(({ node, nodeStatus }) => remediesOf(record, service, node, nodeStatus.fixable)),
+  ];
+  const youCan = verifiedAdvice(record, candidates, moreTasks(record, service, lost.length));
+  return { clause: msg('hasNoTaskOn', list(hosts, 2)), links, origins, youCan };
 }
 
 function ruleOf({ spec }: Service): CitedRule {

@@ -5,7 +5,8 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import { allEdits, edits } from '../../fixes/catalogue.ts';
 import { constraintTypos, intendedLabel } from '../../observe/cause/typos.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { type Advice, changeService } from '../future/advice.ts';
+import { changeService } from '../future/advice.ts';
+import type { Advice } from '../future/trial.ts';
 import type { RunRecord } from '../record.ts';
 import { branchOf } from './decision.ts';
 

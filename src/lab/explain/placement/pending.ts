@@ -3,7 +3,7 @@
 import { demandOf, type FilterName } from '../../../simulation/manager/scheduler/filter.ts';
 import type { NodeInfo } from '../../../simulation/manager/scheduler/nodes.ts';
 import { evaluateNodes, type NodeVerdict } from '../../../simulation/manager/scheduler/verdict.ts';
-import type { Task } from '../../../simulation/model/objects.ts';
+import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import { compareStrings } from '../../base/wording.ts';
@@ -12,23 +12,21 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import { withOrigins } from '../causes/fact-origins.ts';
 import { linkAt } from '../causes/links.ts';
-import type { ChainLink, Diagnosis, Fix, NodeFindings } from '../diagnosis.ts';
+import type { ChainLink, Diagnosis, NodeFindings } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import {
-  comesTrue,
-  forceUpdateAdvice,
-  runsInSlot,
-  runsNewTask,
-  verifiedAdvice,
-  verifiedSteps,
-} from '../future/advice.ts';
+import { forceUpdateAdvice } from '../future/advice.ts';
+import { futureOf, type Milestone } from '../future/look-ahead.ts';
+import { rollBack } from '../future/release-advice.ts';
+import { type Candidate, verifiedAdvice } from '../future/trial.ts';
 import { fitLine, list, quantity, quote } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
+import { isSameSlot } from '../tasks/slot.ts';
 import { findingsOf } from './filter-findings.ts';
+import { homeNodes } from './home-nodes.ts';
 import { lostNodeOf } from './lost-node.ts';
 import { missedConstraint } from './near-misses.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
-import { bringBack, dropConstraints, labelNode, remediesFor } from './remedies.ts';
+import { bringBack, dropConstraints, remediesFor, withNodeRepairs } from './remedies.ts';
 import { portHolders, reservationHolders, type SchedulerView, schedulerViewOf } from './scheduler-view.ts';
 
 /** Explains why a task is waiting for a node, or for admission to its preassigned node. */
@@ -57,14 +55,12 @@ export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
   const lost = lostNodeOf(record, task);
   const typo = service && lost === undefined ? missedConstraint(record, service) : undefined;
   const blockers = findBlockers(record, view, task, verdicts);
-  const undo =
-    lost && service
-      ? [...bringBack(record, lost.node), labelNode(record, service, [lost.node])]
-      : [typo?.correction];
-  // The user's rules are loosened only if the cause cannot be undone.
+  const undo = lost ? bringBack(record, [lost.node], service) : typo?.correction;
   const advice =
-    verifiedSteps(record, undo, runsInSlot(record, task)) ??
-    adviceFor(record, view, task, blockers, verdicts);
+    service &&
+    verifiedAdvice(record, [undo, ...otherRemedies(record, view, service, task, blockers, verdicts)], {
+      serviceId: service.id,
+    });
   const candidates = lost ? rows.filter(({ node }) => node === record.nodeName(lost.node.id)) : rows;
   const ifOnly = typo === undefined ? smallestChange(record, task, candidates) : undefined;
   const moment = last ?? { at: record.world.now, seq: record.last.seq };
@@ -121,29 +117,37 @@ function smallestChange(record: RunRecord, task: Task, rows: readonly NodeFindin
   const [best] = rows
     .flatMap(({ node, ifOnly }) => (ifOnly === undefined ? [] : [{ node, ifOnly }]))
     .sort((a, b) => a.ifOnly.changes.length - b.ifOnly.changes.length);
-  if (best === undefined || comesTrue(record, runsInSlot(record, task))) return undefined;
+  const runsInSlot = ({ task: other }: Milestone) =>
+    other?.status.state === TaskState.Running && isSameSlot(other, task);
+  if (best === undefined || futureOf(record).milestones.some(runsInSlot)) return undefined;
   return msg('ifOnlyTakes', remedyText(best.ifOnly), best.node, record.taskName(task));
 }
 
-function adviceFor(
+/** The repairs come first, so that the user's rules are loosened only if the cause cannot be undone. */
+function otherRemedies(
   record: RunRecord,
   view: SchedulerView,
+  service: Service,
   task: Task,
-  details: readonly Blocker[],
+  blockers: readonly Blocker[],
   verdicts: readonly NodeVerdict[],
-): readonly Fix[] | undefined {
-  const helps = runsInSlot(record, task);
-  const nodesFirst = details.toSorted((a, b) => Number(b.filter === 'ready') - Number(a.filter === 'ready'));
-  const remedies = nodesFirst.flatMap(({ filter }) => {
-    // Fixing one filter helps only on nodes that no other filter rejects.
-    const alone = verdicts.filter(({ failing }) => failing.every((each) => each === filter));
-    return remediesFor(record, view, task, filter, alone);
-  });
-  const found = verifiedAdvice(record, remedies, helps);
-  const service = view.store.get('service', task.serviceId);
-  if (found !== undefined || service === undefined) return found;
-  const drop = dropConstraints(record, service, [...view.store.list('node')]);
-  return drop && verifiedAdvice(record, [drop], helps);
+): readonly Candidate[] {
+  const nodes = view.store.list('node');
+  const repairs = bringBack(record, homeNodes(record, service), service);
+  const isUpdateOpen = ['updating', 'paused'].includes(service.updateStatus?.state ?? '');
+  const nodesFirst = blockers.toSorted((a, b) => Number(b.filter === 'ready') - Number(a.filter === 'ready'));
+  return [
+    repairs,
+    ...nodesFirst.flatMap(({ filter }) => {
+      // Fixing one filter helps only on nodes that no other filter rejects. Labelling also activates a node.
+      const alone = verdicts.filter(({ failing }) =>
+        failing.every((each) => each === filter || (filter === 'constraints' && each === 'ready')),
+      );
+      return remediesFor(record, view, task, filter, alone);
+    }),
+    ...withNodeRepairs(record, service, isUpdateOpen ? [rollBack(record, service)] : []),
+    dropConstraints(record, service, nodes),
+  ];
 }
 
 /**
@@ -159,7 +163,7 @@ function forceAdvice(record: RunRecord, serviceId: string): Pick<Diagnosis, 'you
   const service = record.state()?.get('service', serviceId);
   if (service === undefined) return {};
   const force = forceUpdateAdvice(record, service);
-  const youCan = force && verifiedAdvice(record, [force], runsNewTask(record, serviceId));
+  const youCan = verifiedAdvice(record, withNodeRepairs(record, service, [force]), { serviceId });
   return youCan === undefined ? {} : { youCan };
 }
 

@@ -5,13 +5,18 @@ import type { FilterName } from '../../../simulation/manager/scheduler/filter.ts
 import type { NodeVerdict } from '../../../simulation/manager/scheduler/verdict.ts';
 import { type Constraint, ConstraintError, parseConstraints } from '../../../simulation/model/constraint.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
-import { removeLabel, setLabel } from '../../../simulation/model/labels.ts';
+import { lookupLabel, removeLabel, setLabel } from '../../../simulation/model/labels.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
-import type { Resources } from '../../../simulation/model/spec.ts';
+import type { NodeSpec, Resources } from '../../../simulation/model/spec.ts';
+import { byDescending } from '../../base/order.ts';
+import { compareStrings } from '../../base/wording.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { msg } from '../catalogue/message.ts';
-import { type Advice, changeNode, changeService, restoreHosts } from '../future/advice.ts';
+import { changeNode, changeService, restoreHosts } from '../future/advice.ts';
+import type { Advice, Candidate } from '../future/trial.ts';
 import type { RunRecord } from '../record.ts';
+import { homeNodes, tasksThatRan } from './home-nodes.ts';
+import { missedConstraint } from './near-misses.ts';
 import type { SchedulerView } from './scheduler-view.ts';
 
 /** @param rejecting the nodes that only this filter rejects */
@@ -21,32 +26,51 @@ export function remediesFor(
   task: Task,
   filter: FilterName,
   rejecting: readonly NodeVerdict[],
-): readonly Advice[] {
+): readonly Candidate[] {
   const service = view.store.get('service', task.serviceId);
   const nodes = rejecting.flatMap(({ nodeId }) => view.store.get('node', nodeId) ?? []);
   if (service === undefined) return [];
-  const advice = (): readonly (Advice | undefined)[] => {
-    switch (filter) {
-      case 'ready':
-        return nodes.slice(0, 1).flatMap((node) => bringBack(record, node));
-      case 'constraints':
-        return [labelNode(record, service, nodes)];
-      case 'resources':
-        return [lowerReservation(record, view, service, nodes)];
-      case 'host ports':
-        return [publishFreePort(record, view, service)];
-      case 'max replicas':
-        return [raiseMaxReplicas(record, service)];
-      default:
-        return [];
-    }
-  };
-  return advice().filter((each) => each !== undefined);
+  switch (filter) {
+    case 'ready':
+      return [bringBack(record, nodes.slice(0, 1)), bringBack(record, nodes)];
+    case 'constraints':
+      return labelCandidates(record, service, nodes);
+    case 'resources':
+      return [lowerReservation(record, view, service, nodes)];
+    case 'host ports':
+      return [publishFreePort(record, view, service)];
+    case 'max replicas':
+      return [raiseMaxReplicas(record, service, nodes)];
+    default:
+      return [];
+  }
 }
 
-/** The steps that let a node take tasks again. */
-export function bringBack(record: RunRecord, node: Node): readonly (Advice | undefined)[] {
-  return [restoreHosts(record, [record.nodeName(node.id)]), activate(record, node)];
+/**
+ * The steps that let nodes take tasks again.
+ * @param service also gives the nodes the labels that this service requires
+ */
+export function bringBack(
+  record: RunRecord,
+  nodes: readonly Node[],
+  service?: Service,
+): readonly (Advice | undefined)[] {
+  const hosts = nodes.map(({ id }) => record.nodeName(id)).filter((host) => record.world.hasHost(host));
+  // The commands come first: while a node reconnects, its update can fail with "update out of sequence".
+  return [
+    ...nodes.map((node) => (service && labelNode(record, service, node)) ?? activate(record, node)),
+    restoreHosts(record, hosts.sort(compareStrings)),
+  ];
+}
+
+/** A change of a service, first alone and then together with the repair of the nodes that the service has lost. */
+export function withNodeRepairs(
+  record: RunRecord,
+  service: Service,
+  changes: readonly (Advice | undefined)[],
+): readonly Candidate[] {
+  const repairs = bringBack(record, homeNodes(record, service), service);
+  return changes.flatMap((change) => (change === undefined ? [] : [change, [change, ...repairs]]));
 }
 
 export function activate(record: RunRecord, node: Node): Advice | undefined {
@@ -54,52 +78,65 @@ export function activate(record: RunRecord, node: Node): Advice | undefined {
   return changeNode(record, msg('activateNode'), node, { availability: 'active' });
 }
 
-/** The usable node that meets the most constraints of a service, and the constraints that it fails. */
-function closestNode(
-  { spec }: Service,
-  nodes: readonly Node[],
-): { readonly node: Node; readonly lacking: readonly string[] } | undefined {
-  const { constraints } = spec.task.placement;
-  const [found] = nodes
-    .filter((node) => !isUnusable(node))
-    .map((node) => ({ node, lacking: constraints.filter((each) => !meetsConstraints([each], node)) }))
-    .sort((a, b) => a.lacking.length - b.lacking.length);
-  return found;
+function unmetConstraints({ spec }: Service, node: Node): readonly string[] {
+  return spec.task.placement.constraints.filter((each) => !meetsConstraints([each], node));
 }
 
-/** If the service has run with a writable volume or bind mount, keeps only the nodes that have its files. */
-function withData(record: RunRecord, { id, spec }: Service, nodes: readonly Node[]): readonly Node[] {
-  const tasks = record.state()?.tasksOfService(id) ?? [];
-  const used = tasks.flatMap(({ nodeId, status }) => (status.container === undefined ? [] : nodeId));
-  const hasFiles = spec.task.container.mounts.some(({ type, readOnly }) => type !== 'tmpfs' && !readOnly);
-  return hasFiles && used.length > 0 ? nodes.filter((node) => used.includes(node.id)) : nodes;
+/** The labels with which a node would meet a service's constraints. Undefined if it does, or if labels cannot help. */
+export function labelsFor(service: Service, node: Node): NodeSpec['labels'] | undefined {
+  const unmet = labelConstraints(unmetConstraints(service, node));
+  if (unmet === undefined || unmet.length === 0) return undefined;
+  return unmet.reduce(
+    (has, { label, operator, value }) =>
+      operator === '==' ? setLabel(has, label, value) : removeLabel(has, label),
+    node.spec.labels,
+  );
 }
 
-/** Gives a node the labels that the constraints require. */
-export function labelNode(record: RunRecord, service: Service, nodes: readonly Node[]): Advice | undefined {
-  const { node, lacking } = closestNode(service, withData(record, service, nodes)) ?? {};
-  const labels = lacking && labelConstraints(lacking);
-  if (node === undefined || labels === undefined || labels.length === 0) return undefined;
-  return changeNode(record, msg('labelNode'), node, {
-    labels: labels.reduce(
-      (has, { label, operator, value }) =>
-        operator === '==' ? setLabel(has, label, value) : removeLabel(has, label),
-      node.spec.labels,
-    ),
-  });
+/** Gives a node the labels that the constraints require, and activates it. */
+export function labelNode(record: RunRecord, service: Service, node: Node): Advice | undefined {
+  const labels = labelsFor(service, node);
+  const text = msg(node.spec.availability === 'active' ? 'labelNode' : 'labelAndActivateNode');
+  return labels && changeNode(record, text, node, { labels, availability: 'active' });
 }
 
-/**
- * Removes the constraints that the closest node fails. The last resort when no node can be made to meet them.
- */
+/** Each node to label costs a trial. */
+const maxNodesToLabel = 3;
+
+/** The node on which the service ran last comes first, because it has the data. Then come usable nodes that lose no label. */
+function labelCandidates(record: RunRecord, service: Service, nodes: readonly Node[]): readonly Candidate[] {
+  // A label that matches a typo would only hide the typo.
+  if (missedConstraint(record, service)?.correction !== undefined) return [];
+  const home = tasksThatRan(record, service.id).at(-1)?.nodeId;
+  const keepsLabels = (node: Node): boolean =>
+    node.spec.labels.every(([key, value]) => lookupLabel(labelsFor(service, node) ?? [], key) === value);
+  return nodes
+    .toSorted(
+      byDescending(
+        ({ id }) => id === home,
+        (node) => !isUnusable(node),
+        keepsLabels,
+        (node) => -unmetConstraints(service, node).length,
+      ),
+    )
+    .filter((node) => labelsFor(service, node) !== undefined)
+    .slice(0, maxNodesToLabel)
+    .map((node) => bringBack(record, [node], service));
+}
+
+/** Removes the constraints that the closest usable node fails. */
 export function dropConstraints(
   record: RunRecord,
   service: Service,
   nodes: readonly Node[],
 ): Advice | undefined {
-  const { lacking = [] } = closestNode(service, nodes) ?? {};
-  if (lacking.length === 0) return undefined;
-  return changeService(record, msg('removeConstraint'), service, edits.removeConstraints(...lacking));
+  const [unmet = []] = nodes
+    .filter((node) => !isUnusable(node))
+    .map((node) => unmetConstraints(service, node))
+    .sort((a, b) => a.length - b.length);
+  if (unmet.length === 0) return undefined;
+  const drop = changeService(record, msg('removeConstraint'), service, edits.removeConstraints(...unmet));
+  return drop && { ...drop, isLastResort: true };
 }
 
 /** Parses node label constraints. Returns undefined if any is invalid or is about something else. */
@@ -163,7 +200,9 @@ function publishFreePort(
   return changeService(record, msg('publishOtherPort'), service, edit);
 }
 
-function raiseMaxReplicas(record: RunRecord, service: Service): Advice | undefined {
-  const limit = service.spec.task.placement.maxReplicas + 1;
+function raiseMaxReplicas(record: RunRecord, service: Service, nodes: readonly Node[]): Advice | undefined {
+  const { mode, task } = service.spec;
+  const share = mode.kind === 'replicated' && nodes.length > 0 ? Math.ceil(mode.replicas / nodes.length) : 0;
+  const limit = Math.max(task.placement.maxReplicas + 1, share);
   return changeService(record, msg('raiseMaxReplicas'), service, edits.replicasPerNode(limit));
 }

@@ -28,6 +28,7 @@ import {
   timeoutTicks,
   votersFor,
 } from './raft-facts.ts';
+import { explainSeveralLeaders, formerLeaderLinks } from './several-leaders.ts';
 import { explainOpenSplit, splitBetween, withContest } from './votes.ts';
 
 /** How many elections have been won. */
@@ -35,10 +36,15 @@ export function electionCount(record: RunRecord): number {
   return raftNotes(record, 'raft.elected').length;
 }
 
-/** Explains why the current leader was elected, or why there is no leader. */
-export function explainLeader(record: RunRecord): Diagnosis {
+/**
+ * Explains why the current leader was elected, why there is no leader, or why there are several.
+ * @param serviceId the service that the user has asked about
+ */
+export function explainLeader(record: RunRecord, serviceId?: string): Diagnosis {
   const leader = record.leader();
-  if (leader === undefined) return explainVacancy(record);
+  if (leader === undefined) return explainVacancy(record, serviceId);
+  const split = explainSeveralLeaders(record);
+  if (split !== undefined) return split;
   const [host, manager] = leader;
   const won = raftNotes(record, 'raft.elected').findLastIndex(
     (note) => note.host === host && note.term === manager.leadership?.term,
@@ -69,7 +75,10 @@ export function explainLeader(record: RunRecord): Diagnosis {
   }
   return {
     ...elected,
-    chain: chainOf(elected.chain, originsOf(record, quorumFacts(managerReach(record)))),
+    chain: chainOf(
+      [...elected.chain, ...formerLeaderLinks(record, host)],
+      originsOf(record, quorumFacts(managerReach(record))),
+    ),
     subject: 'leader',
     line:
       members === 1 ? msg('onlyManager', host) : msg('leaderWithQuorum', host, followers, members, because),
@@ -77,8 +86,8 @@ export function explainLeader(record: RunRecord): Diagnosis {
 }
 
 /** Explains why there is no leader. Blames a split vote only if the managers could elect a leader. */
-function explainVacancy(record: RunRecord): Diagnosis {
-  const general = explainNoLeader(record);
+function explainVacancy(record: RunRecord, serviceId: string | undefined): Diagnosis {
+  const general = explainNoLeader(record, serviceId);
   // R-R3 is the rule of the election timeout. It is cited only if a quorum of managers is connected.
   const couldElect = general.rule?.reference === 'R-R3';
   return (couldElect && explainOpenSplit(record, 'leader')) || general;

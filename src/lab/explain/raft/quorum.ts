@@ -12,8 +12,10 @@ import { linkAt } from '../causes/links.ts';
 import { faultAround, originLinks } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { comesTrue, forceNewCluster, restoreHosts, verifiedAdvice, verifiedSteps } from '../future/advice.ts';
-import { repairAdvice } from '../future/repairs.ts';
+import { forceNewCluster, restoreHosts } from '../future/advice.ts';
+import { futureOf } from '../future/look-ahead.ts';
+import { faultRepairs } from '../future/repairs.ts';
+import { type Goal, verifiedAdvice } from '../future/trial.ts';
 import { lockLinks } from '../nodes/lock.ts';
 import { list, quantity, quote, repeats } from '../phrases.ts';
 import { leaderOf, managerOn, type RunRecord } from '../record.ts';
@@ -21,14 +23,16 @@ import { deposal, stepDownOf } from './deposal.ts';
 import { type ManagerReach, managerReach, type SilentManager, stalledConnection } from './manager-reach.ts';
 import { campaignsOf, type RaftNote, raftNotes, rootBefore } from './raft-facts.ts';
 
-export function explainNoLeader(record: RunRecord): Diagnosis {
+/** @param serviceId the service that the user has asked about */
+export function explainNoLeader(record: RunRecord, serviceId?: string): Diagnosis {
+  const goal = { serviceId, isMet: hasLeader };
   const reach = managerReach(record);
   const newest = reach.silent.at(-1)?.disruption;
   const diagnosis: Diagnosis = {
     subject: 'leader',
     chain: chainOf(linksSince(newest, record, reach)),
     ...(newest && { since: { at: newest.event.at, what: newest.what } }),
-    ...(reach.hasQuorum ? withQuorum(record, reach) : withoutQuorum(record, reach)),
+    ...(reach.hasQuorum ? withQuorum(record, reach, goal) : withoutQuorum(record, reach, goal)),
   };
   if (reach.hasQuorum) return diagnosis;
   // The link of the last manager stands for all that were lost with it.
@@ -46,24 +50,22 @@ function hasLeader(world: RunRecord['world']): boolean {
   return leaderOf(world) !== undefined;
 }
 
-function withoutQuorum(record: RunRecord, { members, needed, group, absent }: ManagerReach): Conclusion {
+function withoutQuorum(
+  record: RunRecord,
+  { members, needed, group, absent }: ManagerReach,
+  goal: Goal,
+): Conclusion {
   const [survivor] = group;
-  const repair =
-    verifiedSteps(
-      record,
-      [
-        restoreHosts(
-          record,
-          absent.map(({ host }) => host),
-        ),
-      ],
-      hasLeader,
-    ) ?? repairAdvice(record, hasLeader);
+  const restore = restoreHosts(
+    record,
+    absent.map(({ host }) => host),
+  );
+  const repair = verifiedAdvice(record, [restore, ...faultRepairs(record)], goal);
   // A machine that is off may never return. Otherwise a repair that works is all that is needed.
   const needsRecovery =
     survivor !== undefined && (repair === undefined || absent.some(({ why }) => why === 'off'));
   const recovery = needsRecovery
-    ? verifiedAdvice(record, [forceNewCluster(survivor, members)], hasLeader)
+    ? verifiedAdvice(record, [forceNewCluster(survivor, members)], goal)
     : undefined;
   const advice = repair && recovery ? [...repair, ...recovery] : (repair ?? recovery);
   return {
@@ -74,14 +76,14 @@ function withoutQuorum(record: RunRecord, { members, needed, group, absent }: Ma
   };
 }
 
-function withQuorum(record: RunRecord, reach: ManagerReach): Conclusion {
+function withQuorum(record: RunRecord, reach: ManagerReach, goal: Goal): Conclusion {
   const stalled = stalledConnection(record, reach);
   if (stalled !== undefined)
     return {
       line: msg('notReconnected', stalled.host, stalled.peer),
       rule: { text: msg('ruleReconnect'), tag: 'src', reference: 'R-R232' },
     };
-  const youCan = repairAdvice(record, hasLeader);
+  const youCan = verifiedAdvice(record, faultRepairs(record), goal);
   return {
     ...(youCan && { youCan }),
     line: electionLine(record, reach),
@@ -91,7 +93,7 @@ function withQuorum(record: RunRecord, reach: ManagerReach): Conclusion {
 
 /** Enough managers reach each other, so an election is due. A copy of the world shows whether it succeeds. */
 function electionLine(record: RunRecord, { group, members }: ManagerReach): Message {
-  if (!comesTrue(record, hasLeader)) return msg('electionFails', group.length, members.length);
+  if (!hasLeader(futureOf(record).world)) return msg('electionFails', group.length, members.length);
   const lastLeader = raftNotes(record, 'raft.elected').at(-1)?.host;
   const outage = lastLeader === undefined ? undefined : currentOutage(record, lastLeader);
   if (lastLeader === undefined || outage === undefined)

@@ -12,7 +12,8 @@ import { inputName, linkAt } from '../causes/links.ts';
 import { originLinks } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
-import { runsNewTask, verifiedSteps } from '../future/advice.ts';
+import { withChangedSpec } from '../future/advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { explainSharedName, sharedNameAround, sharingClause } from '../network/service-names.ts';
 import { returnLinks } from '../nodes/node.ts';
 import { duration, fitLine } from '../phrases.ts';
@@ -54,7 +55,7 @@ export function withHindsight(
   if (dataLine !== undefined) return { ...well, line: dataLine, chain: chainOf(chain), isNoteworthy: true };
   const preference = missedPreference(record, service);
   if (preference !== undefined) {
-    const youCan = verifiedSteps(record, [preference.correction], runsNewTask(record, service.id));
+    const youCan = verifiedAdvice(record, [preference.correction], withChangedSpec(service));
     return {
       ...well,
       line: msg('but', summary, msg('preferenceIgnored', preference.written)),

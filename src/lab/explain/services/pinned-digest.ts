@@ -11,7 +11,8 @@ import { causesOf } from '../causes/causes.ts';
 import { linkAt, rootLink } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService, runsNewTask, verifiedAdvice } from '../future/advice.ts';
+import { changeService, withChangedSpec } from '../future/advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { fitLine } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 
@@ -57,7 +58,7 @@ export function explainPinnedDigest(
     edits.image(`${tagged}@${current}`),
     edits.image(tagged),
   );
-  const youCan = update && verifiedAdvice(record, [update], runsNewTask(record, service.id));
+  const youCan = verifiedAdvice(record, [update], withChangedSpec(service));
   return {
     subject: name,
     line: fitLine(msg('but', summary, msg('tagHasMoved', tagged)), msg('sentence', summary)),

@@ -22,22 +22,17 @@ import { linkAt } from '../causes/links.ts';
 import { specLinks } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import {
-  changeService,
-  formerImageAdvice,
-  isReady,
-  restoreAdvice,
-  runsMoreSlots,
-  verifiedAdvice,
-} from '../future/advice.ts';
-import { repairAdvice } from '../future/repairs.ts';
+import { changeService, isReady, restoreAdvice } from '../future/advice.ts';
+import { releaseAdvice } from '../future/release-advice.ts';
+import { faultRepairs } from '../future/repairs.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { explainEngineBug } from '../network/engine-bugs.ts';
 import { explainUnreachable } from '../network/network-faults.ts';
 import { fitLine, quantity, repeats } from '../phrases.ts';
 import { explainGlobalService } from '../placement/global-service.ts';
 import { lostNodeOf } from '../placement/lost-node.ts';
 import { explainLeader } from '../raft/election.ts';
-import { type Change, type RunRecord, stateOf } from '../record.ts';
+import type { Change, RunRecord } from '../record.ts';
 import { explainRevived } from '../tasks/revived.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { exitsText, explainCrashLoop, previousExits } from '../tasks/slot-history.ts';
@@ -47,7 +42,7 @@ import { withHindsight } from './hindsight.ts';
 import { explainJob } from './job.ts';
 import { explainPinnedDigest } from './pinned-digest.ts';
 import { withRace } from './races.ts';
-import { lastSettingLinks, sharedMount, surpriseOf } from './surprises.ts';
+import { lastSettingLinks, overlapOf, surpriseOf } from './surprises.ts';
 import { explainUpdate, isCausedByUpdate, isUpdating } from './update.ts';
 
 export function explainService(record: RunRecord, service: Service): Diagnosis {
@@ -58,13 +53,15 @@ export function explainService(record: RunRecord, service: Service): Diagnosis {
 function explainWithSurprise(record: RunRecord, service: Service): Diagnosis {
   const diagnosis = explainTasks(record, service);
   const { isWell, isNoteworthy } = diagnosis;
-  const surprise = isWell ? surpriseOf(record, service) : sharedMount(record, service);
+  const surprise = isWell ? surpriseOf(record, service) : overlapOf(record, service);
   const links = [...diagnosis.chain, ...(surprise?.links ?? [])];
   const chain = chainOf(links, surprise?.origins ?? (isWell ? lastSettingLinks(record, service, links) : []));
-  if (!isWell || isNoteworthy || surprise === undefined) return { ...diagnosis, chain };
+  const rule = surprise?.rule && (isWell || diagnosis.rule === undefined) ? { rule: surprise.rule } : {};
+  if (!isWell || isNoteworthy || surprise === undefined) return { ...diagnosis, ...rule, chain };
   const line = msg('because', service.spec.name, surprise.clause);
   return {
     ...diagnosis,
+    ...rule,
     chain,
     line,
     isNoteworthy: true,
@@ -84,7 +81,7 @@ function explainTasks(record: RunRecord, service: Service): Diagnosis {
   if (scope === undefined || cause === undefined || (record.leader() === undefined && !isOwnProblem)) {
     const wanted = state === undefined || isJob(mode) ? tasks.length : desiredTaskCount(state, service);
     return {
-      ...explainLeader(record),
+      ...explainLeader(record, service.id),
       subject: name,
       line: msg('serviceWithoutLeader', name, reported.length, wanted),
     };
@@ -118,8 +115,7 @@ function withFacts(record: RunRecord, scope: ServiceScope, cause: ServiceCause, 
   const { service, noRollback } = cause;
   const failure = releaseFailure(scope, slotsOf(scope));
   const youCan =
-    found.youCan ??
-    (failure && !isUpdating(record, service) ? formerImageAdvice(record, service) : undefined);
+    found.youCan ?? (failure && !isUpdating(record, service) ? releaseAdvice(record, service) : undefined);
   const diagnosis = { ...found, ...(youCan && { youCan }) };
   // A task in a crash loop runs for a moment, and the cause is then no shortfall.
   const isLooping = cause.kind === 'replaced' && cause.loss.times > 1;
@@ -220,8 +216,11 @@ function explainLeftover(
   );
   const change = stop ?? findTask(record, task.id).at(-1);
   const youCan = outage
-    ? restoreAdvice(record, [machine])
-    : repairAdvice(record, (world) => isReady(world, task.nodeId));
+    ? restoreAdvice(record, machine, task.serviceId)
+    : verifiedAdvice(record, faultRepairs(record), {
+        serviceId: task.serviceId,
+        isMet: (world) => isReady(world, task.nodeId),
+      });
   return {
     subject: name,
     line: msg('because', summary, msg('oldContainerRuns', slot, machine, outage?.state === 'cut off')),
@@ -244,7 +243,7 @@ function explainNoTasks(record: RunRecord, service: Service): Omit<Diagnosis, 'l
   const { name, mode } = service.spec;
   if (mode.kind === 'global') return explainGlobalService(record, service);
   const up = changeService(record, msg('scaleUp'), service, edits.replicas(1));
-  const advice = up && verifiedAdvice(record, [up], runsMoreSlots(record, service.id));
+  const advice = verifiedAdvice(record, [up], { serviceId: service.id, tasks: 1 });
   return {
     subject: name,
     isNoteworthy: true,
@@ -372,12 +371,7 @@ function explainDuplicateSlot(
     );
   const cause = pause ?? creations.at(-1);
   const label = changeService(record, msg('updateService'), service, edits.label('trim', '1'));
-  const advice =
-    label &&
-    verifiedAdvice(record, [label], (world) => {
-      const tasks = stateOf(world)?.tasksOfService(service.id) ?? [];
-      return tasks.filter(({ desiredState }) => desiredState <= TaskState.Running).length < running.length;
-    });
+  const advice = verifiedAdvice(record, [label], { serviceId: service.id });
   return {
     subject: name,
     line: msg(

@@ -7,7 +7,9 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService, runsNewTask, verifiedAdvice } from '../future/advice.ts';
+import { changeService } from '../future/advice.ts';
+import { rollBack } from '../future/release-advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { fitLine, list } from '../phrases.ts';
 import { explainPendingTask } from '../placement/pending.ts';
 import { portHolders, schedulerViewOf } from '../placement/scheduler-view.ts';
@@ -105,7 +107,7 @@ function explainDeadlock(
     // Without --force, the updater would keep the pending task, which the scheduler then drops (R-S38).
     allEdits(edits.force(), edits.stopFirst()),
   );
-  const advice = order && verifiedAdvice(record, [order], runsNewTask(record, service.id));
+  const advice = verifiedAdvice(record, [order, rollBack(record, service)], { serviceId: service.id });
   return {
     subject: service.spec.name,
     line: msg('updateDeadlock', service.spec.name, name),

@@ -9,11 +9,12 @@ import { changedSettings } from '../../observe/cause/settings.ts';
 import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
-import { linkAt } from '../causes/links.ts';
+import { changeLink, endsWaitForOldTask, linkAt } from '../causes/links.ts';
 import { changeThatMade, commandedChanges } from '../causes/spec-origins.ts';
-import type { ChainLink, Fix } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Fix } from '../diagnosis.ts';
 import { isUserCause, maxRoots } from '../explanation.ts';
-import { forceUpdateAdvice, verifiedSteps } from '../future/advice.ts';
+import { forceUpdateAdvice } from '../future/advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { couldRun, returnLinks } from '../nodes/node.ts';
 import { list } from '../phrases.ts';
 import { branchOf } from '../placement/decision.ts';
@@ -28,6 +29,7 @@ export interface Surprise {
   readonly links: readonly ChainLink[];
   /** The commands and faults behind it. */
   readonly origins?: readonly ChainLink[];
+  readonly rule?: CitedRule;
   readonly youCan?: readonly Fix[] | undefined;
 }
 
@@ -35,7 +37,7 @@ export interface Surprise {
 export function surpriseOf(record: RunRecord, service: Service): Surprise | undefined {
   const running = record.state()?.tasksOfService(service.id).filter(shouldRun) ?? [];
   return (
-    sharedMount(record, service) ??
+    overlapOf(record, service) ??
     oldVolume(record, running) ??
     skippedNodes(record, service) ??
     lastRollback(record, service) ??
@@ -45,8 +47,35 @@ export function surpriseOf(record: RunRecord, service: Service): Surprise | unde
   );
 }
 
+/** Detects an old and a new task that ran side by side, where the user would not expect it. */
+export function overlapOf(record: RunRecord, service: Service): Surprise | undefined {
+  return sharedMount(record, service) ?? slowStop(record, service);
+}
+
+/** Detects a task that was started although the task before it was still stopping. */
+function slowStop(record: RunRecord, { id }: Service): Surprise | undefined {
+  const current = new Set(
+    record
+      .state()
+      ?.tasksOfService(id)
+      .flatMap((task) => (shouldRun(task) ? task.id : [])),
+  );
+  const start = record
+    .changesOf('task')
+    .findLast((change) => current.has(change.event.id) && endsWaitForOldTask(record, change));
+  const link = start && changeLink(record, start);
+  return (
+    link && {
+      clause: msg('stoppedTooSlowly'),
+      links: [],
+      origins: [link],
+      rule: { text: msg('ruleOldTaskTimeout'), tag: 'src', reference: 'R-O82' },
+    }
+  );
+}
+
 /** Detects a start-first update that ran the old and the new task on one machine, with a writable volume. */
-export function sharedMount(record: RunRecord, { id, spec }: Service): Surprise | undefined {
+function sharedMount(record: RunRecord, { id, spec }: Service): Surprise | undefined {
   const mount = spec.task.container.mounts.find(
     ({ type, source, readOnly }) => type === 'volume' && source !== '' && !readOnly,
   );
@@ -172,9 +201,11 @@ function emptyNode(record: RunRecord, running: readonly Task[], service: Service
   const hadTask = record
     .changesOf('task')
     .some(({ event }) => event.action === 'update' && isOnNode(event.after));
-  const youCan = verifiedSteps(record, [forceUpdateAdvice(record, service, msg('rebalance'))], (world) =>
-    (stateOf(world)?.tasksOfService(service.id) ?? []).some((task) => isOnNode(task) && shouldRun(task)),
-  );
+  const youCan = verifiedAdvice(record, [forceUpdateAdvice(record, service, msg('rebalance'))], {
+    serviceId: service.id,
+    isMet: (world) =>
+      (stateOf(world)?.tasksOfService(service.id) ?? []).some((task) => isOnNode(task) && shouldRun(task)),
+  });
   return {
     clause: msg(hadTask ? 'staysEmptyAfterReturn' : 'staysEmpty', host),
     links: [...returnLinks(record, change), link],

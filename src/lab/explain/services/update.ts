@@ -4,6 +4,7 @@
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { formatDuration, second } from '../../../simulation/model/duration.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
@@ -15,7 +16,7 @@ import { causesOf } from '../causes/causes.ts';
 import { linkAt } from '../causes/links.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { rollbackAdvice } from '../future/advice.ts';
+import { releaseAdvice } from '../future/release-advice.ts';
 import { duration, list, quantity } from '../phrases.ts';
 import { type Change, type RecordedUpdate, type RunRecord, stateOf } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
@@ -211,6 +212,18 @@ function gapLinks(record: RunRecord, { at, update: { made } }: RecordedUpdate): 
   return [linkAt(start.event, 'updater', msg('stopFirstGap', duration(end.event.at - start.event.at)))];
 }
 
+/** The settings in which the replaced tasks differed from the spec. The previous spec may never have had a task. */
+function reasonsForReplacement({ update: { slots, service } }: RecordedUpdate): readonly string[] {
+  const { task: wanted, endpoint } = service.spec;
+  const reasons = slots
+    .flat()
+    .flatMap((task) => [
+      ...changedSettings(task.spec, wanted),
+      ...(equalData(task.endpoint?.spec?.ports ?? [], endpoint?.ports ?? []) ? [] : ['ports']),
+    ]);
+  return [...new Set(reasons)];
+}
+
 function explainCompleted(
   record: RunRecord,
   service: Service,
@@ -226,11 +239,7 @@ function explainCompleted(
   const monitor = duration(window);
   const facts = factsOf(progress);
   const uncountedCrashes = crashes.length - counted;
-  const { previousSpec, spec } = updater.update.service;
-  const settings =
-    previousSpec === undefined
-      ? []
-      : changedSettings(previousSpec, spec).filter((each) => !/^(?:update|rollback|replicas$)/.test(each));
+  const settings = reasonsForReplacement(updater);
   const cause = causeOf(record.swarm, { service: name });
   const isUnwatched = cause?.kind !== 'no quorum' && cause?.noRollback === 'unwatched';
   const counterfactual =
@@ -266,7 +275,7 @@ function explainCompleted(
     ...(uncountedCrashes > 0 ? { next: msg('restartsAfterUpdate') } : { ifQuiet: msg('updateOver') }),
     ...(counterfactual !== undefined && {
       ifOnly: counterfactual,
-      youCan: [{ text: msg('lengthenMonitor') }],
+      youCan: [...(releaseAdvice(record, service) ?? []), { text: msg('lengthenMonitor') }],
     }),
   };
 }
@@ -391,7 +400,7 @@ function explainStopped(
   const { name } = service.spec;
   const paused =
     service.updateStatus?.state === 'paused' || service.updateStatus?.state === 'rollback_paused';
-  const advice = paused ? rollbackAdvice(record, service) : undefined;
+  const advice = paused ? releaseAdvice(record, service) : undefined;
   const headStart = headStartLinks(record, progress);
   return {
     subject: name,

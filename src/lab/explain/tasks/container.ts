@@ -10,7 +10,8 @@ import { linkAt, rootLink } from '../causes/links.ts';
 import { faultAround } from '../causes/origins.ts';
 import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { type Advice, restoreAdvice, restoreHosts, verifiedAdvice } from '../future/advice.ts';
+import { restoreAdvice, restoreHosts } from '../future/advice.ts';
+import { type Advice, verifiedAdvice } from '../future/trial.ts';
 import { fitLine, list, quote, repeats } from '../phrases.ts';
 import { containerOf, type Event, type RunRecord } from '../record.ts';
 import type { StandaloneContainer, Transition } from './container-history.ts';
@@ -45,7 +46,7 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
   }
   const outage = currentOutage(record, host);
   if (outage !== undefined && (!record.world.isUp(host) || outage.state === 'frozen')) {
-    const youCan = restoreAdvice(record, [host]);
+    const youCan = restoreAdvice(record, host);
     return {
       ...base,
       line: msg('containerOnUnavailableNode', name, host, outage.text),
@@ -56,11 +57,9 @@ export function explainStandalone(record: RunRecord, found: StandaloneContainer)
   }
   const isStopped = ['created', 'exited'].includes(container.phase) && !isRestarting(container);
   if (!isStopped) return { ...base, line: activeLine(container, host) };
-  const youCan = verifiedAdvice(
-    record,
-    [startAdvice(record, found)],
-    (world) => containerOf(world, host, container.key)?.phase === 'running',
-  );
+  const youCan = verifiedAdvice(record, [startAdvice(record, found)], {
+    isMet: (world) => containerOf(world, host, container.key)?.phase === 'running',
+  });
   return {
     ...base,
     line: stoppedLine(container, host),

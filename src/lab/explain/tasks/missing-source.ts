@@ -4,11 +4,13 @@
 import { hasPath } from '../../../simulation/cluster/daemon/volumes.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import type { Mount } from '../../../simulation/model/spec.ts';
-import { TaskState } from '../../../simulation/model/state.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Fix } from '../diagnosis.ts';
-import { providePath, refillAdvice, runsInSlot, verifiedAdvice, verifiedSteps } from '../future/advice.ts';
+import { providePath } from '../future/advice.ts';
+import { refillAdvice } from '../future/release-advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
+import { tasksThatRan } from '../placement/home-nodes.ts';
 import { bringBack } from '../placement/remedies.ts';
 import type { RunRecord } from '../record.ts';
 
@@ -30,16 +32,12 @@ export function missingSourceAdvice(
   const host = record.nodeName(task.nodeId);
   const { mounts } = task.spec.container;
   const mount = mounts.find(({ source }) => source === path);
-  const earlier = lastRunningTask(record, task);
+  const earlier = tasksThatRan(record, task.serviceId).at(-1);
   const holder = holderOf(record, path, host, earlier);
   const provide = providePath(sourceFix(path, host, holder, mount, earlier), host, path);
   if (isFinal) return refillAdvice(record, task, provide);
-  const helps = runsInSlot(record, task);
   const home = holder === undefined ? undefined : record.state()?.get('node', record.nodeId(holder) ?? '');
-  return (
-    (home && verifiedSteps(record, bringBack(record, home), helps)) ??
-    verifiedAdvice(record, [provide], helps)
-  );
+  return verifiedAdvice(record, [home && bringBack(record, [home]), provide], { serviceId: task.serviceId });
 }
 
 function sourceFix(
@@ -60,14 +58,6 @@ function sourceFix(
 function needsContent({ source, target, readOnly }: Mount): boolean {
   const isFileName = (path: string) => /(\.[^/]+|file)$/.test(path);
   return readOnly || isFileName(source) || isFileName(target) || /^\/(etc|dev|run|var\/run)\//.test(target);
-}
-
-/** The task of the same service that ran last. */
-function lastRunningTask(record: RunRecord, { serviceId }: Task): Task | undefined {
-  return record
-    .changesOf('task')
-    .flatMap(({ event }) => (event.action === 'update' ? event.after : []))
-    .findLast((task) => task.serviceId === serviceId && task.status.state === TaskState.Running);
 }
 
 /** Another machine that has the path, preferably that of the earlier task. */

@@ -9,7 +9,7 @@ import { causesOf } from '../causes/causes.ts';
 import { rootLink } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { verifiedAdvice } from '../future/advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { containerOf, type RunRecord } from '../record.ts';
 
 /** Undefined unless the task has ended, and its container runs after `docker restart` or `docker start`. */
@@ -38,7 +38,7 @@ export function explainRevived(record: RunRecord, task: Task): Diagnosis | undef
         inputs: [{ kind: 'command', host, body: { kind: 'node.stop', taskId: task.id } }],
       },
     ],
-    (world) => !runsOn(world, host, task.id),
+    { isMet: (world) => !runsOn(world, host, task.id) },
   );
   const command = start.body.kind === 'node.stop' ? 'docker restart' : 'docker start';
   return {

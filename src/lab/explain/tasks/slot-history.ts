@@ -10,7 +10,8 @@ import { causesOf } from '../causes/causes.ts';
 import { linkAt } from '../causes/links.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { failedUpdateAdvice, restoreAdvice } from '../future/advice.ts';
+import { restoreAdvice } from '../future/advice.ts';
+import { failedUpdateAdvice } from '../future/release-advice.ts';
 import { duration, fitLine, quantity, quote, repeats } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
 import { isSameSlot } from './slot.ts';
@@ -147,12 +148,12 @@ export function explainOnUnavailableNode(record: RunRecord, task: Task): Diagnos
     chain: chainOf(cause ? [cause.link] : placed ? causesOf(record, placed) : []),
     ...(cause && { since: { at: cause.event.at, what: cause.what } }),
     rule: { text: msg('ruleGrace'), tag: 'src', reference: 'R-R168' },
-    ...youCan(record, host),
+    ...youCan(record, host, task),
   };
 }
 
-function youCan(record: RunRecord, host: string): Pick<Diagnosis, 'youCan'> {
-  const advice = restoreAdvice(record, [host]);
+function youCan(record: RunRecord, host: string, { serviceId }: Task): Pick<Diagnosis, 'youCan'> {
+  const advice = restoreAdvice(record, host, serviceId);
   return advice === undefined ? {} : { youCan: advice };
 }
 

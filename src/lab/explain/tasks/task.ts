@@ -12,7 +12,8 @@ import { lastDisruption } from '../causes/disruptions.ts';
 import { withOrigins } from '../causes/fact-origins.ts';
 import type { ChainLink, Diagnosis, Fix } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { failedUpdateAdvice, refillAdvice, restoreAdvice } from '../future/advice.ts';
+import { restoreAdvice } from '../future/advice.ts';
+import { failedUpdateAdvice, refillAdvice } from '../future/release-advice.ts';
 import { explainDependency } from '../network/dependencies.ts';
 import { duration, fitLine, quote, repeats } from '../phrases.ts';
 import { explainPendingTask } from '../placement/pending.ts';
@@ -85,7 +86,6 @@ export function explainSlot(record: RunRecord, changes: readonly Change<'task'>[
 export function explainTask(record: RunRecord, changes: readonly Change<'task'>[]): Diagnosis | undefined {
   const last = changes.at(-1);
   if (last === undefined) return undefined;
-  // Prefer the store: a change that a leader proposed but never applied is missing from the record.
   const task = record.state()?.get('task', last.event.id) ?? taskOf(last);
   return (
     (last.event.action === 'remove' ? undefined : explainLostTask(record, task, last.seq)) ??
@@ -339,7 +339,7 @@ function explainDuplicateContainers(record: RunRecord, task: Task): Diagnosis | 
       ({ event }) =>
         event.id === old.task.nodeId && event.action === 'update' && event.after.status.state === 'down',
     );
-  const advice = restoreAdvice(record, [host]);
+  const advice = restoreAdvice(record, host, task.serviceId);
   const lastLinkOf = (change: Change | undefined) =>
     change === undefined ? [] : causesOf(record, change).slice(-1);
   return {

@@ -15,7 +15,8 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { type Advice, changeService, runsInSlot, verifiedAdvice } from '../future/advice.ts';
+import { changeService } from '../future/advice.ts';
+import { type Advice, verifiedAdvice } from '../future/trial.ts';
 import { list, quantity } from '../phrases.ts';
 import { type Change, managerOn, type RunRecord } from '../record.ts';
 
@@ -38,7 +39,7 @@ export function explainNew(record: RunRecord, task: Task, last: Change<'task'>):
       ...(allocator === undefined && { ifQuiet: msg('untilLeader') }),
     };
   }
-  const advice = shortage.remedy && verifiedAdvice(record, [shortage.remedy], runsInSlot(record, task));
+  const advice = verifiedAdvice(record, [shortage.remedy], { serviceId: task.serviceId });
   const missing: ChainLink = {
     at: record.world.now,
     actor: 'allocator',

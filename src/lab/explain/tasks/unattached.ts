@@ -11,7 +11,8 @@ import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
 import type { ChainLink, Diagnosis, Fix } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService, runsMoreSlots, verifiedAdvice } from '../future/advice.ts';
+import { changeService } from '../future/advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
 import { list, quantity } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
 
@@ -95,5 +96,5 @@ function scaleDown(
   const replicas = Math.floor(holders.length / 2);
   if (replicas === 0) return undefined;
   const down = changeService(record, msg('scaleDown'), service, edits.replicas(replicas));
-  return down && verifiedAdvice(record, [down], runsMoreSlots(record, service.id));
+  return verifiedAdvice(record, [down], { serviceId: service.id });
 }

@@ -1,5 +1,6 @@
 // Determines why an update whose tasks fail is not rolled back, from the conditions of the failure action (R-O88).
 
+import type { Container } from '../../../simulation/agent/container.ts';
 import { defaultUpdateConfig, defaultUpdateMonitor } from '../../../simulation/model/defaults.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -43,7 +44,11 @@ export function releaseFailure(scope: ServiceScope, slots: readonly Slot[]): Tas
     const container = containerOf(scope, task);
     if (container === undefined)
       return task.status.state === TaskState.Rejected && task.status.err.startsWith('No such image');
-    const { exitCode, outOfMemory, health } = container;
-    return outOfMemory || health.status === 'unhealthy' || (exitCode > 0 && exitCode < 128);
+    return hasCrashed(container);
   });
+}
+
+/** Whether a container has ended through a fault of its program, and not by a signal or with its machine. */
+export function hasCrashed({ exitCode, outOfMemory, health }: Container): boolean {
+  return outOfMemory || health.status === 'unhealthy' || (exitCode > 0 && exitCode < 128);
 }

@@ -15,7 +15,7 @@ import type { Fault } from '../../../simulation/sim/fault.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 
-interface Commit {
+export interface Commit {
   /** The first manager to apply the entry, and its machine. */
   readonly manager: ManagerState;
   readonly host: string;
@@ -27,8 +27,8 @@ interface Commit {
 /** Its methods are called in the middle of an event of the world. */
 export interface ChangeListener {
   /** Called before the fault takes effect. */
-  onFault(fault: Fault): void;
-  onLeader(host: string, term: number): void;
+  onFault?(fault: Fault): void;
+  onLeader?(host: string, term: number): void;
   onCommit(commit: Commit): void;
 }
 
@@ -51,7 +51,7 @@ export class ChangeFeed implements Watcher<SwarmTypes> {
 
   event({ kind, body }: SimEvent<SwarmTypes>): void {
     // Adding and configuring machines is setup, not a fault.
-    if (kind === 'fault' && isFault(body)) this.#listener.onFault(body);
+    if (kind === 'fault' && isFault(body)) this.#listener.onFault?.(body);
   }
 
   note(host: string, note: SwarmTypes['note']): void {
@@ -59,7 +59,7 @@ export class ChangeFeed implements Watcher<SwarmTypes> {
     const manager = managerIn(this.#world.stateOf(host));
     if (note.kind === 'raft.announced') {
       if (manager !== undefined) this.#catchUp(host, manager, manager.store.version);
-      this.#listener.onLeader(host, note.term);
+      this.#listener.onLeader?.(host, note.term);
       return;
     }
     if (manager === undefined) return;
@@ -95,6 +95,10 @@ export class ChangeFeed implements Watcher<SwarmTypes> {
     this.#reported.set(swarmId, Math.max(before, index));
     return before;
   }
+}
+
+export function watchCommits(world: SwarmWorld, onCommit: (commit: Commit) => void): void {
+  world.watch(new ChangeFeed(world, { onCommit }));
 }
 
 export function actionsOf(entry: Entry<EntryData>): readonly StoreEvent[] {

@@ -129,7 +129,7 @@ function Nodes({ nodes }: { readonly nodes: readonly NodeRow[] }): JSX.Element {
     <table class="diff places">
       <caption class="label">{t.whereElse}</caption>
       <tbody>
-        {nodes.map(({ node, chosen: isHere, rejected, ifOnly }) => (
+        {nodes.map(({ node, chosen: isHere, rejected, reasons = rejected, ifOnly }) => (
           <tr key={node}>
             <th scope="row">
               {subject === undefined || isHere ? (
@@ -145,7 +145,7 @@ function Nodes({ nodes }: { readonly nodes: readonly NodeRow[] }): JSX.Element {
               )}
             </th>
             <td>
-              {rejected.length > 0 && !isHere ? rejected.join('; ') : isHere ? t.chosenNode : t.fits}
+              {rejected.length > 0 && !isHere ? reasons.join('; ') : isHere ? t.chosenNode : t.fits}
               {ifOnly !== undefined && <span class="soft">{t.would[ifOnly.outcome](ifOnly.changes)}</span>}
             </td>
           </tr>

@@ -46,4 +46,23 @@ export const advice = {
   leaveSwarm: () => 'Let the machine leave, which stops its tasks',
   revertStackFile: (file: string) =>
     `The next deploy of ${file || 'the stack file'} brings the failed version back, unless you correct it.`,
+  restoreOlderImage: () => 'Return to an earlier image',
+  labelAndActivateNode: () => 'Label and activate the node',
+  evenThen: (remainder: string) => `Even then, ${remainder}.`,
+  problemRemains: () => 'the problem remains',
+  tasksKeepFailing: (service: string) => `tasks of ${service} fail`,
+  updateUnfinished: (service: string) => `the update of ${service} is unfinished`,
+  requestsStillFail: () => 'some requests fail',
+  stopsTasks: (service: string, lost: number, all: number) =>
+    `that stops ${all === 1 ? 'the only task' : `${lost} of the ${all} tasks`} of ${service}`,
+  leavesData: (service: string, to: string, source: string, from: string) =>
+    `${service} moves to ${to}, but its data in ${source} stays on ${from}`,
+  losesAnonymousVolume: (service: string, path: string) =>
+    `${service} loses the data in its anonymous volume at ${path}`,
+  dependsOnRace: (race: string, flaw: string) => `If the race ${race} takes its harmful side, ${flaw}.`,
+  testedBriefly: (span: string) => `This swarm is so busy that the fix was tested for only ${span}.`,
+  oldTaskStillRuns: (service: string, host: string) =>
+    `an old task of ${service} runs on ${host}, which the managers cannot reach`,
+  warning: (harm: string) => `Warning: ${harm}.`,
+  hasSurplusTasks: (service: string) => `${service} has extra or outdated tasks`,
 };

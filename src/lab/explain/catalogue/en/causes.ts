@@ -109,4 +109,10 @@ export const causes = {
     `The manager ${manager} admits ${node} as a new node, and keeps its old entry.`,
   settingChanged: (flag: string, service: string, before: string, after: string) =>
     `The control API changes ${flag} of ${service} from ${before} to ${after}.`,
+  theNewCluster: () => 'the forced new cluster',
+  originUnknown: () => 'swarmlab finds no command or fault behind the next event: its origin is unknown.',
+  startsBesideOldTask: (task: string) =>
+    `The restart supervisor lets ${task} start after its limit of 60 s, although the old task has not stopped.`,
+  stoppedTooSlowly: () => 'an old task took over 60 s to stop, so its successor started beside it',
+  ruleOldTaskTimeout: () => 'Even with stop-first, a new task waits at most 60 s for the old one.',
 };

@@ -53,4 +53,5 @@ export const filters = {
   changes: (all: readonly string[]) => listOf(all, 3),
   remedyRow: (nodes: string, isFirst: boolean, changes: string) =>
     `${nodes} would ${isFirst ? 'rank first' : 'qualify'} with ${changes}`,
+  tooLittleFree: (free: string, needed: string, unit: string) => `${free} ${unit} free (needs ${needed})`,
 };

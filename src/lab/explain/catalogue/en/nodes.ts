@@ -93,4 +93,6 @@ export const nodes = {
     `Other nodes dial ${manager} at ${recorded}, but its address is ${actual}.`,
   ruleRecordedAddress: () =>
     'A manager keeps the address that it joined with, until it joins again or forces a new cluster.',
+  leftWithoutQuorum: (host: string, available: number, members: number) =>
+    `${host} has left and cannot rejoin: with ${available} of ${members} managers, the swarm has no quorum.`,
 };

@@ -132,4 +132,11 @@ export const raft = {
   committedOrOverwritten: (host: string) =>
     `A leader with this entry can commit it. A leader without it overwrites it on ${host}.`,
   commandRejected: (host: string, error: string) => `${host} rejects a command: ${error}.`,
+  severalLeaders: (hosts: string) => `${hosts} are leaders of separate swarms, and each accepts writes.`,
+  leadsOwnGroup: (host: string, followers: number, members: number) =>
+    `${host} leads with ${followers} of ${members} managers in its own member list.`,
+  swarmsNeverMerge: () =>
+    'The swarms never merge their state. To keep one, let the other machines leave, and join it.',
+  stillClaimsToLead: (host: string) =>
+    `${host} also takes itself for the leader, but cannot commit anything.`,
 };

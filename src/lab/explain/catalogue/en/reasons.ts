@@ -150,5 +150,4 @@ export const reasons = {
   schedulerDropped: (tasks: string) => `the scheduler no longer retries ${tasks}`,
   staysEmptyAfterReturn: (host: string) => `${host} has lost its tasks, and running tasks never move back`,
   hasNoTaskOn: (hosts: string) => `it has no task on ${hosts}`,
-  nodeWasTaken: () => 'a node that it could use is excluded or was removed',
 };

@@ -105,4 +105,9 @@ export const causes: typeof english = {
   nodeAdmittedAgain: (manager, node) => zh`管理节点 ${manager} 把 ${node} 作为新节点接纳，旧的记录仍然保留。`,
   settingChanged: (flag, service, before, after) =>
     zh`控制 API 把 ${service} 的 ${flag} 从 ${before} 改为 ${after}。`,
+  theNewCluster: () => '强制新建集群',
+  originUnknown: () => 'swarmlab 没有找到导致下一个事件的命令或故障：起因未知。',
+  startsBesideOldTask: (task) => zh`重启管理器等满 60 秒的上限后让 ${task} 启动，尽管旧任务还没有停止。`,
+  stoppedTooSlowly: () => '旧任务超过 60 秒仍未停止，所以新任务与它同时运行',
+  ruleOldTaskTimeout: () => '即使使用 stop-first，新任务也最多等待旧任务 60 秒。',
 };

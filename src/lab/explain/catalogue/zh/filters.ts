@@ -51,4 +51,5 @@ export const filters: typeof english = {
   verdictQualifies: () => '符合条件',
   changes: (all) => common.allOf(all),
   remedyRow: (nodes, isFirst, changes) => zh`只要${changes}，${nodes} 就${isFirst ? '排在最前' : '符合条件'}`,
+  tooLittleFree: (free, needed, unit) => zh`空闲的只有 ${free} ${unit}，需要 ${needed} ${unit}`,
 };

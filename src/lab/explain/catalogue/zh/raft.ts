@@ -104,4 +104,9 @@ export const raft: typeof english = {
   learnsOfCommit: (host) => zh`只有持有这个条目的管理节点才能赢得选举。领导者确认之后，${host} 就会应用它。`,
   committedOrOverwritten: (host) => zh`持有这个条目的领导者可以提交它。没有它的领导者会在 ${host} 上覆盖它。`,
   commandRejected: (host, error) => zh`${host} 拒绝了一条命令：${error}。`,
+  severalLeaders: (hosts) => zh`${hosts} 各自领导一个独立的集群，并且都接受写入。`,
+  leadsOwnGroup: (host, followers, members) =>
+    zh`${host} 是领导者，它自己的成员列表中 ${members} 个管理节点有 ${followers} 个支持它。`,
+  swarmsNeverMerge: () => '这些集群的状态不会合并。要保留其中一个，请让其他机器离开，再加入它。',
+  stillClaimsToLead: (host) => zh`${host} 也认为自己是领导者，但无法提交任何内容。`,
 };

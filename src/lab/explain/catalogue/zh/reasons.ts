@@ -128,5 +128,4 @@ export const reasons: typeof english = {
   schedulerDropped: (tasks) => zh`调度器不再重试 ${tasks}`,
   staysEmptyAfterReturn: (host) => zh`${host} 失去了任务，而运行中的任务不会迁回`,
   hasNoTaskOn: (hosts) => zh`它在 ${hosts} 上没有任务`,
-  nodeWasTaken: () => '它原本可用的节点已被排除或移除',
 };

@@ -1,0 +1,127 @@
+// Measures how well a service runs at the end of a copy of the world.
+//
+// A task in a crash loop also runs for a while. A container therefore counts only once it has outlived the failed
+// containers of its image. For example, if they exited after four minutes, it counts from its fifth minute on.
+
+import type { Container } from '../../../simulation/agent/container.ts';
+import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { minute } from '../../../simulation/model/duration.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
+import type { Node, Task } from '../../../simulation/model/objects.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import { readClock } from '../../../simulation/sim/clock.ts';
+import { hasCrashed } from '../../observe/cause/no-rollback.ts';
+import {
+  containerOf,
+  hasEndedByItself,
+  isHealthy,
+  machineOf,
+  runs,
+  type ServiceScope,
+  type Slot,
+  slotsOf,
+} from '../../observe/cause/slots.ts';
+import { ConvergenceCache, desiredTaskCount, isConverged, isYetToComplete } from '../../observe/converged.ts';
+import { hasStarted } from '../../observe/programs.ts';
+import { homeNodes } from '../placement/home-nodes.ts';
+import { type RunRecord, stateOf } from '../record.ts';
+
+/** How far a copy runs ahead at most, while a service is still settling. */
+export const longestTrial = 10 * minute;
+/** A container that fails later than this is not in a crash loop that a trial could show. */
+const longestLifetime = longestTrial - 2 * minute;
+/** By how much a container must outlive the failed ones, whose lifetimes vary. */
+const lifetimeMargin = minute / 2;
+
+export interface Standing extends ServiceScope {
+  readonly wanted: number;
+  /** The number of slots whose task serves and is out of any crash loop, or has done its work. */
+  readonly serving: number;
+  /** The number of tasks that wait for a node or an address. */
+  readonly unplaced: number;
+  /** A container that still runs on a node that is down, although its task has been given up. */
+  readonly leftover: Task | undefined;
+  /** For a global service, the nodes that it has lost. The swarm wants no task there, but the user does. */
+  readonly lostNodes: readonly Node[];
+  /** `settling`: a task or an update needs more time. `stuck`: more time will not help. */
+  readonly outlook: 'converged' | 'settling' | 'failing' | 'stuck';
+}
+
+/** Undefined if no manager of the copy knows the service. */
+export function standingOf(record: RunRecord, world: SwarmWorld, serviceId: string): Standing | undefined {
+  const state = stateOf(world);
+  const service = state?.get('service', serviceId);
+  if (state === undefined || service === undefined) return undefined;
+  const scope = { swarm: SwarmView.of(world), state, service };
+  const present = record.state();
+  const isNew = ({ id }: Task) =>
+    (present?.get('task', id)?.status.state ?? TaskState.New) < TaskState.Running;
+  const slots = slotsOf(scope);
+  const tasks = slots.flat();
+  const isJob = service.jobStatus !== undefined;
+  const failed = tasks.filter(hasEndedByItself).flatMap((task) => {
+    const container = containerOf(scope, task);
+    return container && container.startedAt > 0 && (isNew(task) || hasCrashed(container)) ? container : [];
+  });
+  const isServing = (task: Task) =>
+    isYetToComplete(task) && (isJob ? runs(scope, task) : servesForGood(scope, task, failed));
+  // A service that runs once, such as a migration, gains nothing from running again.
+  const isDone = ([task, ...older]: Slot) =>
+    isComplete(task) && isNew(task) && (isJob || !older.some(isComplete));
+  const serving = slots.filter((slot) => slot.some(isServing) || isDone(slot)).length;
+  const waiting = tasks.filter((task) => isYetToComplete(task) && !isServing(task));
+  const unplaced = waiting.filter(({ status }) => status.state < TaskState.Assigned).length;
+  const wanted = isJob ? Math.max(1, serving + waiting.length) : desiredTaskCount(state, service);
+  const update = service.updateStatus?.state;
+  const hasFailed = (task: Task) =>
+    hasEndedByItself(task) && isNew(task) && equalData(task.spec, service.spec.task);
+
+  const outlook = (): Standing['outlook'] => {
+    const isPaused = update === 'paused' || update === 'rollback_paused';
+    const isAtRest =
+      isJob ||
+      slots.some(isDone) ||
+      (!isPaused && isConverged(world, state, service, new ConvergenceCache()));
+    if (serving >= wanted && isAtRest) return 'converged';
+    if (slots.some((slot) => !isServing(slot[0]) && slot.some(hasFailed))) return 'failing';
+    const isStarting = waiting.some(({ desiredState }) => desiredState >= TaskState.Running);
+    return unplaced === 0 && (isStarting || update === 'updating' || update === 'rollback_started')
+      ? 'settling'
+      : 'stuck';
+  };
+  const leftover = tasks.find(
+    (task) =>
+      !isYetToComplete(task) && runs(scope, task) && state.get('node', task.nodeId)?.status.state === 'down',
+  );
+  const lostNodes =
+    service.spec.mode.kind === 'global'
+      ? homeNodes(record, service).filter(
+          ({ id }) => !tasks.some((task) => task.nodeId === id && isYetToComplete(task)),
+        )
+      : [];
+  return { ...scope, wanted, serving, unplaced, leftover, lostNodes, outlook: outlook() };
+}
+
+function isComplete({ status }: Task): boolean {
+  return status.state === TaskState.Complete;
+}
+
+/** @param failed the failed containers of the task's service */
+function servesForGood(scope: ServiceScope, task: Task, failed: readonly Container[]): boolean {
+  const { world } = scope.swarm;
+  const [machine, container] = [machineOf(scope, task), containerOf(scope, task)];
+  if (!container || !runs(scope, task) || !isHealthy(container) || !hasStarted({ machine, container }, world))
+    return false;
+  const { run, health } = container.behaviour;
+  const lifetimes = [
+    ...failed.flatMap((each) => (each.imageId === container.imageId ? each.finishedAt - each.startedAt : [])),
+    // An image that has never run may be known to fail.
+    run && 'after' in run ? run.after : undefined,
+    health && 'until' in health ? health.until : undefined,
+  ];
+  const uptime = readClock(world.hostOf(machine).clock, world.now) - container.startedAt;
+  return lifetimes.every(
+    (each) => each === undefined || each > longestLifetime || uptime > each + lifetimeMargin,
+  );
+}

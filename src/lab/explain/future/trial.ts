@@ -1,0 +1,215 @@
+// The test that all advice passes. A fix is applied to a copy of the world, which runs for at least three minutes.
+// At the end, the symptom must be gone, and no service may have lost tasks or data (harm.ts). A fix that repairs
+// only a part, does harm, or depends on a race is offered only if there is no better one, and then it says so.
+
+import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { minute, second } from '../../../simulation/model/duration.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
+import { type RaceName, raceNames } from '../../../simulation/model/races.ts';
+import type { Input } from '../../../simulation/sim/event.ts';
+import { groupsOf } from '../../base/groups.ts';
+import { machineOf } from '../../observe/cause/slots.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import type { Fix } from '../diagnosis.ts';
+import { duration } from '../phrases.ts';
+import type { RunRecord } from '../record.ts';
+import { harmOf } from './harm.ts';
+import { futureOf, horizon, runAhead } from './look-ahead.ts';
+import { longestTrial, type Standing, standingOf } from './standing.ts';
+
+/** One step of a suggested fix: its description, and the inputs that carry it out. */
+export interface Advice {
+  readonly fix: Fix;
+  readonly inputs: readonly Input<SwarmTypes>[];
+  /** The inputs of a second command, which needs the first to have ended. */
+  readonly later?: readonly Input<SwarmTypes>[];
+  /** Set if the step gives up a rule of the user. Even a partial repair is preferred. */
+  readonly isLastResort?: true;
+  /** The path whose content the user is told to provide. */
+  readonly copies?: string;
+}
+
+/** A fix of one or several steps. Undefined stands for a step that does not apply. */
+export type Candidate = Advice | undefined | readonly (Advice | undefined)[];
+
+/** What a fix must achieve. */
+export interface Goal {
+  /** The service that must converge. */
+  readonly serviceId?: string | undefined;
+  /** How many tasks that service must run at least, even if the swarm wants fewer. */
+  readonly tasks?: number;
+  /** Whether a symptom other than missing tasks is gone, such as a node that is down. */
+  readonly isMet?: (world: SwarmWorld) => boolean;
+  /** What is left of a symptom that every candidate is known to reduce, as a clause. */
+  readonly remainder?: (world: SwarmWorld) => Message | undefined;
+}
+
+interface Result {
+  readonly helps: boolean;
+  /** What is still wrong, as a clause. */
+  readonly remainder: Message | undefined;
+  readonly harm: readonly Message[];
+  /** The races that the fix has met. */
+  readonly races: readonly RaceName[];
+  /** How far the copy has run, if its event limit has ended it. */
+  readonly cutShortAt: number | undefined;
+}
+
+/** The time between the two commands of a fix. */
+const commandInterval = 30 * second;
+
+/** From the best kind of fix to the worst. */
+const ranks = { repair: 0, partialRepair: 1, lastResort: 2, harmful: 3, useless: 4 } as const;
+
+/**
+ * The steps of the best candidate, followed by what the user must know about them. Among equals, the first wins.
+ * Undefined if no candidate helps, or if the problem resolves itself.
+ */
+export function verifiedAdvice(
+  record: RunRecord,
+  candidates: readonly Candidate[],
+  goal: Goal,
+): readonly Fix[] | undefined {
+  const fixes = candidates
+    .map((each) => [each].flat().filter((step) => step !== undefined))
+    .filter((steps) => steps.length > 0);
+  if (fixes.length === 0) return undefined;
+  const untouched = untouchedWorld(record, goal);
+  if (isSolved(record, untouched, goal)) return undefined;
+  let best: { readonly steps: readonly Advice[]; readonly result: Result } | undefined;
+  let bestRank: number = ranks.useless;
+  for (const [steps] of groupsOf(fixes, (each) => each.map(({ fix }) => fix))) {
+    const bestPossible = steps.some(({ isLastResort }) => isLastResort) ? ranks.lastResort : ranks.repair;
+    if (bestPossible >= bestRank) continue;
+    const result = tryFix(record, untouched, steps, goal);
+    const rank = Math.max(bestPossible, rankOf(result));
+    if (rank < bestRank) [best, bestRank] = [{ steps, result }, rank];
+  }
+  if (best === undefined) return undefined;
+  const { steps, result } = best;
+  const { remainder, harm, races, cutShortAt } = result;
+  const warnings = [
+    ...(remainder === undefined ? [] : [msg('evenThen', remainder)]),
+    ...harm.map((each) => msg('warning', each)),
+    // One race at a time, because one harmful side can hide another.
+    ...(cutShortAt === undefined
+      ? races.flatMap((race) =>
+          furtherFlaws(result, tryFix(record, untouched, steps, goal, race)).map((flaw) =>
+            msg('dependsOnRace', race, flaw),
+          ),
+        )
+      : [msg('testedBriefly', duration(cutShortAt))]),
+  ];
+  return [...steps.map(({ fix }) => fix), ...warnings.map((text) => ({ text }))];
+}
+
+function rankOf({ helps, remainder, harm }: Result): number {
+  if (!helps) return ranks.useless;
+  if (harm.length > 0) return ranks.harmful;
+  return remainder === undefined ? ranks.repair : ranks.partialRepair;
+}
+
+/** What is wrong after the second trial and was not after the first, as clauses. */
+function furtherFlaws(first: Result, { helps, remainder, harm }: Result): readonly Message[] {
+  return [remainder ?? (helps ? undefined : msg('problemRemains')), ...harm]
+    .filter((flaw) => flaw !== undefined)
+    .filter((flaw) => ![first.remainder, ...first.harm].some((known) => equalData(known, flaw)));
+}
+
+/** The copy of the forecast. A service that is still settling there gets as much time as it would with a fix. */
+function untouchedWorld(record: RunRecord, goal: Goal): SwarmWorld {
+  const { world, length } = futureOf(record);
+  if (length < horizon || subjectIn(record, world, goal)?.outlook !== 'settling') return world;
+  const copy = world.fork();
+  settle(record, copy, goal);
+  return copy;
+}
+
+function settle(record: RunRecord, world: SwarmWorld, goal: Goal): void {
+  let nextLook = world.now;
+  const hasSettled = (): boolean => {
+    if (world.now < nextLook) return false;
+    nextLook += minute / 2;
+    return subjectIn(record, world, goal)?.outlook !== 'settling';
+  };
+  runAhead(world, hasSettled, longestTrial - horizon);
+}
+
+function subjectIn(record: RunRecord, world: SwarmWorld, { serviceId }: Goal): Standing | undefined {
+  return serviceId === undefined ? undefined : standingOf(record, world, serviceId);
+}
+
+function isSolved(record: RunRecord, world: SwarmWorld, goal: Goal): boolean {
+  if (goal.isMet !== undefined) return goal.isMet(world);
+  const subject = subjectIn(record, world, goal);
+  return subject !== undefined && remainderOf(subject, goal) === undefined;
+}
+
+/** @param harmfulRace the race that takes its harmful side. All others take the harmless one, unless the user has chosen. */
+function tryFix(
+  record: RunRecord,
+  untouched: SwarmWorld,
+  steps: readonly Advice[],
+  goal: Goal,
+  harmfulRace?: RaceName,
+): Result {
+  const world = record.world.fork();
+  const openRaces = raceNames.filter((name) => world.races.modeOf(name) === 'random');
+  for (const name of openRaces) world.races.setMode(name, name === harmfulRace ? 'always' : 'never');
+  world.races.forgetMeetings();
+  for (const input of steps.flatMap(({ inputs }) => inputs)) world.inject(input);
+  world.schedule(
+    steps.flatMap(({ later = [] }) => later).map((input) => ({ at: world.now + commandInterval, input })),
+  );
+
+  // The symptom must stay away, so it is also tested every five seconds of the last minute.
+  let nextLook = world.now + horizon - minute;
+  let hasRelapsed = false;
+  let wasMet = false;
+  const length = runAhead(world, () => {
+    if (world.now < nextLook) return false;
+    nextLook += 5 * second;
+    const isMet = goal.isMet?.(world) ?? true;
+    hasRelapsed ||= wasMet && !isMet;
+    wasMet = isMet;
+    return false;
+  });
+  if (length === horizon) settle(record, world, goal);
+
+  const [before, after] = [subjectIn(record, untouched, goal), subjectIn(record, world, goal)];
+  const remainder = goal.remainder?.(world) ?? (after && remainderOf(after, goal));
+  const hasImproved = after !== undefined && (remainder === undefined || isBetter(after, before));
+  return {
+    helps: goal.isMet ? goal.isMet(world) && !hasRelapsed : hasImproved || goal.remainder !== undefined,
+    remainder,
+    harm: harmOf(
+      record,
+      untouched,
+      world,
+      steps.flatMap(({ copies }) => copies ?? []),
+    ),
+    races: openRaces.filter((race) => world.races.met.some(({ name }) => name === race)),
+    cutShortAt: length < horizon ? length : undefined,
+  };
+}
+
+/** More tasks serve, a task that had no node has got as far as its next problem, or a stopped update goes on. */
+function isBetter({ serving, wanted, unplaced, outlook }: Standing, before: Standing | undefined): boolean {
+  if (before === undefined || serving !== before.serving) return serving > (before?.serving ?? 0);
+  const isMoving = (each: Standing['outlook']) => each === 'converged' || each === 'settling';
+  return unplaced < before.unplaced || (wanted > 0 && isMoving(outlook) && !isMoving(before.outlook));
+}
+
+function remainderOf(standing: Standing, { tasks = 0 }: Goal): Message | undefined {
+  const { service, serving, wanted, outlook, leftover, lostNodes } = standing;
+  const { name } = service.spec;
+  const due = Math.max(wanted, tasks, serving + lostNodes.length);
+  if (outlook === 'failing') return msg('tasksKeepFailing', name);
+  if (serving < due) return msg('serviceSummary', name, serving, due);
+  if (outlook !== 'converged')
+    return msg(
+      service.updateStatus?.state.endsWith('completed') === false ? 'updateUnfinished' : 'hasSurplusTasks',
+      name,
+    );
+  return leftover && msg('oldTaskStillRuns', name, machineOf(standing, leftover));
+}

@@ -1,0 +1,143 @@
+// Advice must end the symptom for good and harm nothing, or say what it leaves broken or costs.
+
+import { assert, expect, test } from 'vitest';
+import { english } from '../../../src/lab/explain/catalogue/english.ts';
+import { msg, render } from '../../../src/lab/explain/catalogue/message.ts';
+import { changeService, withChangedSpec } from '../../../src/lab/explain/future/advice.ts';
+import { verifiedAdvice } from '../../../src/lab/explain/future/trial.ts';
+import { RunRecord } from '../../../src/lab/explain/record.ts';
+import { edits } from '../../../src/lab/fixes/catalogue.ts';
+import { followAdvice } from '../../bench/follow-advice.ts';
+import { brokenSystem } from '../../bench/neighbours.ts';
+import { cases } from '../../support/cases.ts';
+import { explainerAfter } from './explainer.ts';
+import { play } from './harness.ts';
+
+const create = 'docker service create -d --name';
+const update = 'docker service update -d';
+const node = 'docker node update';
+const twoOnWorkers = `${create} web --replicas 2 --replicas-max-per-node 1 --constraint node.role==worker app:1; sleep 9`;
+
+async function adviceAfter(script: string, workers: number, subject = 'web'): Promise<string | undefined> {
+  const why = await explainerAfter(script, 1, workers);
+  return why(subject)
+    .split('You can: ')[1]
+    ?.replace(/\s+/g, ' ')
+    .replace(/@sha256:\w+/, '');
+}
+
+test.each([
+  ['2s', 30],
+  ['4m', 247],
+])('no rollback is advised to a spec that also crashes after %s', async (after, wait) => {
+  const script = `lab image app:2 --exit 1 --after ${after}; ${create} web --update-monitor 5m app:1; sleep 9
+    ${update} --image app:2 web; sleep ${wait}; ${update} --env-add DEBUG=1 web; sleep ${wait}`;
+  expect(await adviceAfter(script, 0)).toBe(
+    'Return to the previous image. docker service update --image app:1 web',
+  );
+});
+
+test.each<[string, number, string, string]>([
+  [
+    'skips two bad releases',
+    0,
+    `${create} web app:1; sleep 9
+    for v in 2 3; do lab image app:$v --exit 1 --after 2s; ${update} --image app:$v web; sleep 30; done`,
+    'Return to an earlier image. docker service update --image app:1 web',
+  ],
+  [
+    'rolls back an update with a misspelled constraint and a missing image',
+    0,
+    `lab image app:2 --missing; ${create} web app:1; sleep 9
+    ${update} --image app:2 --constraint-add node.role==managers web; sleep 30`,
+    'Roll back to the previous version. docker service rollback web',
+  ],
+  [
+    'restores both lost nodes',
+    2,
+    `${twoOnWorkers}; lab crash worker1; ${node} --availability drain worker2; sleep 30`,
+    'Activate the node. docker node update --availability active worker2 Restart worker1.',
+  ],
+  [
+    'says that the service stays short',
+    2,
+    `${twoOnWorkers}; ${node} --availability drain worker1; ssh worker2 docker swarm leave; sleep 30`,
+    'Activate the node. docker node update --availability active worker1 Even then, web runs 1 of 2 tasks.',
+  ],
+  [
+    'does not take a label from another service',
+    0,
+    `${node} --label-add group=data manager1; ${create} db --mode global --constraint node.labels.group==data db
+    ${create} web --constraint node.labels.group==apps app; sleep 30`,
+    'Remove the constraint. docker service update --constraint-rm node.labels.group==apps web',
+  ],
+  [
+    'names the service that it stops, if every fix does harm',
+    1,
+    `${node} --label-add group=apps worker1
+    ${create} web --constraint node.labels.group==apps --mount src=files,dst=/files app; sleep 9
+    ${node} --label-add group=data worker1; ${create} db --constraint node.labels.group==data db; sleep 30`,
+    'Label the node. docker node update --label-add group=apps worker1 Warning: that stops the only task of db.',
+  ],
+  [
+    'names the data that it leaves behind',
+    1,
+    `${create} web --constraint node.role==worker --mount src=files,dst=/files app; sleep 9
+    ssh worker1 docker swarm leave; sleep 30`,
+    'Remove the constraint. docker service update --constraint-rm node.role==worker web Warning: web moves to manager1, but its data in files stays on worker1.',
+  ],
+  [
+    'names the anonymous volume that a restart loses',
+    0,
+    `${create} web --replicas 2 --mount dst=/files app; sleep 9; lab node add worker1; sleep 9`,
+    'Rebalance with a rolling restart. docker service update --force web Warning: web loses the data in its anonymous volume at /files.',
+  ],
+  [
+    'labels the newcomer that a global service leaves out',
+    0,
+    `${node} --label-add logs=yes manager1; ${create} web --mode global --constraint node.labels.logs==yes app
+    sleep 9; lab node add worker1; sleep 9`,
+    'Label the node. docker node update --label-add logs=yes worker1',
+  ],
+])('the advice %s', async (_, workers, script, advice) => {
+  expect(await adviceAfter(script, workers)).toBe(advice);
+});
+
+test('the advice opens a port on every machine that needs it', async () => {
+  const script = `${create} web --mode global -p 80:80 nginx; sleep 60
+    for n in 1 2; do lab close-port worker$n 4789/udp; done`;
+  expect(await adviceAfter(script, 2)).toBe('Open 4789/udp again on worker1 and worker2.');
+});
+
+test('a fix that meets a race says what its harmful side leaves', () => {
+  const { world } = play({ managers: 1, workers: 0 }, (lab) => {
+    lab.docker(
+      'service create -q --name web --replicas 2 --restart-delay 1s --update-order start-first --update-delay 3s app:1',
+    );
+  });
+  const record = RunRecord.of(world);
+  const [service] = record.state()?.list('service') ?? [];
+  const release = service && changeService(record, msg('updateService'), service, edits.image('app:2'));
+  assert(service && release);
+  // Old tasks that die during a start-first update lead to the race.
+  const kills = (record.state()?.list('task') ?? []).map(
+    ({ id }) => ({ kind: 'command', host: 'manager1', body: { kind: 'node.kill', taskId: id } }) as const,
+  );
+  const fixes = verifiedAdvice(
+    record,
+    [{ ...release, inputs: [...release.inputs, ...kills] }],
+    withChangedSpec(service),
+  );
+  expect(fixes?.map(({ text }) => render(text, english))).toEqual([
+    'Update the service',
+    'If the race leftover-tasks takes its harmful side, web has extra or outdated tasks.',
+  ]);
+});
+
+test.each(Array.from({ length: cases(2, 20) }, (_, i) => i + 1))(
+  'the advice for generated system %i keeps its word',
+  (number) => {
+    const lab = brokenSystem(number);
+    expect(lab && followAdvice(lab, 'web', lab.explain('web'))).not.toBeOneOf(['fails', 'harms']);
+  },
+);
