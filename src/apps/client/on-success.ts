@@ -1,11 +1,11 @@
 // The conditions that must be true whenever a program reports success.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { watchHits } from '../../lab/observe/hits.ts';
 import { commandProbe } from '../../lab/properties/conditions/in-command.ts';
 import { parseCondition } from '../../lab/properties/conditions/parse.ts';
 import { isTrue } from '../../lab/properties/conditions/probe.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { watchHits } from '../../simulation/faults/hits.ts';
 import { hour } from '../../simulation/model/duration.ts';
 import { isPing, isWrite } from './places.ts';
 

@@ -2,6 +2,7 @@
 // starts, and `docker service create --quiet` waits without a word.
 
 import { missingSourceOf } from '../../lab/explain/tasks/missing-source.ts';
+import { watchCommits } from '../../lab/observe/events/change-feed.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { StoreEvent } from '../../simulation/store/event.ts';
 
@@ -19,12 +20,7 @@ export function reportMissingPaths(session: Session, print: (line: string) => vo
         'and does not see the files of this computer. Use a config, or create the path there through POST /lab/shell.',
     );
   };
-  const watch = (): void =>
-    session.swarm.watch({
-      note: (_, note) => {
-        if (note.kind === 'store.changed') note.events.forEach(report);
-      },
-    });
+  const watch = (): void => watchCommits(session.swarm.world, ({ events }) => events.forEach(report));
   watch();
   session.onWorldReplaced(watch);
 }

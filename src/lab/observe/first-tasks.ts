@@ -6,6 +6,7 @@ import type { Task } from '../../simulation/model/objects.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import { taskName } from '../../simulation/model/task-name.ts';
 import { allowedMachinesOf } from './allowed-machines.ts';
+import { watchCommits } from './events/change-feed.ts';
 import { ContainerTracker, type RunningContainer } from './running.ts';
 
 export interface FirstTask {
@@ -19,20 +20,16 @@ const firstTasks = new WeakMap<Swarm, Map<string, FirstTask>>();
 export function watchFirstTasks(swarm: Swarm): void {
   const tasks = new Map<string, FirstTask>();
   firstTasks.set(swarm, tasks);
-  swarm.watch({
-    noteKinds: ['store.changed'],
-    note: (_, note) => {
-      if (note.kind !== 'store.changed') return;
-      for (const event of note.events) {
-        if (event.kind !== 'task' || event.action !== 'update') continue;
-        const task = event.after;
-        if (task.status.state !== TaskState.Running || tasks.has(taskName(task))) continue;
-        const volumes = task.spec.container.mounts.map(
-          ({ source }) => [source, volumeOfNode(swarm, task.nodeId, source)] as const,
-        );
-        tasks.set(taskName(task), { task, volumes: new Map(volumes) });
-      }
-    },
+  watchCommits(swarm.world, ({ events }) => {
+    for (const event of events) {
+      if (event.kind !== 'task' || event.action !== 'update') continue;
+      const task = event.after;
+      if (task.status.state !== TaskState.Running || tasks.has(taskName(task))) continue;
+      const volumes = task.spec.container.mounts.map(
+        ({ source }) => [source, volumeOfNode(swarm, task.nodeId, source)] as const,
+      );
+      tasks.set(taskName(task), { task, volumes: new Map(volumes) });
+    }
   });
 }
 

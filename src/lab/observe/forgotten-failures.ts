@@ -3,6 +3,7 @@
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { TaskState } from '../../simulation/model/state.ts';
+import { watchCommits } from './events/change-feed.ts';
 import { type ReadingRun, staleRecords } from './stale-records.ts';
 
 /** The IDs of the services that have had a failed or rejected task. */
@@ -11,16 +12,12 @@ const failedServices = new WeakMap<Swarm, Set<string>>();
 export function watchFailedTasks(swarm: Swarm): void {
   const services = new Set<string>();
   failedServices.set(swarm, services);
-  swarm.watch({
-    noteKinds: ['store.changed'],
-    note: (_, note) => {
-      if (note.kind !== 'store.changed') return;
-      for (const event of note.events) {
-        if (event.kind !== 'task' || event.action !== 'update') continue;
-        const { serviceId, status } = event.after;
-        if (status.state === TaskState.Failed || status.state === TaskState.Rejected) services.add(serviceId);
-      }
-    },
+  watchCommits(swarm.world, ({ events }) => {
+    for (const event of events) {
+      if (event.kind !== 'task' || event.action !== 'update') continue;
+      const { serviceId, status } = event.after;
+      if (status.state === TaskState.Failed || status.state === TaskState.Rejected) services.add(serviceId);
+    }
   });
 }
 

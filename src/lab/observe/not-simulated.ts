@@ -10,6 +10,7 @@ import { serverOf } from '../../simulation/model/images/image-config.ts';
 import type { NotSimulatedEntry, Omission } from '../../simulation/model/not-simulated.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 import type { Place } from '../bash/status-causes.ts';
+import { type Commit, watchCommits } from './events/change-feed.ts';
 import { SimplificationWatcher } from './simplifications/watch.ts';
 
 /** A loop can ask for any number of different things, in any number of places. */
@@ -71,12 +72,11 @@ export class NotSimulatedList {
       original === undefined ? undefined : original.#simplifications,
     );
     swarm.watch(this.#simplifications);
+    watchCommits(swarm.world, (commit) => {
+      for (const job of endlessJobs(swarm, commit)) this.add(job);
+    });
     swarm.watch({
       note: (_, note) => {
-        if (note.kind === 'store.changed') {
-          for (const job of endlessJobs(swarm, note)) this.add(job);
-          return;
-        }
         const entry = entryOfNote(note);
         if (entry !== undefined) this.add(entry);
       },
@@ -156,10 +156,8 @@ function describe(flags: string, image = 'IMAGE'): string {
   return `say what it does with \`lab image ${image} ${flags}\``;
 }
 
-type StoreChanged = Extract<SwarmTypes['note'], { readonly kind: 'store.changed' }>;
-
 /** The tasks of jobs that have begun to run a program which only the default profile stands for. */
-function endlessJobs(swarm: Swarm, { events }: StoreChanged): readonly NotSimulatedEntry[] {
+function endlessJobs(swarm: Swarm, { events }: Commit): readonly NotSimulatedEntry[] {
   const jobs: NotSimulatedEntry[] = [];
   for (const event of events) {
     if (event.kind !== 'task' || event.action !== 'update') continue;

@@ -2,8 +2,8 @@
 // whose start-up they end.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { type Hit, watchHits } from '../../simulation/faults/hits.ts';
 import { second } from '../../simulation/model/duration.ts';
+import { type Hit, watchHits } from '../observe/hits.ts';
 import { ContainerTracker } from '../observe/running.ts';
 import { type Condition, conditionOf } from './conditions/condition.ts';
 import { type Dependency, dependenciesOf, managersOf, servicesBehind } from './dependencies.ts';

@@ -1,8 +1,8 @@
 // Counts the faults that reach the world of a run.
 
+import { type HitKind, hitKinds, watchHits } from '../../lab/observe/hits.ts';
 import { type RequestFault, requestFaultKinds } from '../../lab/session/faults/request-place.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { type HitKind, hitKinds, watchHits } from '../../simulation/faults/hits.ts';
 
 type CountedKind = HitKind | RequestFault['kind'];
 

@@ -1,5 +1,6 @@
 // Coverage points: rare states of a run. A coverage point that no seed of a campaign reaches is untested.
 
+import { watchCommits } from '../../lab/observe/events/change-feed.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../simulation/cluster/types.ts';
 import type { Node, Service, Task } from '../../simulation/model/objects.ts';
@@ -61,14 +62,21 @@ export class CoverageTracker implements Watcher<SwarmTypes> {
 
   constructor(swarm: Swarm) {
     this.#swarm = swarm;
-    swarm.watch(this);
+    this.#watch();
   }
 
   /** Continues in a world that was loaded. */
   enter(swarm: Swarm): void {
     this.#swarm = swarm;
-    swarm.watch(this);
+    this.#watch();
     this.#reach('a world is loaded');
+  }
+
+  #watch(): void {
+    this.#swarm.watch(this);
+    watchCommits(this.#swarm.world, ({ events }) => {
+      for (const event of events) this.#change(event);
+    });
   }
 
   #reach(point: CoveragePoint): void {
@@ -88,7 +96,6 @@ export class CoverageTracker implements Watcher<SwarmTypes> {
   note(host: string, note: SwarmTypes['note']): void {
     if (note.kind === 'raft.deposed') this.#reach('a leader has lost its majority');
     else if (note.kind === 'raft.announced') this.#lead(host);
-    else if (note.kind === 'store.changed') for (const event of note.events) this.#change(event);
   }
 
   #lead(host: string): void {

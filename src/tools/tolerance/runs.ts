@@ -1,9 +1,9 @@
 // Executes the runs of a tolerance search. The command, its child processes and the workers of a queue all
 // start from the same plain data.
 
+import { type Hit, watchHits } from '../../lab/observe/hits.ts';
 import { type FaultSchedule, parseSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { type Hit, watchHits } from '../../simulation/faults/hits.ts';
 import { minute } from '../../simulation/model/duration.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { type Job, latestOf, type QueueResults, runEach } from '../jobs/job.ts';

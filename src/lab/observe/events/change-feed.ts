@@ -1,5 +1,5 @@
 // The one source of a swarm's main changes: faults, new leaders and committed log entries. The story, the playground's
-// timeline and the events of the lab object all derive from it.
+// timeline, the events of the lab object and every other reader of commits derive from it.
 //
 // A leader reports each transaction that it applies. That misses the entries that are committed around a change of
 // leader, because a new leader applies them before it starts to act. The feed reads those from the log of the first
@@ -55,7 +55,7 @@ export class ChangeFeed implements Watcher<SwarmTypes> {
   }
 
   note(host: string, note: SwarmTypes['note']): void {
-    if (note.kind !== 'store.changed' && note.kind !== 'raft.announced') return;
+    if (!isFeedNote(note)) return;
     const manager = managerIn(this.#world.stateOf(host));
     if (note.kind === 'raft.announced') {
       if (manager !== undefined) this.#catchUp(host, manager, manager.store.version);
@@ -97,8 +97,34 @@ export class ChangeFeed implements Watcher<SwarmTypes> {
   }
 }
 
+/** The listeners of `watchCommits`. They share one feed for each world, because a feed looks at every event. */
+const commitListeners = new WeakMap<SwarmWorld, ((commit: Commit) => void)[]>();
+
+/** Reports each entry that changes the store from now on, once, whichever leader commits it. */
 export function watchCommits(world: SwarmWorld, onCommit: (commit: Commit) => void): void {
-  world.watch(new ChangeFeed(world, { onCommit }));
+  const listeners = commitListeners.get(world) ?? [];
+  listeners.push(onCommit);
+  if (commitListeners.has(world)) return;
+  commitListeners.set(world, listeners);
+  const feed = new ChangeFeed(world, {
+    onCommit: (commit) => {
+      if (commit.events.length > 0) for (const listener of listeners) listener(commit);
+    },
+  });
+  world.watch({
+    noteKinds: feedNotes,
+    note: (host, note) => feed.note(host, note),
+    handled: (event, state) => feed.handled(event, state),
+  });
+}
+
+const feedNotes = ['store.changed', 'raft.announced'] as const;
+
+export type FeedNote = Extract<SwarmTypes['note'], { readonly kind: (typeof feedNotes)[number] }>;
+
+/** Whether a note is one that a feed reads. */
+export function isFeedNote(note: SwarmTypes['note']): note is FeedNote {
+  return note.kind === 'store.changed' || note.kind === 'raft.announced';
 }
 
 export function actionsOf(entry: Entry<EntryData>): readonly StoreEvent[] {

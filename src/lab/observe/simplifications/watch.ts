@@ -9,6 +9,7 @@ import { second } from '../../../simulation/model/duration.ts';
 import type { Simplification } from '../../../simulation/model/not-simulated.ts';
 import type { Intervention, SimEvent } from '../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../simulation/sim/watcher.ts';
+import { type Commit, watchCommits } from '../events/change-feed.ts';
 import { networkChecks, type Site, startChecks } from './containers.ts';
 import { ForeignAddresses } from './foreign-addresses.ts';
 import { simplificationsOfChange } from './store.ts';
@@ -17,7 +18,6 @@ import { simplificationsOfChange } from './store.ts';
 const startLimit = { burst: 3, interval: 60 * second };
 
 export class SimplificationWatcher implements Watcher<SwarmTypes> {
-  readonly noteKinds = ['store.changed'] as const;
   readonly #swarm: Swarm;
   readonly #onFound: (found: Simplification) => void;
   readonly #addresses: ForeignAddresses;
@@ -31,6 +31,7 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     this.#swarm = swarm;
     this.#onFound = onFound;
     this.#addresses = new ForeignAddresses(swarm);
+    watchCommits(swarm.world, (commit) => this.#onCommit(commit));
     if (original === undefined) return;
     for (const [host, starts] of original.#starts) this.#starts.set(host, starts);
     for (const [host, since] of original.#filteredSince) this.#filteredSince.set(host, since);
@@ -50,9 +51,8 @@ export class SimplificationWatcher implements Watcher<SwarmTypes> {
     }
   }
 
-  note(_host: string, note: SwarmTypes['note']): void {
-    if (note.kind !== 'store.changed') return;
-    for (const event of note.events) {
+  #onCommit({ events }: Commit): void {
+    for (const event of events) {
       const isJoin = event.kind === 'node' && event.action === 'create';
       const all = isJoin ? this.#addresses.atJoin() : simplificationsOfChange(this.#swarm, event);
       for (const found of all) this.#onFound(found);

@@ -14,7 +14,7 @@ import type { SimEvent } from '../../../simulation/sim/event.ts';
 import type { Watcher } from '../../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
-import { ChangeFeed } from '../events/change-feed.ts';
+import { ChangeFeed, type FeedNote, isFeedNote } from '../events/change-feed.ts';
 import { type ContainerChange, PlainContainerChanges } from '../plain-containers.ts';
 import { specChangeOf } from '../raft/entry-command.ts';
 import { summarizeDiscarded } from '../raft/entry-summary.ts';
@@ -161,15 +161,15 @@ export class Story implements Watcher<SwarmTypes> {
   }
 
   note(host: string, note: SwarmTypes['note']): void {
+    if (isFeedNote(note)) {
+      this.#feed?.note(host, note);
+      return;
+    }
     switch (note.kind) {
       case 'answer':
         if (!('joined' in note)) return;
         this.#names.set(note.joined.nodeId, host);
         this.#line('node', host, `is part of the swarm as a ${note.joined.role}`);
-        return;
-      case 'store.changed':
-      case 'raft.announced':
-        this.#feed?.note(host, note);
         return;
       case 'network.gave-up':
         if (this.#now - (this.#lastUnreachable.get(note.node) ?? Number.NEGATIVE_INFINITY) > minute) {
@@ -230,10 +230,7 @@ export class Story implements Watcher<SwarmTypes> {
     this.#onLine(commandLine(this.#now, host, `docker swarm join ${body.manager}:2377`));
   }
 
-  #raft(
-    host: string,
-    note: Exclude<ManagerNote, { readonly kind: 'store.changed' | 'raft.announced' }>,
-  ): void {
+  #raft(host: string, note: Exclude<ManagerNote, FeedNote>): void {
     this.#splitVotes.note(host, note);
     switch (note.kind) {
       case 'raft.campaign': {

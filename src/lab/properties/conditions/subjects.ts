@@ -1,12 +1,11 @@
 // Whether the service or node that a condition names exists, so that a misspelled name cannot pass.
 
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
-import type { Watcher } from '../../../simulation/sim/world.ts';
 import { nearestWord } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
 import { unknownAddressText } from '../../observe/addresses.ts';
+import { type Commit, watchCommits } from '../../observe/events/change-feed.ts';
 import { entranceOf } from '../../observe/request-routes.ts';
 import { stackOf } from '../../observe/view-model/service-view.ts';
 import { addressIn, type Condition, nodeOf, serviceOf } from './condition.ts';
@@ -29,8 +28,7 @@ export interface SubjectsState {
 }
 
 /** Remembers the names of all services of a world, including removed ones. */
-export class Subjects implements Watcher<SwarmTypes> {
-  readonly noteKinds = ['store.changed'] as const;
+export class Subjects {
   readonly #swarm: Swarm;
   state: SubjectsState = {
     services: new Set(),
@@ -44,12 +42,11 @@ export class Subjects implements Watcher<SwarmTypes> {
   constructor(swarm: Swarm) {
     this.#swarm = swarm;
     for (const { spec } of swarm.state()?.list('service') ?? []) this.state.services.add(spec.name);
-    swarm.watch(this);
+    watchCommits(swarm.world, (commit) => this.#onCommit(commit));
   }
 
-  note(_host: string, note: SwarmTypes['note']): void {
-    if (note.kind !== 'store.changed') return;
-    for (const event of note.events) {
+  #onCommit({ events }: Commit): void {
+    for (const event of events) {
       if (event.kind !== 'service') continue;
       if (event.action === 'create') this.state.services.add(event.after.spec.name);
       if (event.action === 'remove') this.state.removed.set(event.before.spec.name, event.before.spec);

@@ -2,6 +2,7 @@
 // run is the same with and without it. All times are microseconds of virtual time.
 
 import { isFailedRequest } from '../../../lab/observe/client.ts';
+import { watchCommits } from '../../../lab/observe/events/change-feed.ts';
 import { majorityOf, reachableFrom } from '../../../lab/observe/raft/groups.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import { sendEveryRequest } from '../../../lab/properties/conditions/service-client.ts';
@@ -107,6 +108,9 @@ class Recorder implements Watcher<SwarmTypes> {
     this.start = swarm.world.now;
     sendEveryRequest(swarm);
     this.handled();
+    watchCommits(swarm.world, () => {
+      this.#hasStoreChanged = true;
+    });
     swarm.watch(this);
   }
 
@@ -119,7 +123,6 @@ class Recorder implements Watcher<SwarmTypes> {
   }
 
   note(host: string, note: SwarmTypes['note']): void {
-    if (note.kind === 'store.changed') this.#hasStoreChanged = true;
     if (note.kind !== 'request.ended') return;
     const target = this.#streams.get(`${host} ${note.stream}`) ?? 'other targets';
     const byPeriod = this.requests.get(target) ?? new Map<number, RequestCounts>();

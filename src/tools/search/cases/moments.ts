@@ -1,5 +1,6 @@
 // Records the moments of a run at which a fault may matter: after each Raft commit, container start and stop.
 
+import { watchCommits } from '../../../lab/observe/events/change-feed.ts';
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
@@ -41,16 +42,12 @@ export function watchMoments(swarm: Swarm): readonly Moment[] {
         .map((each) => [each.task.id, each]),
     );
   let before = running();
-  // Every manager applies each commit. Only the first manager to apply it adds a moment.
-  let committed = swarm.managers().reduce((latest, [, { store }]) => Math.max(latest, store.version), 0);
+  watchCommits(swarm.world, ({ events }) => {
+    for (const event of events)
+      if (event.kind === 'service' && event.action !== 'remove') services.add(event.after.spec.name);
+    add(`Raft commits ${changeText(events[0])}`);
+  });
   swarm.watch({
-    note: (_host, note) => {
-      if (note.kind !== 'store.changed' || note.index <= committed) return;
-      committed = note.index;
-      for (const event of note.events)
-        if (event.kind === 'service' && event.action !== 'remove') services.add(event.after.spec.name);
-      add(`Raft commits ${changeText(note.events[0])}`);
-    },
     handled: () => {
       const current = running();
       for (const [id, { task, machine }] of current)

@@ -1,12 +1,13 @@
 // Notices the faults that reach a world, whoever causes them. A fault that changes nothing, such as the crash of a
 // machine that is off, is no hit, and neither is a repair.
 
-import { registryHost } from '../cluster/shape.ts';
-import type { Swarm } from '../cluster/swarm.ts';
-import type { SwarmTypes } from '../cluster/types.ts';
-import type { Intervention } from '../sim/event.ts';
-import type { Fault } from '../sim/fault.ts';
-import { countKeys, isFault, isReverse, recordOf } from './records.ts';
+import { registryHost } from '../../simulation/cluster/shape.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { SwarmTypes } from '../../simulation/cluster/types.ts';
+import { countKeys, isFault, isReverse, recordOf } from '../../simulation/faults/records.ts';
+import type { Intervention } from '../../simulation/sim/event.ts';
+import type { Fault } from '../../simulation/sim/fault.ts';
+import { watchCommits } from './events/change-feed.ts';
 
 /** Those of the world's own faults, and of the faults that enter it as commands or configuration. */
 export const hitKinds = [...countKeys, 'drain', 'container', 'registry'] as const;
@@ -58,15 +59,13 @@ export function watchHits(swarm: Swarm, onHit: (hit: Hit) => void): void {
       )
         onHit({ kind: 'container', hosts: [to], taskId: body.taskId });
     },
-    noteKinds: ['store.changed'],
-    note: (_host, note) => {
-      if (note.kind !== 'store.changed') return;
-      for (const event of note.events) {
-        if (event.kind !== 'node' || event.action !== 'update') continue;
-        const { before, after } = event;
-        if (after.spec.availability === 'drain' && before.spec.availability !== 'drain')
-          onHit({ kind: 'drain', hosts: [after.description?.hostname ?? ''] });
-      }
-    },
+  });
+  watchCommits(swarm.world, ({ events }) => {
+    for (const event of events) {
+      if (event.kind !== 'node' || event.action !== 'update') continue;
+      const { before, after } = event;
+      if (after.spec.availability === 'drain' && before.spec.availability !== 'drain')
+        onHit({ kind: 'drain', hosts: [after.description?.hostname ?? ''] });
+    }
   });
 }
