@@ -67,12 +67,12 @@ function faultBehindPeriodicTimer(record: RunRecord, event: Event): ChainLink | 
   const peers =
     event.body.kind === 'manager.tick' ? managers : [managerBefore(record, event.to, event.seq) ?? event.to];
   // The fault may have been repaired just now, after it had lasted for long.
-  const repair = lastRecovery(record, event.to, event.seq)?.event;
-  const moments =
-    repair && event.at - repair.at <= faultWindow
-      ? [event, record.eventOf(record.previous(repair.seq))]
-      : [event];
-  const [fault] = moments.flatMap((moment) => faultAround(record, [event.to, ...peers], moment) ?? []);
+  const hosts = [event.to, ...peers];
+  const repairs = hosts
+    .flatMap((host) => lastRecovery(record, host, event.seq)?.event ?? [])
+    .filter(({ at }) => event.at - at <= faultWindow);
+  const moments = [event, ...repairs.map(({ seq }) => record.eventOf(record.previous(seq)))];
+  const [fault] = moments.flatMap((moment) => faultAround(record, hosts, moment) ?? []);
   return fault?.link;
 }
 
