@@ -45,7 +45,7 @@ export function followAdvice(lab: Lab, subject: string, { suggestions = [] }: Ex
     ? lab.converged(subject) && earlier !== '' && taskIds() === earlier
     : lab.leader() !== undefined &&
       lab.nodes().every(({ name, status }) => name !== subject || status === 'ready');
-  if (!isWell || hasProblem) return says(/^Even then/) ? 'stated' : 'fails';
+  if (!isWell || hasProblem) return says(/^(Even then|If the race)/) ? 'stated' : 'fails';
   return harmed.length > 0 ? 'stated' : 'passes';
 }
 
