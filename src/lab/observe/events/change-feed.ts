@@ -118,7 +118,7 @@ export function watchCommits(world: SwarmWorld, onCommit: (commit: Commit) => vo
   });
 }
 
-const feedNotes = ['store.changed', 'raft.announced'] as const;
+export const feedNotes = ['store.changed', 'raft.announced'] as const;
 
 export type FeedNote = Extract<SwarmTypes['note'], { readonly kind: (typeof feedNotes)[number] }>;
 

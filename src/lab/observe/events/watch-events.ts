@@ -12,7 +12,7 @@ import { reader } from '../../../simulation/store/store.ts';
 import { managerStatus } from '../node-views.ts';
 import { changesOf } from '../raft/log.ts';
 import { nodeView, taskView } from '../views.ts';
-import { ChangeFeed } from './change-feed.ts';
+import { ChangeFeed, feedNotes } from './change-feed.ts';
 import type { LabEvent } from './lab-event.ts';
 
 /**
@@ -49,7 +49,7 @@ export function watchEvents(
   swarm.world.watch({
     isFirst: true,
     event: (event) => feed.event(event),
-    noteKinds: ['store.changed', 'raft.announced'],
+    noteKinds: feedNotes,
     note: (host, note) => feed.note(host, note),
     handled: (event, state) => {
       feed.handled(event, state);
