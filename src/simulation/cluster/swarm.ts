@@ -45,7 +45,7 @@ export interface SavedSwarm {
 /** Maps a `memoryForm` hash to the earlier schemas that it only adds to, whose saved state still loads. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    '67a46f9fc08b',
+    '632c38917566',
     [
       '9cb966f3ac4c',
       'a25367e2f170',

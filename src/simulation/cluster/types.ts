@@ -112,6 +112,8 @@ export interface Joining {
   /** The ID of the pending call, and the timer of its timeout or of the retry delay after it. */
   call: number;
   timer: number;
+  /** The part of the call's timeout that remains after `timer`, in microseconds. */
+  timeLeft?: number;
   /** The last rejection, during the retry delay after it. */
   refusal: CallError | undefined;
 }

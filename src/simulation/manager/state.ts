@@ -46,6 +46,8 @@ export interface Join {
   readonly route: readonly string[];
   /** `checking`: the health check is in progress; `changing`: the configuration change is. */
   phase: 'waiting' | 'checking' | 'changing';
+  /** How many more times the health check is sent if it gets no response. */
+  retransmissions?: number;
   /** The Raft ID in the proposed change. */
   raftId?: number;
 }

@@ -67,3 +67,12 @@ test.each([
     ${status('spare')}; docker --context spare info -f '{{.Swarm.LocalNodeState}}'`);
   expect(out).toContain(`\nReachable\n${state}\n`);
 });
+
+test('R-R128: --force-new-cluster forgets the address that the node joined through', async () => {
+  const { out } = await runWith(`lab cluster --managers 2 --workers 1; lab crash manager1
+    docker context use manager2; docker swarm init --force-new-cluster; sleep 60
+    docker node promote worker1; sleep 120; docker context use worker1
+    docker node demote manager2; sleep 60; docker node promote manager2; sleep 60
+    docker --context manager2 info -f '{{.Swarm.LocalNodeState}} {{.Swarm.ControlAvailable}}'`);
+  expect(out).toContain('\nactive true\n');
+});

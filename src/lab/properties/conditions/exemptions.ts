@@ -46,6 +46,17 @@ export const exemptions: readonly Exemption[] = [
       (it.kind === 'node' && knowsNoMembers(it.swarm.managerOf(it.node.description?.hostname ?? ''))),
   },
   {
+    name: 'demoted-member',
+    rule: 'R-R134',
+    reason: 'a demoted manager has rejoined Raft with its old certificate, and stays an unreachable member',
+    allows: (it) =>
+      it.kind === 'node' &&
+      it.node.status.state === 'ready' &&
+      it.node.role === 'worker' &&
+      it.node.spec.role === 'worker' &&
+      [...it.leader.members.values()].some(({ nodeId }) => nodeId === it.node.id),
+  },
+  {
     name: 'stranded-worker',
     rule: 'R-R187',
     reason: 'none of the managers that the worker knows is a manager any more',

@@ -101,6 +101,7 @@ function forceNewCluster(
     const addr = advertisedAddress(config, { advertised });
     const hasMoved = addr !== advertisedAddress(config, identity);
     if (hasMoved) setIdentity(context, memory, { ...identity, advertised: addr });
+    memory.joinedThrough = undefined;
     memory.manager = restartAsNewCluster(context, manager, addr, managerOptions(config, memory));
     // Only a new session brings the address into the node's record.
     if (hasMoved) withAgent(context, config, memory, reconnect);

@@ -23,13 +23,16 @@ import {
   nextCallId,
 } from './identity.ts';
 import { isStoppedLocked, lockedError } from './lock.ts';
-import { awaitWorkerRole, clearFailure, failSwarmNode } from './restart.ts';
+import { clearFailure, failSwarmNode } from './restart.ts';
 
 /** The number of attempts for each certificate, and the delay after each rejection (R-R116). */
 const certificateAttempts = 5;
 const certificateRetryDelay = 2 * second;
 /** The timeout of each phase's call. The one for joining the Raft group is R-R10. */
 const phaseTimeouts = { root: 5 * second, certificate: 25 * second, membership: 25 * second };
+/** The range of the time between two packets that open a connection, an approximation of TCP's backoff. */
+const minRedial = second;
+const maxRedial = 4 * second;
 /** How long the daemon blocks the client. The join then continues in the background (R-R123). */
 const joinTimeout = 20 * second;
 
@@ -110,12 +113,24 @@ function begin(context: NodeContext, config: NodeConfig, memory: NodeMemory, sta
 }
 
 function sendRequest(context: NodeContext, config: NodeConfig, memory: NodeMemory, joining: Joining): void {
-  const id = nextCallId(memory);
-  joining.call = id;
+  joining.call = nextCallId(memory);
   joining.tries += 1;
   joining.refusal = undefined;
-  joining.timer = context.later(phaseTimeouts[joining.phase], { kind: 'node.join-retry' });
-  const call = request(context, config, joining, id);
+  transmit(context, config, joining, phaseTimeouts[joining.phase]);
+}
+
+/**
+ * Sends the pending request. A node that joins the Raft group by itself may be cut off, so it dials again until the
+ * timeout. When a demoted node is reconnected, this request competes with its agent, which learns of the new role.
+ */
+function transmit(context: NodeContext, config: NodeConfig, joining: Joining, timeout: number): void {
+  const wait =
+    joining.command === undefined
+      ? Math.min(timeout, minRedial + context.random(`redial/${context.host}`, maxRedial - minRedial))
+      : timeout;
+  joining.timeLeft = timeout - wait;
+  joining.timer = context.later(wait, { kind: 'node.join-retry' });
+  const call = request(context, config, joining, joining.call);
   sendToAddress(
     context,
     { host: joining.manager, addr: joining.managerAddr },
@@ -138,7 +153,8 @@ function request(context: NodeContext, config: NodeConfig, joining: Joining, id:
 export function joinRetry(context: NodeContext, config: NodeConfig, memory: NodeMemory): void {
   const { joining } = memory;
   if (joining === undefined) return;
-  if (joining.refusal === undefined) {
+  if (joining.timeLeft) transmit(context, config, joining, joining.timeLeft);
+  else if (joining.refusal === undefined) {
     handleRejection(context, config, memory, joining, {
       code: 'DeadlineExceeded',
       message: 'context deadline exceeded',
@@ -269,10 +285,31 @@ function handleRejection(
   }
   const message = `manager stopped: can't initialize raft node: rpc error: code = ${error.code} desc = ${error.message}`;
   failJoin(context, memory, joining, { code: 'Unknown', message });
-  if (joining.command !== undefined) return;
-  // A real leader accepts a demoted node by its old certificate, so its agent lives to learn of the new role.
-  if (error.code === 'PermissionDenied') awaitWorkerRole(context, memory);
-  else failSwarmNode(context, config, memory, message);
+  if (joining.command === undefined) failSwarmNode(context, config, memory, message);
+  else registerBriefly(context, config, memory, joining, error);
+}
+
+/**
+ * A real node starts its agent beside its manager. If the agent registers before the Raft join fails, the swarm
+ * lists the node by name, as ready and then as down. Otherwise the node stays unknown and nameless (R-R120).
+ * The agent is always faster than a timeout, and about as fast as a refusal.
+ */
+function registerBriefly(
+  context: NodeContext,
+  { description, addr }: NodeConfig,
+  memory: NodeMemory,
+  { certificate, manager, managerAddr }: Joining,
+  { code }: CallError,
+): void {
+  const isAgentFaster = code === 'DeadlineExceeded' || context.random(`agent-start/${context.host}`, 2) === 0;
+  if (certificate === undefined || !isAgentFaster) return;
+  const session = { id: nextCallId(memory), nodeId: certificate.nodeId, sessionId: '' };
+  const call = { method: 'dispatcher.session', description, addr, ...session } as const;
+  sendToAddress(
+    context,
+    { host: manager, addr: managerAddr },
+    { kind: 'call', route: [context.host], forwarded: false, call },
+  );
 }
 
 function failJoin(context: NodeContext, memory: NodeMemory, { command }: Joining, error: CallError): void {

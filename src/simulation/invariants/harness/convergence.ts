@@ -98,7 +98,8 @@ function* ofManagers(led: LedSwarm): Generator<Difference> {
     const { raftId, host } = member;
     const manager = managers.find(([, { raft }]) => raft.id === raftId)?.[1];
     if (manager === undefined) {
-      if (!isGone(swarm, member))
+      // `checkNode` reports a member that is a worker.
+      if (!isGone(swarm, member) && !isWorker(led.state, member))
         yield { ...led, kind: 'other', text: `member ${raftId} on ${host} is not running` };
     } else if (fingerprint(manager) !== fingerprint(leader))
       yield { ...led, kind: 'manager', manager, text: `${host} has a different state from the leader` };
@@ -134,7 +135,7 @@ function* ofNodes(led: LedSwarm): Generator<Difference> {
   }
 }
 
-function checkNode({ swarm, leader }: LedSwarm, node: Node): string | undefined {
+function checkNode({ swarm, leader, state }: LedSwarm, node: Node): string | undefined {
   const { id, description, role, spec, status } = node;
   if (description === undefined || isGone(swarm, { host: description.hostname, nodeId: id }))
     return status.state === 'ready' ? 'is ready, but no machine has its identity' : undefined;
@@ -142,13 +143,23 @@ function checkNode({ swarm, leader }: LedSwarm, node: Node): string | undefined 
   // A member is not removed while the others would lose quorum without it (R-R131).
   const others = members
     .filter(({ nodeId }) => nodeId !== id)
-    .map((member) => !isGone(swarm, member) && swarm.managerOf(member.host)?.members.size !== 0);
+    .map(
+      (member) =>
+        !isGone(swarm, member) &&
+        !isWorker(state, member) &&
+        swarm.managerOf(member.host)?.members.size !== 0,
+    );
   const isMember = others.length < members.length;
   if (status.state !== 'ready') return `is ${status.state}`;
   if (role !== spec.role && (spec.role === 'manager' || canRemove(others)))
     return `is a ${role}, but its desired role is ${spec.role}`;
   if (role === 'worker' && isMember) return 'is a worker but still a Raft member';
   return role === 'manager' && !isMember ? 'is a manager but not a Raft member' : undefined;
+}
+
+/** A demoted node can rejoin Raft, and then stops its manager (R-R134). */
+function isWorker(state: Reader, { nodeId }: Member): boolean {
+  return state.get('node', nodeId)?.role === 'worker';
 }
 
 /** Whether the machine is up, but only an operator can make it work as this node again. */

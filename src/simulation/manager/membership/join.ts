@@ -7,7 +7,6 @@ import { second } from '../../model/duration.ts';
 import type { CallError } from '../../model/messages.ts';
 import { parseIp } from '../../model/networking/ip.ts';
 import { type ConfigurationChange, proposeConfigurationChange } from '../../raft/index.ts';
-import { reader } from '../../store/store.ts';
 import type { ManagerContext } from '../context.ts';
 import { connectionRefused, lostLeadership, proposalDropped } from '../error-messages.ts';
 import type { EntryData } from '../peer.ts';
@@ -18,6 +17,8 @@ import type { Join, ManagerState } from '../state.ts';
 
 /** How long a new manager may take to respond to the health check. */
 const healthCheckTimeout = 5 * second;
+/** How often Linux repeats the first packet of the health check's connection (R-R240). */
+const retransmissionInterval = second;
 /** How long the whole request may take (R-R10). */
 const joinTimeout = 25 * second;
 /** The upper bound of random Raft IDs. R-R11 says 2^63; a double holds integers up to 2^53. */
@@ -55,12 +56,6 @@ export function memberRemoval(raftId: number): ConfigurationChange<EntryData> {
   };
 }
 
-/** The error for a call that only managers may make. */
-const notAuthorized: CallError = {
-  code: 'PermissionDenied',
-  message: 'Permission denied: remote certificate not part of OUs: [swarm-manager]',
-};
-
 /** Handles the request of a manager to become a member, or to change its address. */
 export function requestJoin(
   context: ManagerContext,
@@ -79,6 +74,8 @@ export function requestJoin(
     fail(context, caller, { code: 'InvalidArgument', message });
     return;
   }
+  const isRetransmission = leadership.joins.some((join) => join.host === host && join.callId === id);
+  if (isRetransmission) return;
   const check = manager.nextCheck;
   manager.nextCheck += 1;
   leadership.joins.push({ ...caller, check, nodeId, host, addr, phase: 'waiting' });
@@ -99,7 +96,7 @@ function nextJoin(context: ManagerContext, manager: ManagerState): void {
     if (joins === undefined || join === undefined || join.phase !== 'waiting') return;
     const known = memberOf(manager, join);
     if (known?.addr !== join.addr) {
-      beginCheck(context, manager, join);
+      sendCheck(context, manager, join, healthCheckTimeout / retransmissionInterval - 1);
       return;
     }
     joins.shift();
@@ -112,11 +109,17 @@ function memberOf(manager: ManagerState, { nodeId }: Join): Member | undefined {
   return undefined;
 }
 
-function beginCheck(context: ManagerContext, manager: ManagerState, join: Join): void {
+function sendCheck(
+  context: ManagerContext,
+  manager: ManagerState,
+  join: Join,
+  retransmissions: number,
+): void {
+  join.retransmissions = retransmissions;
   join.phase = 'checking';
   const { check } = join;
   sendToAddress(context, join, { kind: 'raft.check', purpose: 'join', check });
-  context.later(healthCheckTimeout, {
+  context.later(retransmissionInterval, {
     kind: 'manager.join-limit',
     life: manager.life,
     check,
@@ -135,11 +138,10 @@ export function handleJoinerHealthy(
   const join = joins?.[0];
   if (joins === undefined || join === undefined || join.check !== check || join.phase !== 'checking') return;
   const { nodeId, host, addr } = join;
-  // The node was demoted in the meantime; as a member it would be a worker with a vote.
-  const isDemoted = reader(manager.store).get('node', nodeId)?.spec.role === 'worker';
-  if (isDemoted || isRefused) {
+  // The node's role is not checked: a demoted node is admitted by its old certificate (R-R134).
+  if (isRefused) {
     joins.shift();
-    fail(context, join, isDemoted ? notAuthorized : unreachableJoiner(connectionRefused(addr)));
+    fail(context, join, unreachableJoiner(connectionRefused(addr)));
     nextJoin(context, manager);
     return;
   }
@@ -182,6 +184,10 @@ export function handleJoinTimeout(
   const joins = manager.leadership?.joins;
   const join = joins?.[0];
   if (joins === undefined || join === undefined || join.check !== check || join.phase !== phase) return;
+  if (phase === 'checking' && join.retransmissions) {
+    sendCheck(context, manager, join, join.retransmissions - 1);
+    return;
+  }
   joins.shift();
   const rejection: CallError =
     phase === 'checking'

@@ -1,9 +1,10 @@
 // The role manager gives every node the role that its spec asks for (R-R128, R-R130 to R-R135, R-R142). A
 // promoted node gets its role at once and joins the Raft group itself. A demoted node is first removed from
-// the group and becomes a worker only then, so that no worker ever has a vote.
+// the group and becomes a worker only then. If it rejoins after that, nothing removes it again (R-R134).
 
 import type { Member } from '../../model/calls.ts';
 import { second } from '../../model/duration.ts';
+import type { Simplification } from '../../model/not-simulated.ts';
 import type { Node } from '../../model/objects.ts';
 import type { NodeRole } from '../../model/state.ts';
 import type { StoreEvent } from '../../store/event.ts';
@@ -15,6 +16,13 @@ import type { Reactor } from '../reactor.ts';
 const retryInterval = 5 * second;
 /** How long a demoted leader tries to transfer leadership before it removes itself (R-R133). */
 const transferTimeout = 25 * second;
+
+/** Docker Engine 26.1.5 panics with "tocommit is out of range". */
+const promotedMember: Simplification = {
+  id: 'promoted-member',
+  what: 'a worker that is still a Raft member becomes a manager again, but a real engine crashes',
+  remedy: 'remove the node from the swarm, and let it join again',
+};
 
 export type RolesTimer = { readonly kind: 'retry' };
 export type RolesJob = { readonly kind: 'set-role'; readonly nodeId: string; readonly role: NodeRole };
@@ -122,6 +130,11 @@ function reconcileNode(context: RolesContext, state: RolesState, nodeId: string)
     return false;
   }
   if (!hasPendingRoleChange(node)) return true;
+  if (node.spec.role === 'manager' && member !== undefined && member.raftId !== context.self.raftId) {
+    // The worker has deleted its log, so it must not get its old Raft ID back.
+    context.simplified(promotedMember);
+    context.removeMember(member.raftId);
+  }
   if (node.spec.role === 'manager' || member === undefined) {
     context.request({ kind: 'set-role', nodeId, role: node.spec.role });
   } else if (member.raftId === context.self.raftId) stepDown(context, state);
