@@ -7,7 +7,7 @@ import { runPlacement } from './placement/run.ts';
 import { runRaft } from './raft/run.ts';
 import { addressProjects, runAddresses } from './real-swarm/addresses/run.ts';
 import { overlayNames, runOverlays } from './real-swarm/overlays/recordings.ts';
-import { returnNames, runRealSwarm, scriptNames } from './real-swarm/run.ts';
+import { outcomesSuite, realSwarmSuite, returnsSuite } from './real-swarm/run.ts';
 import { runSearches, searchNames } from './real-swarm/searches/suite.ts';
 import { runVerdicts, verdictNames } from './real-swarm/verdicts/recordings.ts';
 import { pageNames } from './rules/pages.ts';
@@ -26,8 +26,9 @@ const SUITES = new Map<string, Suite>([
   ['orchestration', { parts: [], run: runOrchestration }],
   ['docker', { parts: dockerParts(client28), run: runDocker.bind(undefined, client28) }],
   ['docker-29', { parts: dockerParts(client29), run: runDocker.bind(undefined, client29) }],
-  ['real-swarm', { parts: scriptNames, run: runRealSwarm }],
-  ['returns', { parts: returnNames, run: runRealSwarm }],
+  ['real-swarm', realSwarmSuite],
+  ['outcomes', outcomesSuite],
+  ['returns', returnsSuite],
   ['overlays', { parts: overlayNames, run: runOverlays }],
   ['verdicts', { parts: verdictNames, run: runVerdicts }],
   ['searches', { parts: searchNames, run: runSearches }],

@@ -2,12 +2,48 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { compareOutput, countRange, durations, lossPattern, normalize } from './compare.ts';
-import { compareScripts, scriptNames } from './run.ts';
+import { type Criteria, compareOutcomes } from './compare.ts';
+import { knownCause } from './known-differences.ts';
+import { normalize, readLines, readLosses, readSections } from './observations.ts';
+import { compareScripts, realSwarmSuite, SECTIONS } from './run.ts';
 import { applyChange, VERSION_CHANGES, type VersionChange } from './version-changes.ts';
 
-const compare = (recorded: string, simulated: string, tolerance = durations) =>
-  compareOutput([normalize(recorded)], normalize(simulated), tolerance).lines;
+/** The lines in which one simulated output differs from one recording. */
+function compare(recorded: string, simulated: string, read = readSections): string[] {
+  const observe = (output: string) => read(normalize(output), [normalize(recorded)]);
+  return compareOutcomes(observe(recorded), observe(simulated), {})
+    .filter(({ reasons }) => reasons.length > 0)
+    .flatMap(({ ours }) => ours.flatMap((value) => value.split('\n')));
+}
+
+/** Each character is the outcome of one trial. */
+const trials = (outcomes: string) => readLines([...outcomes].map((outcome) => `runs of job: ${outcome}`));
+const unusual = 'the usual outcome was never recorded';
+
+test.each<[string, string, Criteria, string[]]>([
+  ['ab', 'aabc', {}, []],
+  ['ab', 'aaaa', {}, ['no seed gives "b"']],
+  ['ab', 'abccc', {}, [unusual]],
+  ['a', 'abb', {}, [unusual]],
+  ['a', 'abc', {}, [unusual]],
+  ['a', '', {}, ['no seed gives "a"', unusual]],
+  ['aaa', 'abbbb', { usualShare: 1 / 5 }, []],
+  ['aaa', 'abbbbb', { usualShare: 1 / 5 }, [unusual]],
+  ['aaaaaaaaaa', 'ab', { comparesOdds: true }, ['"a" has other odds']],
+])('the real outcomes "%s" against "%s" with %j differ by %j', (real, ours, criteria, reasons) => {
+  expect(compareOutcomes(trials(real), trials(ours), criteria)).toMatchObject([{ reasons }]);
+});
+
+test.each([
+  ['234', '4', true],
+  ['245', '4', false],
+  ['234', '411', false],
+])('known missing values excuse "%s" against "%s": %s', (real, ours, isKnown) => {
+  const comparisons = compareOutcomes(trials(real), trials(ours), {});
+  expect(comparisons.map((each) => knownCause('job-after-second-term', each) !== undefined)).toEqual([
+    isKnown,
+  ]);
+});
 
 test('IDs, join tokens and whitespace are ignored', () => {
   const output = (char: string, slot: number) =>
@@ -17,23 +53,18 @@ test('IDs, join tokens and whitespace are ignored', () => {
 
 test.each(['120000000000', '7776000000000000'])('the number %s is no ID', (digits) => {
   const other = digits.replace(/0$/, '1');
-  expect(compare(digits, other)).toEqual([`real ${digits}`, `ours ${other}`]);
+  expect(compare(digits, other)).toEqual([`- ${digits}`, `+ ${other}`]);
 });
 
-test('generated operations are compared one by one, and counted', () => {
-  const recorded = normalize('## 1 a\nx\n## 2 b\ny\nz\n## 3 c\n## 4 d');
-  expect(compareOutput([recorded], normalize('## 1 a\nx\ny\nz\n## 2 b\n## 3 c'), durations)).toEqual({
-    lines: ['## 1 a', 'ours y', 'ours z', '## 2 b', 'real y', 'real z', '## 4 d', 'real ## 4 d'],
-    operations: 4,
-    differingOperations: 3,
-  });
+test('sections are compared one by one', () => {
+  expect(compare('## a\n## b\ny\n## c', '## a\ny\n## b')).toEqual(['+ y', '- y', '- ## c']);
 });
 
 test.each([
-  ['changed', 'a\nx\nc', ['real b', 'ours x']],
-  ['missing', 'a\nb', ['real c']],
-  ['added', 'a\nb\nc\nc', ['ours c']],
-  ['moved', 'b\nc\na', ['real a', 'ours a']],
+  ['changed', 'a\nx\nc', ['- b', '+ x']],
+  ['missing', 'a\nb', ['- c']],
+  ['added', 'a\nb\nc\nc', ['+ c']],
+  ['moved', 'b\nc\na', ['- a', '+ a']],
 ])('a %s line is a difference', (_, simulated, expected) => {
   expect(compare('a\nb\nc', simulated)).toEqual(expected);
 });
@@ -52,20 +83,10 @@ test('the routing mesh is compared by the kinds of loss in each phase', () => {
   const recorded = '## a\n6 requests, 1 failed\n..t...\n## b\n6 requests, 3 failed\n.r.rr.';
   const simulated = (kind: string) =>
     `## a\nsent 6\nanswered 6\nfailed 0\n  by web.1: 6\n## b\nsent 6\nanswered 4\nfailed 2\n  ${kind}: 2\n  by web.1: 4`;
-  expect(compare(recorded, simulated('refused'), lossPattern)).toEqual([]);
-  expect(compare(recorded, simulated('timed out'), lossPattern)).toEqual([
-    'real lost requests: refused',
-    'ours lost requests: timed out',
-  ]);
-});
-
-test('a race is compared by its recorded range', () => {
-  expect(compare('a: 2\nb: 4', 'a: 4\nb: 3', countRange)).toEqual([]);
-  expect(compare('a: 2\nb: 4', 'a: 1\nb: 5', countRange)).toEqual([
-    'real a: 2 to 4',
-    'real b: 2 to 4',
-    'ours a: 1',
-    'ours b: 5',
+  expect(compare(recorded, simulated('refused'), readLosses)).toEqual([]);
+  expect(compare(recorded, simulated('timed out'), readLosses)).toEqual([
+    '- lost requests: refused',
+    '+ lost requests: timed out',
   ]);
 });
 
@@ -73,17 +94,14 @@ test('a version change replaces only its lines, which must exist', () => {
   const change: VersionChange = { script: 's', commit: 'moby/moby@0', recorded: ['a', 'c'], current: ['d'] };
   expect(applyChange(['a', 'b', 'a', 'c'], change)).toEqual(['a', 'b', 'd']);
   expect(() => applyChange(['a', 'b', 'c'], change)).toThrow('lacks the lines');
-  expect(scriptNames).toEqual(expect.arrayContaining(VERSION_CHANGES.map(({ script }) => script)));
+  expect(realSwarmSuite.parts).toEqual(expect.arrayContaining(VERSION_CHANGES.map(({ script }) => script)));
 });
 
 test.each([
-  [['other', 'manager1'], true, ['real-swarm: 1 passed, 0 failed']],
-  [
-    ['other'],
-    false,
-    ['real-swarm: host\n    real other\n    ours manager1', 'real-swarm: 0 passed, 1 failed'],
-  ],
-  [[], false, ['real-swarm: host\n    there is no recording', 'real-swarm: 0 passed, 1 failed']],
+  [['manager1', 'manager1'], true, '1 of 1 recorded outcomes occur'],
+  [['other', 'manager1'], false, '1 of 2 recorded outcomes occur'],
+  [['other'], false, 'ours (20): - other'],
+  [[], false, 'there is no recording'],
 ])('with the recordings %j, the suite passes: %s', async (recordings, passes, expected) => {
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-recordings-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -91,9 +109,6 @@ test.each([
   writeFileSync(path, 'hostname\n');
   for (const [i, text] of recordings.entries()) writeFileSync(join(folder, `host.${i + 1}.txt`), text);
   const printed: string[] = [];
-  const passed = await compareScripts(
-    (line) => printed.push(line),
-    [{ name: 'host', path, tolerance: durations }],
-  );
-  expect([passed, printed]).toEqual([passes, expected]);
+  const passed = await compareScripts((line) => printed.push(line), [{ name: 'host', path, ...SECTIONS }]);
+  expect([passed, printed.join('\n')]).toEqual([passes, expect.stringContaining(expected)]);
 });

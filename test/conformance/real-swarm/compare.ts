@@ -1,144 +1,125 @@
-// Compares the output of a script in the simulator with its recordings from real Docker Engines.
+// Compares the outcomes of real engines with those of many seeds, in both directions: each recorded outcome
+// must occur in the simulator, and the simulator's usual outcome must be a recorded one.
 
-type Lines = readonly string[];
+type Values = readonly string[];
 
-/** Rewrites a recording and the simulator's output so that they are equal if they agree. */
-export type Tolerance = (recorded: Lines, simulated: Lines, recordings: readonly Lines[]) => [Lines, Lines];
-
-/** A word of digits alone is a number, such as a duration in nanoseconds. */
-const ID = /SWMTKN-\S+|\b(?!\d+\b)(?:[0-9a-f]{64}|[0-9a-z]{25}|[0-9a-f]{16}|[0-9a-f]{12})\b/g;
-
-/** The non-empty lines of an output, with IDs masked and runs of whitespace collapsed. */
-export function normalize(output: string): string[] {
-  return output
-    .replace(ID, 'ID')
-    .replace(/\.\d+\.ID/g, '.N.ID')
-    .split(/[\r\n]/)
-    .map((line) => line.trim().replace(/\s+/g, ' '))
-    .filter((line) => line !== '');
+export interface Observation {
+  readonly what: string;
+  /** A duration such as `12 s`, or any other text. */
+  readonly value: string;
 }
 
-const DURATION = /^took (\d+) s: (.*)/;
-
-/** `took N s: WHAT` agrees within 6 s or half of the recorded time, whichever is more. */
-export const durations: Tolerance = (recorded, simulated) => {
-  const nearest = (line: string): string => {
-    const [, seconds, what] = DURATION.exec(line) ?? [];
-    if (what === undefined) return line;
-    const real = recorded.map((each) => DURATION.exec(each)).find((match) => match?.[2] === what);
-    if (!real) return line;
-    const limit = Math.max(6, Number(real[1]) / 2);
-    return Math.abs(Number(seconds) - Number(real[1])) <= limit ? real[0] : line;
-  };
-  return [recorded, simulated.map(nearest)];
-};
-
-/**
- * The report of each `lab load` is reduced to the kinds of failure in it. The counts are not compared,
- * because the routing mesh is recorded in an emulated machine, where everything takes longer.
- */
-export const lossPattern: Tolerance = (recorded, simulated) => [
-  recorded
-    .filter((line) => !/^\d+ requests, \d+ failed$/.test(line))
-    .map((line) =>
-      /^[.rt]+$/.test(line) ? losses(line.split('r').length - 1, line.split('t').length - 1) : line,
-    ),
-  simulated
-    .join('\n')
-    .replace(/^sent \d+\nanswered \d+\nfailed (\d+)(?:\n.*: \d+$)*/gm, (report, failed: string) => {
-      const timedOut = Number(/^timed out: (\d+)$/m.exec(report)?.[1] ?? 0);
-      // The rig's client counts every other failure as refused.
-      return losses(Number(failed) - timedOut, timedOut);
-    })
-    .split('\n'),
-];
-
-/** A single request can fail by chance, so a kind of failure counts from two. */
-function losses(refused: number, timedOut: number): string {
-  const kinds = [...(refused > 1 ? ['refused'] : []), ...(timedOut > 1 ? ['timed out'] : [])];
-  return `lost requests: ${kinds.join(', ') || 'none'}`;
+export interface Criteria {
+  /** Whether the odds of the outcomes are compared too, where enough values were recorded. */
+  readonly comparesOdds?: boolean;
+  /** The recorded outcomes also count as usual if together they have this share of the simulated ones. */
+  readonly usualShare?: number;
 }
 
-const COUNT = /^(.*): (\d+)$/;
-
-/** The lines `WHAT: N` of a script are samples of one race. Each agrees if it is within their recorded range. */
-export const countRange: Tolerance = (recorded, simulated, recordings) => {
-  const samples = recordings.flat().flatMap((line) => COUNT.exec(line)?.slice(2).map(Number) ?? []);
-  const [min, max] = [Math.min(...samples), Math.max(...samples)];
-  const toRange = (line: string): string => {
-    const [, what, count] = COUNT.exec(line) ?? [];
-    return Number(count) >= min && Number(count) <= max ? `${what}: ${min} to ${max}` : line;
-  };
-  return [recorded.map(toRange), simulated.map(toRange)];
-};
-
+/** All values of one observation. */
 export interface Comparison {
-  /** The lines that differ. Those of an operation follow its heading. */
-  readonly lines: readonly string[];
-  /** The number of operations in the recording; 0 unless the script is generated. */
-  readonly operations: number;
-  readonly differingOperations: number;
+  readonly what: string;
+  readonly real: Values;
+  readonly ours: Values;
+  /** The distinct recorded values that no seed gives. */
+  readonly missing: Values;
+  /** Whether the simulator's usual outcome is a recorded one. */
+  readonly isUsual: boolean;
+  /** Empty if the observation agrees. */
+  readonly reasons: readonly string[];
 }
 
-/** The comparison with the closest recording. It has no lines if one of them agrees. */
-export function compareOutput(
-  recordings: readonly Lines[],
-  simulated: Lines,
-  tolerance: Tolerance,
-): Comparison {
-  if (recordings.length === 0) throw new Error('there is no recording');
-  return closest(
-    recordings.map((recorded) => compareOperations(...tolerance(recorded, simulated, recordings))),
+/** A real daemon takes 1 to 3 s to start, and the scripts poll once a second. */
+const SLACK_SECONDS = 3;
+/** From this many recorded values on, their odds are compared too. */
+const ENOUGH_FOR_ODDS = 10;
+const MAX_STANDARD_ERRORS = 2.5;
+
+/** @throws Error if nothing was recorded */
+export function compareOutcomes(
+  recorded: readonly Observation[],
+  simulated: readonly Observation[],
+  { comparesOdds = false, usualShare = 1 / 2 }: Criteria,
+): Comparison[] {
+  if (recorded.length === 0) throw new Error('there is no recording');
+  return [...new Set([...recorded, ...simulated].map(({ what }) => what))].map((what) => {
+    const [real, ours] = [valuesOf(what, recorded), valuesOf(what, simulated)];
+    const missing = [...new Set(real)].filter((value) => !isWithin(value, ours));
+    const isUsual = hasUsualOutcome(real, ours, usualShare);
+    const reasons = [
+      ...missing.map((value) => `no seed gives "${value}"`),
+      ...(isUsual ? [] : ['the usual outcome was never recorded']),
+      ...(comparesOdds ? unlikelyOutcomes(real, ours) : []).map((outcome) => `"${outcome}" has other odds`),
+    ];
+    return { what, real, ours, missing, isUsual, reasons };
+  });
+}
+
+export function formatComparison({ what, reasons, real, ours }: Comparison): string {
+  return [`${what}: ${reasons.join('; ')}`, ...tally('real', real), ...tally('ours', ours)]
+    .join('\n')
+    .replaceAll('\n', '\n        ');
+}
+
+function valuesOf(what: string, observations: readonly Observation[]): Values {
+  return observations.filter((each) => each.what === what).map(({ value }) => value);
+}
+
+function hasUsualOutcome(real: Values, ours: Values, usualShare: number): boolean {
+  if (real.length === 0 || ours.length === 0) return false;
+  const recorded = outcomesOf(real);
+  const highestShare = (outcomes: Values): number => Math.max(...outcomes.map((each) => shareOf(each, ours)));
+  // Durations on both sides of the outcomes' threshold may still be close.
+  const median = ours.toSorted(inOrder).slice(ours.length >> 1, (ours.length >> 1) + 1);
+  return (
+    highestShare(recorded) > highestShare(outcomesOf(ours).filter((each) => !recorded.includes(each))) ||
+    ours.filter((value) => recorded.includes(outcomeOf(value))).length / ours.length >= usualShare ||
+    real.every((value) => secondsOf(value) !== undefined && isWithin(value, median))
   );
 }
 
-export function closest(comparisons: readonly Comparison[]): Comparison {
-  const distance = (a: Comparison, b: Comparison): number =>
-    a.differingOperations - b.differingOperations || a.lines.length - b.lines.length;
-  return comparisons.reduce((best, each) => (distance(each, best) < 0 ? each : best));
+function unlikelyOutcomes(real: Values, ours: Values): Values {
+  if (real.length < ENOUGH_FOR_ODDS) return [];
+  return outcomesOf(real).filter((outcome) => {
+    const share = shareOf(outcome, ours);
+    const standardError = Math.sqrt((share * (1 - share)) / real.length);
+    return Math.abs(shareOf(outcome, real) - share) > MAX_STANDARD_ERRORS * standardError;
+  });
 }
 
-/** Splits at the headings `## 1 COMMAND`, `## 2 COMMAND` and so on. Part 0 is what precedes the first. */
-function splitOperations(lines: Lines): string[][] {
-  const parts: string[][] = [[]];
-  for (const line of lines) {
-    if (line.startsWith(`## ${parts.length} `)) parts.push([]);
-    parts.at(-1)?.push(line);
-  }
-  return parts;
+function isWithin(value: string, values: Values): boolean {
+  const seconds = secondsOf(value);
+  if (seconds === undefined) return values.includes(value);
+  const durations = values.flatMap((each) => secondsOf(each) ?? []);
+  return (
+    seconds >= Math.min(...durations) - SLACK_SECONDS && seconds <= Math.max(...durations) + SLACK_SECONDS
+  );
 }
 
-function compareOperations(recorded: Lines, simulated: Lines): Comparison {
-  const [real, ours] = [splitOperations(recorded), splitOperations(simulated)];
-  const lines: string[] = [];
-  let differingOperations = 0;
-  for (let number = 0; number < Math.max(real.length, ours.length); number++) {
-    const differences = diff(real[number] ?? [], ours[number] ?? []);
-    if (differences.length > 0 && number > 0) {
-      differingOperations += 1;
-      lines.push(real[number]?.[0] ?? `## ${number}`);
-    }
-    lines.push(...differences);
-  }
-  return { lines, operations: real.length - 1, differingOperations };
+function secondsOf(value: string): number | undefined {
+  return /^\d+ s$/.test(value) ? Number.parseInt(value, 10) : undefined;
 }
 
-/** The lines outside a longest common subsequence, each marked `real` or `ours`. */
-function diff(real: Lines, ours: Lines): string[] {
-  const width = ours.length + 1;
-  const lengths = new Uint32Array((real.length + 1) * width);
-  const common = (i: number, j: number): number => lengths[i * width + j] ?? 0;
-  for (let i = real.length - 1; i >= 0; i--) {
-    for (let j = ours.length - 1; j >= 0; j--) {
-      lengths[i * width + j] =
-        real[i] === ours[j] ? common(i + 1, j + 1) + 1 : Math.max(common(i + 1, j), common(i, j + 1));
-    }
-  }
-  const lines: string[] = [];
-  for (let i = 0, j = 0; i < real.length || j < ours.length; ) {
-    if (real[i] === ours[j]) [i, j] = [i + 1, j + 1];
-    else if (i < real.length && common(i + 1, j) === common(i, j)) lines.push(`real ${real[i++]}`);
-    else lines.push(`ours ${ours[j++]}`);
-  }
-  return lines;
+/** The outcome of a duration is whether there was a delay worth mentioning. */
+function outcomeOf(value: string): string {
+  const seconds = secondsOf(value);
+  if (seconds === undefined) return value;
+  return `${seconds > 2 * SLACK_SECONDS ? 'over' : 'up to'} ${2 * SLACK_SECONDS} s`;
+}
+
+function shareOf(outcome: string, values: Values): number {
+  return values.filter((value) => outcomeOf(value) === outcome).length / values.length;
+}
+
+function outcomesOf(values: Values): Values {
+  return [...new Set(values.map(outcomeOf))];
+}
+
+function tally(side: string, values: Values): string[] {
+  const distinct = [...new Set(values)].sort(inOrder);
+  return distinct.map((value) => `${side} (${values.filter((each) => each === value).length}): ${value}`);
+}
+
+function inOrder(a: string, b: string): number {
+  return a.localeCompare(b, 'en', { numeric: true });
 }

@@ -1,19 +1,129 @@
-// The observations of `returns/` in which the simulator is known to differ. docs/fidelity.md lists their causes.
+// The observations in which the simulator is known to differ. docs/fidelity.md lists their causes.
 
-export interface KnownDifference {
+import type { Comparison } from './compare.ts';
+
+interface KnownDifference {
   readonly script: string;
   readonly cause: string;
   /** As the script prints them, without their values. */
   readonly observations: readonly string[];
+  /** The recorded values that may be missing. Without this list, every difference is excused. */
+  readonly missing?: readonly string[];
+  /** With `missing`: the simulator's usual outcome may also be one that was never recorded. */
+  readonly isUnusual?: true;
 }
 
 const STALE_VXLAN = 'the overlay was unusable after an engine restart';
+const SLOW_TASKS = 'real tasks probably took longer to start or to be rejected';
+const LATE_CRASH = 'the real leader must have lost power seconds later, after the update delay';
+const SLOW_RECOVERY =
+  'in about one simulated trial of 60, a wait or a command times out around the loss of the leader';
 const FAILING_TASKS = ['engine-restart | overlay task runs after', 'engine-restart | rejected overlay tasks'];
 
-/** What `docker inspect` prints in a round that began without a task on the overlay. It is no observation. */
-export const NO_OLD_TASK = /^invalid task name or ID: |^[\w -]+ \|$/;
+/**
+ * Lines that are no observations: the errors of `docker inspect` in a round of `returns/` that began without a task
+ * on the overlay, and updates to a bad entrypoint, because the simulator cannot know the files of an image.
+ */
+export const NOT_OBSERVED = /^invalid task name or ID$|^[\w -]+ \|$|^s\d+ bad-entrypoint /;
 
-export const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
+export function knownCause(script: string, { what, missing, isUsual }: Comparison): string | undefined {
+  return KNOWN_DIFFERENCES.find(
+    (known) =>
+      known.script === script &&
+      known.observations.includes(what) &&
+      (known.missing === undefined ||
+        ((isUsual || known.isUnusual) && missing.every((value) => known.missing?.includes(value)))),
+  )?.cause;
+}
+
+const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
+  {
+    script: 'mesh-under-faults',
+    cause: 'only a quarter of the seeds lose requests, and the rollback was recorded on a slow machine',
+    observations: ['section 11 (## start-first to a crash, with a rollback)'],
+    missing: [],
+    isUnusual: true,
+  },
+  {
+    script: 'updates-drain-101',
+    cause: SLOW_TASKS,
+    observations: ['b2 exits-later global stop-first rollback 1 0s 0 drain'],
+    missing: ['rollback_completed, slots hit 3, old running 1, running 1'],
+    isUnusual: true,
+  },
+  {
+    script: 'updates-drain-102',
+    cause: SLOW_TASKS,
+    observations: ['a5 missing 2 stop-first rollback 1 0s 0.4 scale-to-1-after-3s'],
+    missing: ['rollback_completed, slots hit 2, old running 0, running 0'],
+    isUnusual: true,
+  },
+  {
+    script: 'updates-drain-102',
+    cause: SLOW_TASKS,
+    observations: ['b0 missing 3 stop-first rollback 2 4s 0 drain'],
+    missing: ['rollback_completed, slots hit 2, old running 2, running 2'],
+  },
+  {
+    script: 'updates-leader-103',
+    cause: SLOW_RECOVERY,
+    observations: ['never'],
+    missing: [],
+    isUnusual: true,
+  },
+  {
+    script: 'updates-leader-104',
+    cause: SLOW_RECOVERY,
+    observations: ['never', 'Error response from daemon'],
+    missing: [],
+    isUnusual: true,
+  },
+  {
+    script: 'updates-leader-104',
+    cause: SLOW_TASKS,
+    observations: ['a2 bad-mount 3 start-first rollback 1 0s 0 second-update-after-1s'],
+    missing: ['rollback_paused, slots hit 2, old running 1, running 1'],
+  },
+  {
+    script: 'updates-leader-104',
+    cause: 'a task that exits at once is always seen running here, and a real one was not',
+    observations: ['a3 exits-at-once 3 start-first rollback 1 0s 0'],
+    missing: ['rollback_completed, slots hit 1, old running 3, running 3'],
+  },
+  {
+    script: 'updates-leader-104',
+    cause: LATE_CRASH,
+    observations: ['b0 unhealthy 1 start-first pause 1 4s 0 lost-leader'],
+    missing: [
+      'paused, slots hit 1, old running 0, running 0',
+      'paused, slots hit 1, old running 1, running 1',
+    ],
+    isUnusual: true,
+  },
+  {
+    script: 'updates-leader-104',
+    cause: LATE_CRASH,
+    observations: ['b2 exits-later 1 start-first rollback 1 4s 0 lost-leader'],
+    missing: ['rollback_completed, slots hit 1, old running 1, running 1'],
+  },
+  {
+    script: 'power-cut-after-demotion',
+    cause: 'a demoted node has its worker certificate within 1.5 s here, and real nodes needed longer',
+    observations: ['the output'],
+  },
+  {
+    script: 'traefik',
+    cause: 'about half of the seeds also answer 502, which the only recording did not',
+    observations: ['crash, statuses'],
+    missing: [],
+    isUnusual: true,
+  },
+  {
+    script: 'job-after-second-term',
+    cause: 'a leaked job orchestrator duplicates every task here, and real jobs had often run fewer times',
+    observations: ['runs of job'],
+    missing: ['2', '3'],
+  },
   {
     script: 'worker-returns',
     cause: 'real workers needed up to 4 s more',

@@ -1,5 +1,5 @@
-// The suites `real-swarm` and `returns`: they run bash scripts in the simulator, and compare their output with what the same
-// scripts printed on real Docker Engines. See README.md.
+// The suites `real-swarm`, `outcomes` and `returns`: they run bash scripts in the simulator, and compare their
+// output with what the same scripts printed on real Docker Engines. See README.md.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -7,116 +7,137 @@ import { fileURLToPath } from 'node:url';
 import { runScript } from '../../support/run-script.ts';
 import {
   type Comparison,
-  closest,
-  compareOutput,
-  countRange,
-  durations,
-  lossPattern,
-  normalize,
-  type Tolerance,
+  type Criteria,
+  compareOutcomes,
+  formatComparison,
+  type Observation,
 } from './compare.ts';
-import { compareDistributions, countObservations } from './distribution.ts';
-import { KNOWN_DIFFERENCES, NO_OLD_TASK } from './known-differences.ts';
+import { knownCause, NOT_OBSERVED } from './known-differences.ts';
+import {
+  normalize,
+  type Reader,
+  readLines,
+  readLosses,
+  readNumberedLines,
+  readSections,
+} from './observations.ts';
 import { applyChange, VERSION_CHANGES } from './version-changes.ts';
 
-/** A recording is one outcome of several, so a script agrees if it does with one of these seeds. */
-const SEEDS = ['1', '2', '3'];
-/** The seeds whose outputs make up a distribution. */
-const MANY_SEEDS = Array.from({ length: 20 }, (_, i) => String(i + 1));
+export const MAX_SEEDS = 20;
 
-export interface Script {
+interface Method extends Criteria {
+  readonly read: Reader;
+  /** After this many seeds, a script stops as soon as it agrees. */
+  readonly minSeeds: number;
+}
+
+export interface Script extends Method {
   readonly name: string;
   readonly path: string;
-  readonly tolerance: Tolerance | 'distribution';
 }
+
+export const SECTIONS: Method = { read: readSections, minSeeds: 1 };
+/** Seed 1 avoids the races of updates, so it cannot show their usual outcome. */
+const TRIALS: Method = { read: readLines, minSeeds: 2 };
+/** Three real trials often miss the most frequent of an update's many outcomes. */
+export const RANDOM_UPDATES: Method = { ...TRIALS, usualShare: 1 / 5 };
+const DISTRIBUTIONS: Method = { read: readLines, minSeeds: MAX_SEEDS, comparesOdds: true };
 
 const HERE = dirname(fileURLToPath(import.meta.url));
 
-const SCRIPTS: readonly Script[] = [
-  ...scriptsIn(join(HERE, 'scripts'), durations),
-  ...scriptsIn(join(HERE, 'generated'), durations),
-  ...scriptsIn(join(HERE, 'mesh'), lossPattern),
-  ...scriptsIn(join(HERE, 'races'), countRange),
+const ownScripts = (method: Method, ...folders: string[]): Script[] =>
+  folders.flatMap((folder) => scriptsIn(join(HERE, folder), method));
+
+const QUICK_SCRIPTS = [
+  ...ownScripts(SECTIONS, 'scripts', 'generated'),
+  ...ownScripts({ ...SECTIONS, read: readLosses }, 'mesh'),
+  ...ownScripts({ ...TRIALS, read: readNumberedLines }, 'races'),
 ];
-const RETURNS = ['returns', 'proxy'].flatMap((folder) => scriptsIn(join(HERE, folder), 'distribution'));
 
-export const scriptNames = SCRIPTS.map(({ name }) => name);
-export const returnNames = RETURNS.map(({ name }) => name);
+export const realSwarmSuite = suiteOf(QUICK_SCRIPTS);
+export const outcomesSuite = suiteOf(
+  [
+    ...QUICK_SCRIPTS,
+    ...ownScripts(TRIALS, 'trials'),
+    ...ownScripts(RANDOM_UPDATES, 'random-updates', 'disturbed-updates'),
+  ].map((script) => ({ ...script, minSeeds: 5 })),
+);
+export const returnsSuite = suiteOf(ownScripts(DISTRIBUTIONS, 'returns', 'proxy'));
 
-export function scriptsIn(folder: string, tolerance: Script['tolerance']): Script[] {
+function suiteOf(scripts: readonly Script[]) {
+  return {
+    parts: scripts.map(({ name }) => name),
+    run: (print: (line: string) => void, names: readonly string[]): Promise<boolean> =>
+      compareScripts(
+        print,
+        scripts.filter(({ name }) => names.includes(name)),
+      ),
+  };
+}
+
+export function scriptsIn(folder: string, method: Method): Script[] {
   return readdirSync(folder)
     .filter((file) => file.endsWith('.sh') && file !== 'lib.sh')
     .sort()
-    .map((file) => ({ name: basename(file, '.sh'), path: join(folder, file), tolerance }));
+    .map((file) => ({ name: basename(file, '.sh'), path: join(folder, file), ...method }));
 }
 
-export function runRealSwarm(print: (line: string) => void, names: readonly string[]): Promise<boolean> {
-  const selected = [...SCRIPTS, ...RETURNS].filter(({ name }) => names.includes(name));
-  return compareScripts(print, selected);
-}
-
-/** Prints the differing lines of each script and a summary. Returns true if there are scripts and all agree. */
+/** Prints the differences of each script and a summary. Returns true if there are scripts and all agree. */
 export async function compareScripts(
   print: (line: string) => void,
   scripts: readonly Script[],
 ): Promise<boolean> {
-  let [failed, operations, differing, observed, agreeing] = [0, 0, 0, 0, 0];
+  const all: Comparison[] = [];
+  let failed = 0;
   for (const script of scripts) {
-    const comparison = await compareScript(print, script).catch(toFailure);
-    operations += comparison.operations;
-    differing += comparison.differingOperations;
-    observed += comparison.observations?.all ?? 0;
-    agreeing += comparison.observations?.agreeing ?? 0;
-    if (comparison.lines.length === 0) continue;
+    const problems: string[] = [];
+    const comparisons = await compareScript(script).catch((error: unknown) => {
+      problems.push(error instanceof Error ? error.message : String(error));
+      return [];
+    });
+    all.push(...comparisons);
+    for (const comparison of comparisons.filter(differs)) {
+      const cause = knownCause(script.name, comparison);
+      if (cause === undefined) problems.push(formatComparison(comparison));
+      else print(`known in ${script.name} (${cause}): ${formatComparison(comparison)}`);
+    }
+    if (problems.length === 0) continue;
     failed += 1;
-    print([`real-swarm: ${script.name}`, ...comparison.lines].join('\n    '));
+    print([`real-swarm: ${script.name}`, ...problems].join('\n    '));
   }
-  if (operations > 0) print(`real-swarm: ${differing} of ${operations} generated operations differ`);
-  if (observed > 0) print(`real-swarm: ${agreeing} of ${observed} observations agree`);
-  print(`real-swarm: ${scripts.length - failed} passed, ${failed} failed`);
+  for (const line of [...figuresOf(all), `${scripts.length - failed} passed, ${failed} failed`])
+    print(`real-swarm: ${line}`);
   return failed === 0 && scripts.length > 0;
 }
 
-interface Result extends Comparison {
-  /** Of a distribution. Known differences do not count as agreeing. */
-  readonly observations?: { readonly all: number; readonly agreeing: number };
+function differs({ reasons }: Comparison): boolean {
+  return reasons.length > 0;
 }
 
-function toFailure(error: unknown): Result {
-  return {
-    lines: [error instanceof Error ? error.message : String(error)],
-    operations: 0,
-    differingOperations: 0,
-  };
+/** Known differences count against each figure. */
+function figuresOf(all: readonly Comparison[]): string[] {
+  const recorded = all.flatMap(({ real }) => [...new Set(real)]).length;
+  const missing = all.flatMap((each) => each.missing).length;
+  const unanimous = all.filter(({ real }) => new Set(real).size === 1);
+  return [
+    `${recorded - missing} of ${recorded} recorded outcomes occur`,
+    `${unanimous.filter(({ isUsual }) => isUsual).length} of ${unanimous.length} outcomes that all real trials gave are usual here`,
+    `${all.length - all.filter(differs).length} of ${all.length} observations agree`,
+  ];
 }
 
-/** The comparison of the closest seed, or of all seeds together. */
-async function compareScript(print: (line: string) => void, script: Script): Promise<Result> {
+async function compareScript(script: Script): Promise<Comparison[]> {
   const recordings = recordingsOf(script);
-  if (script.tolerance === 'distribution') {
-    const outputs: string[] = [];
-    for (const seed of MANY_SEEDS) outputs.push(...(await outputOf(script, seed)));
-    const recorded = recordings.flat().filter((line) => !NO_OLD_TASK.test(line));
-    const differences = compareDistributions(recorded, outputs);
-    const all = countObservations([...recorded, ...outputs]);
-    const lines = differences.filter((line) => {
-      const known = KNOWN_DIFFERENCES.find(
-        (each) =>
-          each.script === script.name && each.observations.some((what) => line.startsWith(`${what}: `)),
-      );
-      if (known !== undefined) print(`known in ${script.name} (${known.cause}): ${line}`);
-      return known === undefined;
-    });
-    const observations = { all, agreeing: all - differences.length };
-    return { lines, operations: 0, differingOperations: 0, observations };
+  const observe = (output: readonly string[]): Observation[] =>
+    script.read(output, recordings).filter(({ what }) => !NOT_OBSERVED.test(what));
+  const recorded = recordings.flatMap(observe);
+  const simulated: Observation[] = [];
+  for (let seed = 1; ; seed++) {
+    simulated.push(...observe(await outputOf(script, String(seed))));
+    const comparisons = compareOutcomes(recorded, simulated, script);
+    const agrees = comparisons.filter(differs).every((each) => knownCause(script.name, each) !== undefined);
+    if (seed >= (agrees ? script.minSeeds : MAX_SEEDS)) return comparisons;
   }
-  const comparisons: Comparison[] = [];
-  for (const seed of SEEDS) {
-    const comparison = compareOutput(recordings, await outputOf(script, seed), script.tolerance);
-    if (comparison.lines.length === 0) return comparison;
-    comparisons.push(comparison);
-  }
-  return closest(comparisons);
 }
 
 async function outputOf({ path }: Script, seed: string): Promise<string[]> {

@@ -1,15 +1,15 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { isFullRun } from '../../../support/cases.ts';
 import { runScript } from '../../../support/run-script.ts';
 import { PROFILES } from './profiles.ts';
-import { generateScript, writeScript } from './script.ts';
+import { generateScript, PROFILE_NAMES, writeScript } from './script.ts';
 
 const profiles = [...PROFILES.keys()];
 
-test.each(profiles)('a script of the profile %s depends only on its seed', (profile) => {
+test.each(PROFILE_NAMES)('a script of the profile %s depends only on its seed', (profile) => {
   const operations = (seed: string) => generateScript(profile, seed).split('\n').slice(1);
   expect(operations('1')).toEqual(operations('1'));
   expect(operations('1')).not.toEqual(operations('2'));
@@ -20,6 +20,14 @@ test('scripts with faults have every kind of them', () => {
   const text = Array.from({ length: 20 }, (_, seed) => generateScript('faults', String(seed))).join('');
   for (const fault of ['crash', 'partition', 'isolate', 'stop docker', 'restart docker'])
     expect(text).toContain(fault);
+});
+
+test.each([
+  ['updates-drain', '101'],
+  ['updates-leader', '103'],
+])('the profile %s with the seed %s gives the script that was recorded', (profile, seed) => {
+  const path = new URL(`../disturbed-updates/${profile}-${seed}.sh`, import.meta.url);
+  expect(generateScript(profile, seed)).toBe(readFileSync(path, 'utf8'));
 });
 
 test('an unknown profile is refused', () => {

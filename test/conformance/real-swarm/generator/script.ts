@@ -5,6 +5,9 @@ import { join } from 'node:path';
 import { Dice } from './dice.ts';
 import { createDraft, type Operation, quote } from './draft.ts';
 import { PROFILES } from './profiles.ts';
+import { UPDATE_PROFILES, updateTrials } from './updates.ts';
+
+export const PROFILE_NAMES = [...PROFILES.keys(), ...UPDATE_PROFILES.keys()];
 
 const DOUBTFUL_PERCENT = 15;
 
@@ -15,32 +18,39 @@ const DOUBTFUL_PERCENT = 15;
 export function writeScript(folder: string, profile: string, seed: string): string {
   const path = join(folder, `${profile}-${seed}.sh`);
   mkdirSync(folder, { recursive: true });
-  copyFileSync(new URL('../generated/lib.sh', import.meta.url), join(folder, 'lib.sh'));
+  const library = UPDATE_PROFILES.has(profile) ? '../disturbed-updates/lib.sh' : '../generated/lib.sh';
+  copyFileSync(new URL(library, import.meta.url), join(folder, 'lib.sh'));
   writeFileSync(path, generateScript(profile, seed));
   return path;
 }
 
 /** @throws Error if there is no such profile */
 export function generateScript(profileName: string, seed: string): string {
-  const profile = PROFILES.get(profileName);
-  if (profile === undefined) {
-    throw new Error(`There is no profile "${profileName}". Use one of: ${[...PROFILES.keys()].join(', ')}.`);
-  }
-  const { managers, workers, live, length, preparation } = profile;
   const dice = new Dice(`${profileName}/${seed}`);
-  const draft = createDraft(dice, live, [...numbered('manager', managers), ...numbered('worker', workers)]);
-  const next = profile.source(draft);
-  const lines = [
+  const updates = UPDATE_PROFILES.get(profileName);
+  return [
     `# Random operations of the profile ${profileName}, with the seed ${seed}.`,
     '. /lab/lib.sh',
+    ...(updates === undefined ? operations(dice, profileName) : updateTrials(dice, updates)),
+    'exit 0\n',
+  ].join('\n');
+}
+
+function operations(dice: Dice, profileName: string): string[] {
+  const profile = PROFILES.get(profileName);
+  if (profile === undefined) {
+    throw new Error(`There is no profile "${profileName}". Use one of: ${PROFILE_NAMES.join(', ')}.`);
+  }
+  const { managers, workers, live, length, preparation } = profile;
+  const draft = createDraft(dice, live, [...numbered('manager', managers), ...numbered('worker', workers)]);
+  const next = profile.source(draft);
+  return [
     `prepare ${managers} ${workers}`,
     preparation,
     ...Array.from({ length }, (_, i) =>
       format(i + 1, next(draft, i > 0 && dice.chance(DOUBTFUL_PERCENT))),
     ).flat(),
-    'exit 0',
-  ];
-  return `${lines.filter((line) => line !== undefined).join('\n')}\n`;
+  ].filter((line) => line !== undefined);
 }
 
 function numbered(role: string, count: number): string[] {

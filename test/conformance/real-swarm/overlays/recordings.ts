@@ -4,7 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runScript } from '../../../support/run-script.ts';
-import { compareDistributions } from '../distribution.ts';
+import { compareOutcomes, formatComparison } from '../compare.ts';
+import { readLines } from '../observations.ts';
 
 export const overlayNames = ['late', 'late3', 'late5', 'undrain', 'stop', 'cut-off-update'];
 const seeds = ['1', '2', '3', '4', '5'];
@@ -34,7 +35,10 @@ export async function runOverlays(print: (line: string) => void, names: readonly
       output += text;
     };
     for (const seed of seeds) await runScript(path, { seed, out: append, err: append });
-    const differences = compareDistributions(observations(read(`${name}.1.txt`)), observations(output));
+    const recorded = readLines(observations(read(`${name}.1.txt`)));
+    const differences = compareOutcomes(recorded, readLines(observations(output)), { comparesOdds: true })
+      .filter(({ reasons }) => reasons.length > 0)
+      .map(formatComparison);
     if (differences.length === 0) continue;
     failed += 1;
     print([`overlays: ${name}`, ...differences].join('\n    '));

@@ -1,0 +1,49 @@
+# Random operations of the profile updates-leader, with the seed 103.
+. /lab/lib.sh
+prepare 3 0
+for trial in 1 2 3; do
+  create a0 --mode global --update-order start-first --update-failure-action continue --update-parallelism 1 --update-delay 0s --update-max-failure-ratio 0
+  create a1 --replicas 1 --update-order stop-first --update-failure-action pause --update-parallelism 1 --update-delay 0s --update-max-failure-ratio 0
+  create a2 --replicas 3 --update-order start-first --update-failure-action rollback --update-parallelism 1 --update-delay 0s --update-max-failure-ratio 0
+  create a3 --replicas 1 --update-order start-first --update-failure-action rollback --update-parallelism 1 --update-delay 0s --update-max-failure-ratio 0.4
+  create a4 --replicas 4 --update-order stop-first --update-failure-action rollback --update-parallelism 1 --update-delay 0s --update-max-failure-ratio 0
+  create a5 --replicas 4 --update-order start-first --update-failure-action pause --update-parallelism 1 --update-delay 0s --update-max-failure-ratio 0
+  create a6 --replicas 2 --update-order stop-first --update-failure-action rollback --update-parallelism 2 --update-delay 0s --update-max-failure-ratio 0.4
+  create a7 --mode global --update-order start-first --update-failure-action pause --update-parallelism 1 --update-delay 0s --update-max-failure-ratio 0
+  must run 21
+  update --image app:2 --mount-add type=bind,src=/nothing,dst=/x a0; sleep 1; sleep 1
+  update --image app:now a1; sleep 1; sleep 1
+  update --image app:gone a2; sleep 1; sleep 0; update --image app:3 a2; sleep 1
+  update --image app:2 a3; sleep 1; sleep 0; update --image app:3 a3; sleep 1
+  update --image app:now a4; sleep 1; sleep 1
+  update --image app:2 --mount-add type=bind,src=/nothing,dst=/x a5; sleep 1; sleep 0; update --image app:3 a5; sleep 1
+  update --image app:2 a6; sleep 1; sleep 2; update --image app:3 a6; sleep 1
+  update --image app:now a7; sleep 1; sleep 1
+  settle
+  report a0 bad-mount global start-first continue 1 0s 0
+  report a1 exits-at-once 1 stop-first pause 1 0s 0
+  report a2 missing 3 start-first rollback 1 0s 0 second-update-after-1s
+  report a3 good 1 start-first rollback 1 0s 0.4 second-update-after-1s
+  report a4 exits-at-once 4 stop-first rollback 1 0s 0
+  report a5 bad-mount 4 start-first pause 1 0s 0 second-update-after-1s
+  report a6 good 2 stop-first rollback 2 0s 0.4 second-update-after-3s
+  report a7 exits-at-once global start-first pause 1 0s 0
+  remove_services
+  create b0 --replicas 2 --update-order start-first --update-failure-action rollback --update-parallelism 1 --update-delay 4s --update-max-failure-ratio 0
+  create b1 --replicas 2 --update-order stop-first --update-failure-action rollback --update-parallelism 1 --update-delay 4s --update-max-failure-ratio 0.4
+  create b2 --replicas 4 --update-order stop-first --update-failure-action pause --update-parallelism 2 --update-delay 0s --update-max-failure-ratio 0
+  create b3 --replicas 1 --update-order stop-first --update-failure-action continue --update-parallelism 1 --update-delay 0s --update-max-failure-ratio 0
+  must run 9
+  update --image app:2 --mount-add type=bind,src=/nothing,dst=/x b0; sleep 1
+  update --image app:2 --mount-add type=bind,src=/nothing,dst=/x b1; sleep 1
+  update --image app:gone b2; sleep 1
+  update --image app:2 b3; sleep 1
+  lose_leader; settle
+  report b0 bad-mount 2 start-first rollback 1 4s 0 lost-leader
+  report b1 bad-mount 2 stop-first rollback 1 4s 0.4 lost-leader
+  report b2 missing 4 stop-first pause 2 0s 0 lost-leader
+  report b3 good 1 stop-first continue 1 0s 0 lost-leader
+  remove_services
+  return_leader
+done
+exit 0
