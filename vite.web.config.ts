@@ -4,6 +4,7 @@ import { defineConfig } from 'vite';
 import firstFrame from './bundling/first-frame.json' with { type: 'json' };
 import { lessonTexts } from './bundling/lesson-texts.ts';
 import { licenses } from './bundling/licenses.ts';
+import { oneFile } from './bundling/one-file.ts';
 import { ruleTexts } from './bundling/rule-texts.ts';
 
 const licensePlugins = licenses();
@@ -14,7 +15,7 @@ export default defineConfig({
   base: './',
   define: { FIRST_FRAME: JSON.stringify(firstFrame) },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
-  plugins: [licensePlugins.build, lessonTexts(), ruleTexts()],
+  plugins: [licensePlugins.build, lessonTexts(), ruleTexts(), oneFile()],
   worker: {
     format: 'es',
     plugins: () => [licensePlugins.worker],
@@ -34,6 +35,8 @@ export default defineConfig({
     target: 'es2022',
     // The styles of the parts that load on demand are small, and compress better with the others.
     cssCodeSplit: false,
+    // Only the HTML preloads modules: in the playground as one file, a script has no URL to preload from.
+    modulePreload: { resolveDependencies: (_, files, { hostType }) => (hostType === 'html' ? files : []) },
     rolldownOptions: { checks: { bundlerTimings: false } },
   },
 });

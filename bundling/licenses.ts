@@ -44,7 +44,7 @@ export function licenses(): { readonly build: Plugin; readonly worker: Plugin } 
       generateBundle(_, bundle) {
         collect(bundle);
         const sections = [...folders].map(section).sort();
-        const source = ['# Licenses\n\nThese packages are bundled in this folder.\n', ...sections].join('\n');
+        const source = ['# Licenses\n\nThese packages are bundled with swarmlab.\n', ...sections].join('\n');
         this.emitFile({ type: 'asset', fileName: 'licenses.md', source });
       },
     },

@@ -1,6 +1,7 @@
 // `npm run site`: writes the start page, the manual and the playground to site/dist. It runs in the repository's root,
 // after `npm run build`.
 
+import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import process from 'node:process';
@@ -8,7 +9,7 @@ import { build } from 'vitepress';
 import { writeApiReference } from './api-reference.ts';
 import { coursePath, pagePaths, sitePath } from './contents.ts';
 import { coursePage } from './course-page.ts';
-import { sitePage, withSource } from './page.ts';
+import { oneFilePath, sitePage, withSource } from './page.ts';
 
 const pages = 'site/pages';
 /** VitePress copies this folder as it is. */
@@ -27,6 +28,7 @@ for (const path of [...paths, coursePath]) {
 await writeApiReference(pages);
 await build('site');
 cpSync('dist/web', 'site/dist/playground', { recursive: true });
+execFileSync(process.execPath, ['dist/cli.js', 'play', '--html', join('site/dist', oneFilePath)]);
 // The playground links back to the site only where there is one.
 const playground = 'site/dist/playground/index.html';
 writeFileSync(

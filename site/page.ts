@@ -13,15 +13,22 @@ export interface SitePage {
 
 const playground = 'playground/index.html';
 
+/** The playground as one file. */
+export const oneFilePath = 'playground/swarmlab.html';
+
 const codeOrLink = /(?<!`)(`+)(?!`).*?\1|!?\[([^[\]]*)\]\((?!https?:|#)([^)#\s]+)(#[^)]*)?\)/g;
 
 const words = {
   en: {
     lang: 'en',
     open: 'Open in the playground',
-    actions: ['Start the course', 'Open the playground', 'Read the manual'],
+    actions: ['Start the course', 'Open the playground', 'Read the manual', 'Download as one file'],
   },
-  zh: { lang: 'zh-Hans', open: '在演练场中打开', actions: ['开始课程', '打开演练场', '阅读手册（英文）'] },
+  zh: {
+    lang: 'zh-Hans',
+    open: '在演练场中打开',
+    actions: ['开始课程', '打开演练场', '阅读手册（英文）', '下载为单个文件'],
+  },
 } as const;
 
 /** @param pages the paths of all Markdown files that become pages */
@@ -66,11 +73,12 @@ export async function sitePage(path: string, text: string, pages: readonly strin
   markdown = changeProse(markdown, (prose) => prose.replace(codeOrLink, redirect));
   if (!path.startsWith('README')) return { markdown, files };
 
-  const [course, play, manual] = actions;
+  const [course, play, manual, download] = actions;
   const buttons = [
     outside(`${playground}#lesson=1`, course),
     outside(playground, play),
     `<a href="./docs/index.html">${manual}</a>`,
+    `<a href="${from(oneFilePath)}" download>${download}</a>`,
   ];
   return { markdown: startPage(markdown, lang, buttons), files };
 }

@@ -502,7 +502,14 @@ const play = program
   .description('open the playground: a swarm in a web page. With the flags of a run, it shows that run')
   .argument(
     '[file]',
-    'a plan, saved session, script, scenario, stack file or project folder, or the name of an included scenario',
+    'a plan, saved session, script, scenario, stack file or project folder, or the name of an included scenario; with --html also a lesson',
+  )
+  .addOption(
+    new OutputOption(
+      '--html',
+      outputKinds.playground,
+      'write the playground as one file that opens without a server',
+    ).conflicts('port'),
   )
   .action(async (file: string | undefined, flags: PlayFlags, command: Command) => {
     const given = Object.entries(flags).filter(([name]) => command.getOptionValueSource(name) === 'cli');

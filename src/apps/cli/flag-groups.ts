@@ -11,7 +11,7 @@ const commonFlags: Readonly<Record<string, readonly string[]>> = {
   tolerance: ['--up-to', '--property', '--require', '--fault', '--verbose', '--html'],
   campaign: ['--seeds', '--for', '--property', '--fault-kinds', '--verbose', '--html'],
   serve: ['--port', '--host', '--managers', '--workers', '--speed', '--seed'],
-  play: ['--port', '--no-open', '--seed', '--faults', '--property'],
+  play: ['--port', '--no-open', '--html', '--seed', '--faults', '--property'],
 };
 
 const groups: Readonly<Record<string, readonly string[]>> = {

@@ -1,4 +1,4 @@
-// `swarmlab play`: serves the playground on localhost and opens it in a browser.
+// `swarmlab play`: serves the playground on localhost and opens it in a browser, or writes it as one file.
 
 import { spawn } from 'node:child_process';
 import { createServer } from 'node:http';
@@ -22,6 +22,7 @@ export interface PageFlags {
   readonly open?: boolean | undefined;
 }
 
+/** `html` names the file to write in place of serving the page. */
 export type PlayFlags = PageFlags & RunFlags;
 
 /** A plan or a saved session that the page opens. */
@@ -39,12 +40,20 @@ const worldAddress = '/world/';
  * @param flags only those that the user has given
  * @returns the exit code
  */
-export function playCommand(file: string | undefined, { port, open, ...flags }: PlayFlags): Promise<number> {
+export function playCommand(
+  file: string | undefined,
+  { port, open, html, ...flags }: PlayFlags,
+): Promise<number> {
   return reportingFailure(async () => {
     checkPage();
     const path = file ?? flags.swarm;
     if (path === undefined && Object.keys(flags).length > 0)
       throw new UsageError('the flags of a run need a file: name one, or remove them');
+    if (html !== undefined) {
+      const { writePlayground } = await import('./play-file.ts');
+      await writePlayground(html, file && fileOrIncluded(file), flags);
+      return 0;
+    }
     if (path === undefined) return await servePlayground(undefined, { port, open });
     const { text, hasFailed } = await recordFile(file && fileOrIncluded(file), flags);
     return await servePlayground({ name: basename(path), text, isPaused: hasFailed }, { port, open });

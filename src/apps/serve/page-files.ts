@@ -1,6 +1,7 @@
 // Serves the playground's static files from the output of `npm run build`.
 
 import { existsSync, readFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import type { ServerResponse } from 'node:http';
 import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
@@ -37,6 +38,13 @@ export function checkPage(): void {
   if (folder === undefined) {
     throw new ScenarioFailure('the playground has not been built: run `npm run build`');
   }
+}
+
+/** @throws ScenarioFailure if the build lacks the file */
+export async function readPageFile(path: string): Promise<string> {
+  if (folder === undefined || !existsSync(folder + path))
+    throw new ScenarioFailure(`the playground's build has no ${path}: run \`npm run build\``);
+  return await readFile(folder + path, 'utf8');
 }
 
 /** Responds with a file of the page. Returns false, without responding, if there is no such file. */

@@ -36,6 +36,12 @@ export const outputKinds = {
     content: /^<!doctype html>.*(?:<title>|<footer>Simulated by )swarmlab/s,
     extension: /\.html?$/i,
   },
+  playground: {
+    name: 'a playground',
+    example: 'swarmlab.html',
+    content: /^<!doctype html>.*<title>swarmlab<\/title>/s,
+    extension: /\.html?$/i,
+  },
   sarif: {
     name: 'a SARIF report',
     example: 'stack.sarif',

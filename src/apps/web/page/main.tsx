@@ -1,6 +1,7 @@
 // The page's entry point. The world runs in a worker.
 
 import type { Frame, ToPage, WorldSource } from '../protocol.ts';
+import { fileStart } from './one-file/contents.ts';
 import { start, take } from './start.tsx';
 import { startWorker } from './start-worker.ts';
 import { beforeReload } from './state/before-reload.ts';
@@ -60,17 +61,25 @@ async function play(root: HTMLElement): Promise<void> {
   worker.addEventListener('error', ({ message }) => notify({ what: 'broken', text: message }));
   start(root, worker);
   const linked = worldOfAddress();
-  const world = linked ?? (await firstOf(root.dataset));
+  const given = linked === undefined ? await fileStart() : undefined;
+  // After a reload, the address has the step that the learner has reached.
+  if (given !== undefined && 'lesson' in given && !isLessonLink(location.hash))
+    history.replaceState(null, '', given.lesson);
+  const packed = given !== undefined && 'world' in given ? given : undefined;
+  const world: WorldSource = packed
+    ? { kind: 'file', ...packed.world }
+    : (linked ?? (await firstOf(root.dataset)));
   if (world === firstWorld && !isLessonLink(location.hash)) take({ kind: 'frame', frame: FIRST_FRAME });
   tell({ kind: 'slow-elections', on: slowElections.value });
   // A link opens paused, at exactly the moment that was shared.
   if (linked !== undefined) before = pace.value;
   const isSandbox =
-    linked === undefined &&
+    (linked ?? packed) === undefined &&
     !isLessonLink(location.hash) &&
     (root.dataset.open ?? root.dataset.live) === undefined;
   const pausedAt = isSandbox ? beforeReload.pausedAt : undefined;
-  const isPaused = linked !== undefined || 'paused' in root.dataset || pausedAt !== undefined;
+  const isPaused =
+    linked !== undefined || packed?.isPaused || 'paused' in root.dataset || pausedAt !== undefined;
   // The speed comes first, because a world with a violation pauses.
   tell({ kind: 'speed', speed: isPaused ? 0 : pace.value });
   begin(world);

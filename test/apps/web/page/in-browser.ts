@@ -96,7 +96,12 @@ export function describePage(
       const page = await context.newPage();
       page.on('request', (request) => {
         const url = request.url();
-        if (!/^(?:data|blob):/.test(url) && !url.replace(plainHost, '127.0.0.1').startsWith(address))
+        const isOwnFile = url.startsWith('file:') && request.isNavigationRequest();
+        if (
+          !isOwnFile &&
+          !/^(?:data|blob):/.test(url) &&
+          !url.replace(plainHost, '127.0.0.1').startsWith(address)
+        )
           errors.push(url);
       });
       page.on('pageerror', ({ message }) => errors.push(message));

@@ -71,6 +71,7 @@ describe.runIf(process.env.TEST_SITE)('the site', () => {
       ),
     );
     expect(pages.get('docs/reference/api/raft.html')).toContain('SWARM_CONFIG');
+    expect(pages.get('index.html')).toContain('playground/swarmlab.html" download');
     expect([...new Set(broken)]).toEqual([]);
   });
 

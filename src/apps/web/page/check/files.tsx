@@ -4,8 +4,8 @@ import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { Code } from '../editor/code.tsx';
 import { checkDialog } from '../state/check.ts';
+import { download } from '../state/download.ts';
 import { draft } from '../state/editor.ts';
-import { download } from '../state/files.ts';
 import { texts } from '../texts/texts.ts';
 import { type Check, editFile, withFiles } from './run.ts';
 

@@ -8,14 +8,31 @@ import { chooseFile } from '../state/files.ts';
 import { lessonView } from '../state/lesson.ts';
 import type { CourseLesson } from './course.ts';
 import { FinalTest } from './final-test.tsx';
-import { exportProgress, progress } from './progress.ts';
+import { exportProgress, isProgressKept, progress } from './progress.ts';
 import { course, isPreparing, resume, showsScore } from './state.ts';
 import { Step } from './step.tsx';
 import { words } from './words.ts';
 
-export { openFile, openLink } from './state.ts';
+export { openFile, openLink, selfContained } from './state.ts';
 
 export function LessonPanel(): JSX.Element {
+  const w = words.value;
+  return (
+    <>
+      {!isProgressKept.value && (
+        <p class="progress-warning" role="status">
+          {w.progressNotKept}
+          <button type="button" class="button second" onClick={exportProgress}>
+            {w.exportProgress}
+          </button>
+        </p>
+      )}
+      <StepOrList />
+    </>
+  );
+}
+
+function StepOrList(): JSX.Element {
   const view = lessonView.value;
   const section = view && sectionAt(view.lesson, view.state.position);
   if (view !== undefined && section !== undefined) return <Step view={view} section={section} />;

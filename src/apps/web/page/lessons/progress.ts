@@ -8,7 +8,7 @@ import {
   parseProgress,
   progressText,
 } from '../../../../tools/lessons/progress.ts';
-import { download } from '../state/files.ts';
+import { download } from '../state/download.ts';
 import { progressKey } from '../state/lesson.ts';
 import { load, store } from '../state/preferences.ts';
 
@@ -17,13 +17,18 @@ let known = load(progressKey) ?? '';
 
 export const progress = signal<Progress>(parseProgress(known));
 
+/** False once storage has not taken a change. */
+export const isProgressKept = signal(true);
+
 export function updateProgress(change: (progress: Progress) => Progress): void {
   const stored = load(progressKey) ?? '';
   const isNewer = isNewerProgress(stored);
   // Another tab may have stored progress since.
   progress.value = change(stored === known || isNewer ? progress.peek() : parseProgress(stored));
-  if (!isNewer) store(progressKey, progressText(progress.peek()));
+  const text = progressText(progress.peek());
+  if (!isNewer) store(progressKey, text);
   known = load(progressKey) ?? '';
+  isProgressKept.value = known === text;
 }
 
 export function exportProgress(): void {

@@ -110,6 +110,13 @@ function openOwn(file: UserFile, { position, seed, ...source }: LessonLink): voi
   openLesson(file, position, seed);
 }
 
+/** A link to a teacher's lesson beside the page gets the lesson's text, so that it also works elsewhere. */
+export async function selfContained(text: string): Promise<string> {
+  const link = readFragment(text);
+  if (link.lesson !== ownFile?.name) return text;
+  return linkFragment({ ...link, lesson: 'text', data: await packText(ownFile.text) });
+}
+
 /** Opens a lesson at the step where the learner left it, and an exercise with the seed of the next attempt. */
 export function resume(lesson: CourseLesson): void {
   const { step = 1, seed } = progress.value.lessons.get(lesson.name) ?? {};

@@ -4,6 +4,8 @@ import { signal } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Branch, WorldSource } from '../../protocol.ts';
+import { embedded } from '../one-file/contents.ts';
+import { isLocalPage, saveOneFile } from '../one-file/save.ts';
 import { begin } from '../state/begin.ts';
 import { narration } from '../state/chapters.ts';
 import { isFirstScreen } from '../state/first-world.ts';
@@ -17,7 +19,7 @@ type Dialog =
   | { readonly what: 'keys' }
   | { readonly what: 'scenarios' }
   | { readonly what: 'start over'; readonly world: WorldSource }
-  | { readonly what: 'link'; readonly link: string }
+  | { readonly what: 'link'; readonly link: string; readonly lesson: string | undefined }
   | { readonly what: 'rename'; readonly branch: Branch };
 
 const dialog = signal<Dialog | undefined>(undefined);
@@ -43,8 +45,8 @@ function openScenario(world: WorldSource): void {
   else startOver(world);
 }
 
-export function showLink(link: string): void {
-  dialog.value = { what: 'link', link };
+export function showLink(link: string, lesson: string | undefined): void {
+  dialog.value = { what: 'link', link, lesson };
 }
 
 export function renameBranch(branch: Branch): void {
@@ -83,16 +85,16 @@ export function Dialogs(): JSX.Element | null {
   return (
     <Modal title={title} closeLabel={open.what === 'start over' ? t.cancel : t.close} onClose={close}>
       {open.what === 'keys' ? (
-        <Keys />
+        <>
+          <Keys />
+          <Licenses />
+        </>
       ) : open.what === 'scenarios' ? (
         <ScenarioList onChoose={openScenario} />
       ) : open.what === 'start over' ? (
         <StartOver world={open.world} />
       ) : open.what === 'link' ? (
-        <label class="field">
-          {t.linkShown}
-          <textarea readOnly rows={5} onFocus={(event) => event.currentTarget.select()} value={open.link} />
-        </label>
+        <Link {...open} />
       ) : (
         <Rename branch={open.branch} />
       )}
@@ -148,6 +150,38 @@ function StartOver({ world }: { readonly world: WorldSource }): JSX.Element {
         {t.discardSwarm}
       </button>
     </div>
+  );
+}
+
+function Link({ link, lesson }: Extract<Dialog, { readonly what: 'link' }>): JSX.Element {
+  const t = texts.value;
+  return (
+    <div class="stack">
+      <label class="field">
+        {t.linkShown}
+        <textarea readOnly rows={5} onFocus={(event) => event.currentTarget.select()} value={link} />
+      </label>
+      {isLocalPage() && (
+        <>
+          <p class="soft">{t.localLink}</p>
+          <button type="button" class="button" onClick={() => void saveOneFile(lesson).then(close)}>
+            {t.downloadOneFile}
+          </button>
+        </>
+      )}
+    </div>
+  );
+}
+
+/** The served page has its licenses in a file beside it. */
+function Licenses(): JSX.Element | null {
+  const text = embedded('licenses');
+  if (text === undefined) return null;
+  return (
+    <details class="licenses">
+      <summary>{texts.value.licenses}</summary>
+      <pre>{text}</pre>
+    </details>
   );
 }
 

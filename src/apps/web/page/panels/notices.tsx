@@ -1,6 +1,7 @@
 // Notices above the diagram: what went wrong, what still works, and what to do.
 
 import type { JSX } from 'preact';
+import { saveOneFile } from '../one-file/save.ts';
 import { saveSession } from '../state/files.ts';
 import { dismiss, notices, type PageNotice } from '../state/notices.ts';
 import { texts } from '../texts/texts.ts';
@@ -11,7 +12,12 @@ function wordsOf(notice: PageNotice): readonly [what: string, more: string] {
     case 'no workers':
       return t.noWorkers;
     case 'copied':
-      return [notice.isLesson ? t.lessonLinkCopied : t.linkCopied, ''];
+      return [
+        notice.lesson === undefined ? t.linkCopied : t.lessonLinkCopied,
+        notice.isLocal ? t.localLink : '',
+      ];
+    case 'no file':
+      return t.oneFileFailed;
     case 'no lessons':
       return t.lessonsNotLoaded;
     case 'not saved':
@@ -43,6 +49,15 @@ export function Notices(): JSX.Element {
               {more !== '' && <p>{more}</p>}
             </div>
             <span class="row">
+              {notice.what === 'copied' && notice.isLocal && (
+                <button
+                  type="button"
+                  class="button"
+                  onClick={() => void saveOneFile(notice.lesson).then(() => dismiss(notice))}
+                >
+                  {t.downloadOneFile}
+                </button>
+              )}
               {saves && (
                 <button type="button" class="button" onClick={() => void saveSession()}>
                   {t.save}

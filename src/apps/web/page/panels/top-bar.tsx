@@ -2,6 +2,7 @@
 
 import type { JSX } from 'preact';
 import { BackToCheck } from '../check/back.tsx';
+import { saveOneFile } from '../one-file/save.ts';
 import { compareWith, other } from '../state/comparison.ts';
 import { edit } from '../state/editor.ts';
 import { chooseFile, save, savePicture, share } from '../state/files.ts';
@@ -105,6 +106,7 @@ function saveChoices(): readonly Choice[] {
     { what: t.savePlan, more: t.savePlanMore, choose: () => void save('plan') },
     { what: t.saveScript, more: t.saveScriptMore, choose: () => void save('script') },
     { what: t.saveSession, more: t.saveSessionMore, choose: () => void save('session') },
+    { what: t.saveOneFile, more: t.saveOneFileMore, choose: () => void saveOneFile() },
     { what: t.saveSvg, more: t.savePictureMore, choose: () => void savePicture('svg') },
     { what: t.savePng, more: t.savePictureMore, choose: () => void savePicture('png') },
   ];

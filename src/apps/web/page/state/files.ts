@@ -3,9 +3,11 @@
 import { fileText } from '../../../../lab/base/file-text.ts';
 import { maxFileLength, type UserFile } from '../../protocol.ts';
 import { pictureSvg, toPng } from '../diagram/export-image.ts';
+import { isLocalPage } from '../one-file/save.ts';
 import { showLink } from '../panels/dialogs.tsx';
 import { texts } from '../texts/texts.ts';
 import { begin } from './begin.ts';
+import { download } from './download.ts';
 import { draft, editPasted, kindOf, write } from './editor.ts';
 import { isLessonLink, lessonToShare, withLessons } from './lesson.ts';
 import { notify } from './notices.ts';
@@ -18,14 +20,6 @@ import { askFile } from './worker-link.ts';
 const maxMegabytes = 200;
 
 const extensions = { plan: 'json', script: 'sh', session: 'session' } as const;
-
-export function download(name: string, content: Blob): void {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(content);
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
-}
 
 export async function save(as: keyof typeof extensions): Promise<void> {
   const file = await askFile(as);
@@ -60,12 +54,13 @@ export async function copyLink(fragment: string): Promise<void> {
   if (isLessonLink(fragment)) address.searchParams.delete('view');
   else address.searchParams.set('view', shownView.value);
   const link = address.href;
+  const lesson = isLessonLink(fragment) ? fragment : undefined;
   try {
     await navigator.clipboard.writeText(link);
-    notify({ what: 'copied', isLesson: isLessonLink(fragment) });
+    notify({ what: 'copied', lesson, isLocal: isLocalPage() });
   } catch {
     // The clipboard is not available in some frames or without HTTPS, so the user copies the link.
-    showLink(link);
+    showLink(link, lesson);
   }
 }
 

@@ -6,7 +6,9 @@ import type { Notice, Refusal } from '../../protocol.ts';
 export type PageNotice =
   | Notice
   | { readonly what: 'no workers' }
-  | { readonly what: 'copied'; readonly isLesson: boolean }
+  /** `lesson` is the fragment of a link to a step. `isLocal`: the link works only on this computer. */
+  | { readonly what: 'copied'; readonly lesson: string | undefined; readonly isLocal: boolean }
+  | { readonly what: 'no file' }
   | { readonly what: 'no lessons' }
   | { readonly what: 'not saved' }
   | { readonly what: 'refused'; readonly why: Refusal['refused'] };
@@ -17,7 +19,7 @@ const confirmationMs = 4_000;
 
 export function notify(notice: PageNotice): void {
   notices.value = [...notices.value.filter(({ what }) => what !== notice.what), notice];
-  if (notice.what === 'copied') setTimeout(() => dismiss(notice), confirmationMs);
+  if (notice.what === 'copied' && !notice.isLocal) setTimeout(() => dismiss(notice), confirmationMs);
 }
 
 export function dismiss(notice: PageNotice): void {

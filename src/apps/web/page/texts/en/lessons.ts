@@ -16,6 +16,7 @@ export const lessonTexts = {
   showScore: 'Show my score',
   score: (points: number, of: number) => `Your score: ${points} of ${of}`,
   repeatLessons: 'Lessons to repeat',
+  progressNotKept: 'This browser does not keep your progress.',
   exportProgress: 'Export my progress',
   exerciseTitle: (number: number, title: string) => `Exercise ${number}: ${title}`,
   exerciseUsage:

@@ -28,6 +28,14 @@ export const pageTexts = {
   words: 'Details',
   linkCopied: 'Link copied. It contains your commands and files.',
   linkShown: 'Copy this link. It contains your commands and files.',
+  localLink:
+    'The link works only on this computer. For other people, download the same content as one file that opens in a browser.',
+  downloadOneFile: 'Download the file',
+  oneFileFailed: [
+    'The file could not be made.',
+    'Parts of the page could not be downloaded. Check that its server is reachable, and try again.',
+  ] as readonly [what: string, more: string],
+  licenses: 'Licenses',
   rename: 'Rename',
   renameIt: (name: string) => `Rename ${name}`,
   nameOfBranch: 'Branch name',
@@ -51,6 +59,8 @@ export const pageTexts = {
   saveScriptMore: 'The same commands as a bash script',
   saveSession: 'Session',
   saveSessionMore: 'The complete current state',
+  saveOneFile: 'Playground, HTML',
+  saveOneFileMore: 'Works offline. Has all that you typed, also passwords',
   saveSvg: 'Picture, SVG',
   savePng: 'Picture, PNG',
   savePictureMore: 'The diagram as shown',

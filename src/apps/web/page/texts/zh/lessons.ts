@@ -17,6 +17,7 @@ export const lessonTexts: typeof english = {
   showScore: '查看得分',
   score: (points, of) => `你的得分：${points} 分，满分 ${of} 分`,
   repeatLessons: '建议重学的课程',
+  progressNotKept: '这个浏览器不会保存你的学习进度。',
   exportProgress: '导出学习进度',
   exerciseTitle: (number, title) => `练习 ${number}：${title}`,
   exerciseUsage: '请在终端里输入命令。只要保留服务及其数据，任何修复方法都算数。',

@@ -1,0 +1,24 @@
+// Reads the data that the page has when it runs as one file.
+
+import { type Archive, archiveOf, dataIds, decompress, type FileStart } from '../../one-file/format.ts';
+
+/** Undefined in the served page. */
+export function embedded(part: keyof typeof dataIds): string | undefined {
+  return document.getElementById(dataIds[part])?.textContent ?? undefined;
+}
+
+export async function fileStart(): Promise<FileStart | undefined> {
+  const data = embedded('start');
+  return data === undefined ? undefined : JSON.parse(await decompress(data));
+}
+
+/** The served page downloads its own files. Rejects if that fails. */
+export async function ownArchive(): Promise<Archive> {
+  const text = embedded('archive');
+  if (text !== undefined) return JSON.parse(text);
+  return await archiveOf(async (path) => {
+    const response = await fetch(path);
+    if (!response.ok) throw new Error(`${path}: ${response.status}`);
+    return await response.text();
+  });
+}

@@ -1,0 +1,170 @@
+// The playground as one file, opened from disk with the network off. `SHOTS=folder` keeps screenshots.
+
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
+import { afterAll, expect, test } from 'vitest';
+import { lessonTexts as w } from '../../../../src/apps/web/page/texts/en/lessons.ts';
+import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
+import { cli } from '../../../support/built.ts';
+import { barriers, describePage, phone, plainHost } from './in-browser.ts';
+import { mouse } from './visitor.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'one-file-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const laptop = { viewport: { width: 1366, height: 768 }, reducedMotion: 'reduce' } as const;
+const markup = '</script><!--<img src=x onerror=alert(1)> $& </body>';
+const lesson = `# Title \`${markup}\`\n\nAn introduction.\n\n## Greet\n\nPrint a greeting.\n\n\`\`\`sh\necho hello\n\`\`\`\n`;
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const onScreen = (page: Page, text: string) => page.locator('.screen').getByText(text).first().waitFor();
+
+function write(target: string, files: Record<string, string> = {}, ...flags: string[]) {
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  const args = [cli, 'play', ...Object.keys(files), '--html', target, ...flags];
+  return spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
+}
+
+async function type(page: Page, line: string): Promise<void> {
+  await onScreen(page, 'manager1:~$');
+  await mouse.typeAt(page);
+  await page.keyboard.type(`${line}\n`);
+}
+
+async function downloadBy(control: Locator, name: string): Promise<string> {
+  const [download] = await Promise.all([control.page().waitForEvent('download'), control.click()]);
+  await download.saveAs(join(folder, name));
+  return name;
+}
+
+async function audit(page: Page, name: string): Promise<void> {
+  if (process.env.SHOTS) await page.screenshot({ path: join(process.env.SHOTS, `one-file-${name}.png`) });
+  expect(await barriers(page)).toEqual([]);
+}
+
+describePage('the playground as one file', 'vite.web.config.ts', (open) => {
+  const openFile = (name: string, options: BrowserContextOptions = {}, before?: () => void) =>
+    open(pathToFileURL(join(folder, name)).href, { ...laptop, offline: true, ...options }, before);
+
+  test('plays a scenario, rewinds, runs a command, and saves a file that has the run and the course', async () => {
+    expect(write('all.html')).toMatchObject({ status: 0, stderr: '' });
+    expect(statSync(join(folder, 'all.html')).size).toBeLessThan(3_000_000);
+    const page = await openFile('all.html');
+    await onScreen(page, 'manager1:~$');
+    // The worker starts another worker for an explanation.
+    await page.locator('.task').first().click();
+    await page.locator('.why li').first().waitFor();
+    await button(page, t.scenarios.title).click();
+    await page.getByRole('button', { name: / drain$/ }).click();
+    await page.getByText(t.scenarios.howToStart).waitFor();
+    const now = async () => Number(await page.getByRole('slider').getAttribute('aria-valuenow'));
+    await page.getByRole('slider').press('End');
+    await expect.poll(now).toBeGreaterThan(10);
+    const end = await now();
+    await mouse.dragTo(page, end / 2);
+    await expect.poll(now).toBeLessThan(end * 0.75);
+    await type(page, 'echo "sum $((40 + 2))"');
+    await onScreen(page, 'sum 42');
+    await button(page, t.save).click();
+    const name = await downloadBy(page.getByRole('menuitem', { name: t.saveOneFile }), 'saved.html');
+    await page.close();
+
+    const saved = await openFile(name);
+    // A run with chapters opens at its start, as its link does.
+    await saved.getByText(t.scenarios.howToStart).waitFor();
+    await saved.getByRole('slider').press('End');
+    await onScreen(saved, 'sum 42');
+    await saved.getByRole('button', { name: t.keys }).click();
+    await saved.getByText(t.licenses, { exact: true }).click();
+    expect(await saved.locator('.licenses').textContent()).toMatch(/Apache License.*## preact/s);
+    await saved.keyboard.press('Escape');
+    await button(saved, t.lessons).click();
+    const first = saved.locator('.course li').first();
+    await first.waitFor();
+    await button(saved, t.otherLanguage).click();
+    await first.getByText(/\p{Script=Han}/u).waitFor();
+  });
+
+  test("opens on a teacher's lesson, and keeps the progress or says that it cannot", async () => {
+    expect(write('lesson.html', { 'lesson.md': lesson })).toMatchObject({ status: 0, stderr: '' });
+    const finish = async (page: Page) => {
+      await page.locator('button.typed').click();
+      await page.locator('.lesson[data-phase="done"]').waitFor();
+    };
+    const page = await openFile('lesson.html');
+    await finish(page);
+    expect(await page.locator('.lesson').textContent()).toContain(markup);
+    expect(await page.getByText(w.progressNotKept).count()).toBe(0);
+    await page.reload();
+    await page.locator('.lesson[data-phase="done"]').waitFor();
+    expect(await page.evaluate(() => localStorage.getItem('swarmlab.lessons'))).toMatch(/"done": ?true/);
+    await page.close();
+
+    const blocked = await openFile('lesson.html', {}, () => {
+      Object.defineProperty(window, 'localStorage', {
+        get() {
+          throw new DOMException('blocked', 'SecurityError');
+        },
+      });
+    });
+    await finish(blocked);
+    await blocked.getByText(w.progressNotKept).waitFor();
+    await audit(blocked, 'progress');
+    const exported = await downloadBy(button(blocked, w.exportProgress), 'progress.json');
+    expect(readFileSync(join(folder, exported), 'utf8')).toMatch(/"done": ?true/);
+  });
+
+  test('shows markup as text, hides passwords, and has a content security policy', async () => {
+    const script = `lab say '${markup}'\ndocker service create -q --name db --label 'note=${markup}' -e DB_PASSWORD=Tr0ub4dor3x nginx\n`;
+    expect(write('story.html', { 'story.sh': script })).toMatchObject({ status: 0, stderr: '' });
+    const page = await openFile('story.html');
+    await button(page, t.scenarios.next).click();
+    await expect.poll(() => page.locator('.chapter-text').textContent()).toBe(markup);
+    expect(await page.locator('img').count()).toBe(0);
+    await button(page, t.save).click();
+    const name = await downloadBy(page.getByRole('menuitem').first(), 'plan.json');
+    const plan = readFileSync(join(folder, name), 'utf8');
+    expect(plan).toContain('DB_PASSWORD=');
+    expect(plan).not.toContain('Tr0ub4dor3x');
+    expect(await page.locator('meta[http-equiv="Content-Security-Policy"]').getAttribute('content')).toMatch(
+      /^default-src 'none'; script-src 'sha256-\S+' blob:; worker-src blob:; connect-src 'none'; img-src data: blob:;/,
+    );
+  });
+
+  test('Share offers the file only on a local address, and puts a lesson from beside the page into it', async () => {
+    const page = await open('', { ...laptop, ...phone });
+    const address = page.url();
+    await page.route('**/week1.md', (route) => route.fulfill({ body: lesson }));
+    await page.locator('.task').first().waitFor();
+    await page.goto(`${address}#lesson=week1.md`);
+    await page.locator('button.typed').waitFor();
+    await button(page, t.share).click();
+    await page.getByText(t.localLink).waitFor();
+    await audit(page, 'share');
+    await page.route('**/one-file.json', (route) => route.fulfill({ body: '{' }), { times: 1 });
+    await button(page, t.downloadOneFile).click();
+    await page.getByText(t.oneFileFailed[0]).waitFor();
+    await button(page, t.share).click();
+    const name = await downloadBy(button(page, t.downloadOneFile), 'shared.html');
+    await page.goto(address.replace('127.0.0.1', plainHost));
+    await button(page, t.share).click();
+    await page.getByText(t.linkShown).waitFor();
+    expect(await page.getByText(t.localLink).count()).toBe(0);
+    await page.close();
+    await (await openFile(name)).getByText('Print a greeting.').waitFor();
+  });
+
+  test.each([
+    ['empty.md', 'No title.', [], 1],
+    ['cut.json', '{"swarmlab": "plan"', [], 1],
+    ['flags.md', lesson, ['--keep-going'], 2],
+  ])('%s is refused in one line, and nothing is written', (name, text, flags, status) => {
+    const stderr = expect.stringMatching(new RegExp(`^${name}.*\n$`));
+    expect(write('refused.html', { [name]: text }, ...flags)).toMatchObject({ status, stderr });
+    expect(existsSync(join(folder, 'refused.html'))).toBe(false);
+  });
+});
