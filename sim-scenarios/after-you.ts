@@ -69,7 +69,7 @@ export default [
         [first],
       );
       lab.say(
-        `After the update, ${first} failed to schedule once more, as a task of an older spec. It is not retried.`,
+        `After the update, ${first} failed to schedule once more, as a task of an older spec. It is not retried, but a forced update replaces it.`,
       );
       lab.explain(first);
       lab.service.update('edge', { force: true });

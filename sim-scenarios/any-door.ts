@@ -33,12 +33,13 @@ export default {
     lab.expectEqual('nodes that run web', homes().length, 2);
     lab.expectEqual('nodes that accept requests', open(lab), nodes);
 
-    lab.say('Of ten requests to one node, five go to each task.');
+    lab.say(
+      'Of ten requests to one node, five go to each task. The container sees the address of the node that accepted the request, not the client address.',
+    );
     const asked = nodes.find((node) => !homes().includes(node)) ?? '';
     const replies = Array.from({ length: 10 }, () => lab.request(`${asked}:8080`));
     const first = replies.filter(({ task }) => task === 'web.1').length;
     lab.expectEqual('responses from web.1', first, 5);
-    lab.say('The container sees the address of the node that accepted the request, not the client address.');
     lab.expectEqual('client addresses seen by web', new Set(replies.map(({ client }) => client)).size, 1);
     lab.expect(
       'the address is on the ingress network',

@@ -8,6 +8,7 @@ KEEP=2
 stamp=$(date +%Y%m%d-%H%M%S)
 backups=/var/backups/swarm
 
+lab say 'Three managers run the swarm, so one can stop without a loss of the quorum.'
 docker service create -d --name web --replicas 3 nginx >/dev/null
 lab wait converged web
 
@@ -16,6 +17,7 @@ if [ "$managers" -lt 3 ]; then echo 'a swarm with fewer than three managers woul
 leader=$(docker node ls --format '{{if eq .ManagerStatus "Leader"}}{{.Hostname}}{{end}}' | grep .)
 [ "$leader" != "$NODE" ] || { echo "$NODE is the leader: choose another manager" >&2; exit 1; }
 
+lab say "Docker stops on $NODE while its state is archived. Then it rejoins."
 ssh "$NODE" bash -s -- "$backups" "$stamp" "$KEEP" <<'REMOTE'
 set -eu
 backups=$1 stamp=$2 keep=$3

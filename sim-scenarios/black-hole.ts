@@ -35,9 +35,10 @@ export default {
     lab.image('web:1', { pull: 'no space left on device' }, { on: 'worker3' });
     lab.node.update('worker3', { availability: 'active' });
 
-    lab.say('One replica is added. worker3 has no task of web, so the scheduler ranks it first.');
+    lab.say(
+      'One replica is added. worker3 has no task of web, so the scheduler ranks it first. It tries another node only after five failures.',
+    );
     const tried = follow(lab, 5, () => lab.service.scale('web', 5));
-    lab.say(`Tried on ${tried.join(', ')}.`);
     lab.expectEqual('the nodes of all attempts but the last', tried.slice(0, -1), Array(5).fill('worker3'));
     lab.expect('the sixth attempt is on another node', tried.length === 6 && tried[5] !== 'worker3');
     lab.expectEqual(

@@ -47,7 +47,6 @@ export default [
         0,
       );
       lab.untilUpdate('app', 'paused');
-      lab.say('The update pauses, but no task of the old version is left.');
     },
   },
   {

@@ -3,9 +3,11 @@ set -e
 
 lab cluster --managers 3 --workers 3 --fresh
 
+lab say 'The first machine starts a swarm, and prints the token with which others join.'
 docker swarm init --advertise-addr 192.168.99.100
 docker swarm join-token worker
 
+lab say 'Two more managers and three workers join.'
 worker_token=$(docker swarm join-token -q worker)
 manager_token=$(docker swarm join-token -q manager)
 for node in manager2 manager3; do
@@ -18,20 +20,21 @@ lab wait 5s
 docker node ls
 test "$(docker node ls -q | wc -l)" -eq 6
 
+lab say 'worker1 gets labels, by which it can be found.'
 docker node inspect self --pretty
 docker node update --label-add foo --label-add bar=baz worker1
 docker node ls --filter node.label=bar=baz
 
 docker swarm update --task-history-limit 1
 
-# The tasks of a drained node move to other nodes.
+lab say 'The tasks of a drained node move to other nodes.'
 docker service create -d --name web --replicas 4 nginx
 lab wait converged web
 docker node update --availability drain worker2
 lab wait converged web
 test -z "$(docker node ps worker2 --filter desired-state=running -q)"
 
-# A node that has left stays in the list as Down until it is removed.
+lab say 'A node that has left stays in the list as Down until it is removed.'
 ssh worker3 docker swarm leave --force
 lab wait node worker3 down
 docker node ls

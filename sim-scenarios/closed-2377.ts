@@ -143,8 +143,11 @@ export default [
       lab.node.promote('second');
       lab.wait('1m');
       lab.expectEqual('managers', lab.managers(), ['manager1']);
+
+      lab.say('The port is opened, and the promotion takes effect.');
       lab.openPort('second', '2377');
       lab.until('a second manager', () => lab.managers().includes('second'), '1m');
+      lab.wait('2s');
     },
   },
 ] satisfies Scenario[];

@@ -80,15 +80,14 @@ export default [
 
     script(lab) {
       deploy(lab);
-      lab.say('The gossip port, 7946 TCP and UDP, is closed on worker2. Its outgoing messages still arrive.');
+      lab.say(
+        'The gossip port, 7946 TCP and UDP, is closed on worker2. Its outgoing messages still arrive. manager1 declares it dead again and again, and sends it fewer requests.',
+      );
       lab.closePort('worker2', '7946');
       const traffic = lab.traffic({ to: 'manager1:8080', perSecond: 20 });
       lab.wait('2m');
       traffic.stop();
       expectHealthyStatus(lab);
-      lab.say(
-        'manager1 repeatedly probes worker2, gets no response, declares it dead, and then receives its gossip.',
-      );
       lab.expectEqual('failed requests', traffic.failed, 0);
       const share = (traffic.byNode.get('worker2') ?? 0) / traffic.answered;
       lab.expect(

@@ -65,14 +65,15 @@ export default [
 
     script(lab) {
       const { term } = settled(lab);
-      lab.say('manager3 can send but no longer receives. It campaigns in ever higher terms.');
+      lab.say(
+        'manager3 can send but no longer receives. It campaigns in ever higher terms. TCP needs both directions, so its connections stall and the others never see those terms.',
+      );
       lab.cut(['manager1', 'manager2'], ['manager3']);
       lab.wait('2m');
       const asked = lab.term('manager3') - term;
       // The first campaign starts 9 to 20 s after the last heartbeat, then one every 10 to 19 s.
       lab.expect(`manager3 campaigned 6 to 12 times (${asked})`, asked >= 6 && asked <= 12);
 
-      lab.say('TCP needs both directions, so its connections stall and the others never see those terms.');
       lab.expectEqual('the leader', lab.leader(), 'manager1');
       lab.expectEqual('the terms of the others', [lab.term('manager1'), lab.term('manager2')], [term, term]);
 

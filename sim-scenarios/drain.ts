@@ -60,12 +60,12 @@ export default {
     lab.expect('the replacement started after at least 5 s', lab.seconds - died >= 5);
     lab.expectEqual('the tasks on worker2', on('worker2'), 2);
 
-    lab.say(
-      'worker2 is active again, and no task moves back. docker service update --force reschedules every task.',
-    );
+    lab.say('worker2 is active again, and no task moves back.');
     lab.node.update('worker2', { availability: 'active' });
     lab.wait('5m');
     lab.expectEqual('the tasks on worker2', on('worker2'), 2);
+
+    lab.say('docker service update --force replaces every task, which spreads them evenly.');
     lab.service.update('web', { force: true });
     lab.untilUpdate('web', 'completed');
     lab.expectEqual('the tasks on worker1, worker2, worker3', spread(), [4, 4, 4]);

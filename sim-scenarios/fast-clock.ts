@@ -81,23 +81,18 @@ export default [
         'At 25 times the speed, its election timeout is 0.4 to 0.8 s. It campaigns before the next heartbeat arrives.',
       );
       lab.clock('manager2', { percent: 2500 });
-      const wrong = lab.seconds;
       lab.until('manager2 to lead', () => lab.leader() === 'manager2', '10s');
-      lab.say(
-        `manager2 is the leader after ${(lab.seconds - wrong).toFixed(1)} s, without any network or machine failure.`,
-      );
       lab.expect('the term increased', lab.term('manager2') > term);
 
-      lab.say('Node heartbeats arrive every 5 s, which is two minutes by the clock of its dispatcher.');
+      lab.say(
+        'Node heartbeats arrive every 5 s, which is two minutes by the clock of its dispatcher. Tasks are rescheduled back and forth.',
+      );
       const called = () => workers.find((name) => status(lab, name) === 'down');
       lab.until('a worker to be marked down', () => called() !== undefined, '15s');
       const worker = called() ?? '';
       lab.expect(`${worker} is marked down while its containers run`, lab.containers(worker).length > 0);
       lab.wait('10s');
       const made = lab.tasks('web').length;
-      lab.say(
-        `Ten seconds later, four replicas have a history of ${made} tasks: they are rescheduled back and forth.`,
-      );
       lab.expect('healthy tasks were replaced', made > 4);
 
       lab.say('The clock is corrected. manager2 remains the leader, and the nodes become ready again.');

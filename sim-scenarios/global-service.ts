@@ -7,6 +7,7 @@ import type { Scenario } from 'swarmlab';
 
 export default {
   title: 'Global service: one task per node, through a constraint, a drain and a crash',
+  zh: '全局服务：每个节点一个任务，历经约束、排空与宕机',
   cluster: { managers: 1, workers: 3 },
 
   script(lab) {
@@ -19,14 +20,17 @@ export default {
     const all = ['manager1', 'worker1', 'worker2', 'worker3'];
     const workers = ['worker1', 'worker2', 'worker3'];
 
-    lab.say('A global service has no replica count. It runs one task on each node, including managers.');
+    lab.say('A global service runs one container, called a task, on each node, including the managers.', {
+      zh: '全局服务在每个节点（包括管理节点）上各运行一个容器，即一个任务。',
+    });
     lab.service.create('agent', { image: 'monitor:3', mode: 'global' });
     lab.untilConverged('agent');
     lab.expectEqual('the nodes of agent', nodesOf(), all);
     const before = workers.map(idOn);
 
     lab.say(
-      'A new constraint allows only workers. The task on manager1 stops, and the others do not restart.',
+      'A constraint limits where tasks may run. This one allows only workers: the task on manager1 stops, and the others do not restart.',
+      { zh: '约束限制任务可以在哪里运行。这条约束只允许工作节点：manager1 上的任务停止，其余任务不会重启。' },
     );
     lab.service.update('agent', { constraints: ['node.role==worker'] });
     lab.until(
@@ -36,20 +40,28 @@ export default {
     lab.expectEqual('the nodes of agent', nodesOf(), workers);
     lab.expect('the workers keep their tasks', workers.map(idOn).join() === before.join());
 
-    lab.say('worker1 is drained. Its task stops and is not replaced on another node.');
+    lab.say(
+      'worker1 is drained, which means that it must run no tasks. Its task stops, and no other node gets a second one.',
+      { zh: 'worker1 被排空，即不得再运行任务。它的任务停止，其他节点也不会多出一个任务。' },
+    );
     lab.node.update('worker1', { availability: 'drain' });
     lab.until('worker1 to be empty', () => lab.containers('worker1').length === 0);
     lab.wait('1m');
     lab.expectEqual('the nodes of agent', nodesOf(), ['worker2', 'worker3']);
 
-    lab.say('worker1 is active again and gets a new task at once.');
+    lab.say('worker1 is active again, and gets a new task at once.', {
+      zh: 'worker1 恢复为 active，立即得到新任务。',
+    });
     lab.node.update('worker1', { availability: 'active' });
     lab.untilConverged('agent');
     lab.expectEqual('the nodes of agent', nodesOf(), workers);
     lab.expect('the task on worker1 is a new one', idOn('worker1') !== before[0]);
 
     lab.say(
-      'worker2 loses power. It is marked down three periods after its last heartbeat, which may be 5.5 s old.',
+      'worker2 loses power. Nodes send the manager a heartbeat message every 5 s. About 15 s after the last one, worker2 is marked down. Its task is not replaced.',
+      {
+        zh: 'worker2 断电。节点每 5 秒向管理节点发送一次心跳消息。最后一次心跳过后约 15 秒，worker2 被标记为下线。它的任务不会被替换。',
+      },
     );
     lab.crash('worker2');
     const crashed = lab.seconds;
@@ -59,7 +71,9 @@ export default {
     lab.wait('1m');
     lab.expectEqual('the nodes of the desired tasks', wanted(), ['worker1', 'worker3']);
 
-    lab.say('worker2 restarts, becomes ready and gets a new task.');
+    lab.say('worker2 restarts, is marked ready, and gets a new task.', {
+      zh: 'worker2 重启，被标记为就绪，并得到新任务。',
+    });
     lab.restart('worker2');
     lab.untilNode('worker2', 'ready');
     lab.untilConverged('agent');

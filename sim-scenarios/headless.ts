@@ -53,9 +53,7 @@ export default [
       lab.say('The managers restart, and a normal election restores the swarm.');
       lab.restart('manager2', 'manager3');
       lab.untilLeader('5m');
-      const led = lab.seconds;
       expectHealed(lab);
-      lab.say(`Six containers run, ${(lab.seconds - led).toFixed(1)} s after the election.`);
     },
   },
   {

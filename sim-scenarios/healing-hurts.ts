@@ -33,25 +33,22 @@ export default [
     cluster: { managers: 3, workers: 2 },
 
     script(lab) {
-      lab.say('manager3 is isolated for a minute. The other two are a majority and accept commands.');
+      lab.say(
+        'manager3 is isolated for a minute. The other two are a majority and accept commands. manager3 keeps asking for votes, each time in a higher term.',
+      );
       const before = lab.term('manager1');
       cutOff(lab);
       const asked = lab.term('manager3') - before;
-      lab.say(`While isolated, manager3 campaigned ${asked} times and increased its term each time.`);
       // The first campaign starts 9 to 20 s after the last heartbeat, then one every 10 to 19 s.
       lab.expect('its term increased by 3 to 6', asked >= 3 && asked <= 6);
 
       lab.say(
-        'The link is restored. Once TCP has retransmitted, manager3 answers a heartbeat with its higher term.',
+        'The link is restored. Once TCP has retransmitted, manager3 answers a heartbeat with its higher term. The leader steps down.',
       );
       const term = lab.term('manager3');
       lab.heal();
       lab.until('the leader to step down', () => lab.leader() === undefined, '1m');
-      const down = lab.seconds;
       const next = lab.untilLeader('5m');
-      lab.say(
-        `${next} leads in term ${lab.term(next)}. There was no leader for ${(lab.seconds - down).toFixed(1)} s.`,
-      );
       lab.expect('the new term is higher than any term of manager3', lab.term(next) > term);
       lab.expect(
         'the new leader has every committed entry',

@@ -8,12 +8,13 @@ container() { docker ps -q --filter "name=$1"; }
 last() { docker service ps "$1" --filter desired-state=shutdown --format '{{.CurrentState}} {{.Error}}' | head -n 1; }
 replicas() { docker service ls --filter "name=$1" --format '{{.Replicas}}'; }
 
+lab say 'web restarts after any exit, and polite only after a failure.'
 start --name web nginx
 start --name polite --restart-condition on-failure nginx
 lab wait converged web
 lab wait converged polite
 
-# After docker kill, both services get a new task and container within seconds.
+lab say 'After docker kill, both services get a new task and container within seconds.'
 for service in web polite; do
   before="$(container $service)"
   docker kill "$before"
@@ -23,8 +24,7 @@ for service in web polite; do
   last $service | grep '^Failed .*non-zero exit (137)'
 done
 
-# After docker stop, both programs exit with 0. web restarts on any exit. polite restarts only on failure, so it
-# stays down.
+lab say 'After docker stop, both programs exit with 0. web restarts on any exit. polite restarts only on failure, so it stays down.'
 docker stop "$(container web)" "$(container polite)"
 lab wait 1h
 last web | grep '^Complete'
@@ -33,12 +33,12 @@ test "$(replicas polite)" = 0/1
 docker service ps polite --format '{{.CurrentState}}' | head -n 1 | grep '^Complete'
 lab expect tasks polite 0 --message 'with on-failure, a container that was stopped manually is not replaced'
 
-# A forced update starts the service again.
+lab say 'A forced update starts the service again.'
 docker service update -d --force polite
 lab wait converged polite
 lab expect tasks polite 1
 
-# A program that ignores SIGTERM is killed after the grace period. That is a failure, so the task is replaced.
+lab say 'A program that ignores SIGTERM is killed after the grace period. That is a failure, so the task is replaced.'
 lab image deaf:1 --stop ignores
 start --name deaf --restart-condition on-failure --stop-grace-period 5s deaf:1
 lab wait converged deaf
@@ -47,7 +47,7 @@ lab wait 10s
 last deaf | grep '^Failed .*non-zero exit (137)'
 lab expect tasks deaf 1 --message 'docker stop on a program that ignores SIGTERM results in a new container'
 
-# docker rm -f removes the container and its logs. The task stays in the history of the service.
+lab say 'docker rm -f removes the container and its logs. The task stays in the history of the service.'
 lab image talks:1 --log 'last words'
 start --name talks talks:1
 lab wait converged talks

@@ -7,6 +7,7 @@ printf '\xef\xbb\xbfhost,zone,disk\r\nworker1,a,ssd\r\nworker2,b,ssd\r\nworker3,
 # Spreadsheets export a byte order mark and CRLF line endings.
 clean() { sed $'1s/^\xef\xbb\xbf//; s/\r$//' "$1"; }
 
+lab say 'Each row of a table becomes the labels of one node.'
 IFS=, read -r -a columns < <(clean nodes.csv)
 clean nodes.csv | tail -n +2 | while IFS=, read -r -a values; do
   args=()
@@ -22,6 +23,7 @@ for zone in a b; do
   ((expected == found)) || { echo "zone $zone: $found nodes, not $expected" >&2; exit 1; }
 done
 
+lab say 'db needs the label disk=hdd, and web is spread over the zones.'
 docker service create -d --name db --constraint node.labels.disk==hdd -e POSTGRES_PASSWORD=secret postgres:16 >/dev/null
 docker service create -d --name web --replicas 2 --placement-pref spread=node.labels.zone --constraint node.role==worker nginx >/dev/null
 lab wait converged

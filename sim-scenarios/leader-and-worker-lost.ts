@@ -32,9 +32,6 @@ export default {
     lab.crash('worker1');
     const alone = lab.seconds;
     const first = untilReplaced(lab, 'worker1');
-    lab.say(
-      `Marked down after ${(first.down - alone).toFixed(1)} s; two tasks replaced after ${(first.whole - alone).toFixed(1)} s.`,
-    );
     // The last heartbeat was up to 5.5 s old.
     lab.expect(
       'worker1 was marked down within 16.6 s',
@@ -58,9 +55,6 @@ export default {
       `${next} is elected after ${(led - together).toFixed(1)} s. It gives all nodes a grace period to reconnect.`,
     );
     const second = untilReplaced(lab, 'worker1');
-    lab.say(
-      `Marked down ${(second.down - led).toFixed(1)} s after the election; tasks replaced ${(second.whole - together).toFixed(1)} s after the failure.`,
-    );
     lab.expect(
       'worker1 was marked down 27 to 33 s after the election',
       second.down - led >= 27 && second.down - led <= 33.2,

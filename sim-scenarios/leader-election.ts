@@ -18,38 +18,64 @@ function loseLeader(lab: Lab): string {
   const next = lab.untilLeader('5m');
   const wait = lab.seconds - crashed;
   const terms = lab.term(next) - term;
-  lab.say(`${next} leads in term ${lab.term(next)}, ${wait.toFixed(1)} s after ${old} lost power.`);
   lab.expect('the new leader is another machine, in a higher term', next !== old && terms > 0);
-  // The last heartbeat was up to a second old.
-  lab.expect('no election started before the 10 s timeout', wait >= 9);
+  lab.expect(
+    'the followers waited at least 9 s: their last heartbeat came up to 1 s before the crash',
+    wait >= 9,
+  );
   lab.expect('each election round started within 20 s', wait <= longestWait * terms + 1);
   return next;
 }
 
 export default {
   title: 'Leader election: five managers, two crashes and two restarts',
+  zh: '领导者选举：五个管理节点，两次宕机，两次重启',
   cluster: { managers: 5, workers: 2 },
 
   script(lab) {
-    lab.say('manager1 created the swarm and is the leader. Two tasks run on the workers.');
+    lab.say(
+      'Five managers store the state of the swarm. One, the leader, makes the decisions, and the others are its followers. A term is a numbered period with at most one leader.',
+      {
+        subject: 'quorum',
+        zh: '五个管理节点保存集群的状态。做决定的那一个是领导者，其余是跟随者。任期是一段带编号的时期，每个任期最多有一个领导者。',
+      },
+    );
     lab.service.create('web', { image: 'nginx:1.27', replicas: 2, constraints: ['node.role==worker'] });
     lab.untilConverged();
     const containers = () => [...lab.containers('worker1'), ...lab.containers('worker2')];
     lab.expectEqual('the containers on the workers', containers().toSorted(), ['web.1', 'web.2']);
 
-    lab.say('The leader loses power. Four of five managers are left, and three votes are needed.');
+    lab.say(
+      'The leader loses power, so its heartbeat, a message every second, stops. The last one came up to 1 s earlier, and 10 to 19 s after it a follower asks for votes in a new term. It needs a quorum: more than half of all managers.',
+      {
+        subject: 'vote',
+        zh: '领导者断电，它每秒一次的心跳消息随之停止。最后一次心跳过后 10 到 19 秒，某个跟随者在新的任期请求投票。它需要达到法定人数，即超过全部管理节点的半数。',
+      },
+    );
     const second = loseLeader(lab);
 
-    lab.say('The new leader loses power too. All three remaining votes are needed.');
+    lab.say(
+      'The new leader loses power too. The quorum is still three of five, so every remaining vote is needed. The containers on the workers keep running.',
+      {
+        subject: 'vote',
+        zh: '新领导者也断电了。法定人数仍是五个中的三个，所以剩下的每一票都必不可少。工作节点上的容器照常运行。',
+      },
+    );
     const third = loseLeader(lab);
     lab.expectEqual('the number of managers that are up', lab.managers().length, 3);
     lab.expectEqual('the containers on the workers', containers().toSorted(), ['web.1', 'web.2']);
 
-    lab.say('Three of five are a majority, so the swarm accepts commands.');
+    lab.say('With a quorum, the swarm accepts changes: web gets a third container.', {
+      subject: 'service web',
+      zh: '只要达到法定人数，集群就接受变更：web 得到第三个容器。',
+    });
     lab.at(third).service.scale('web', 3);
     lab.untilConverged('web');
 
-    lab.say('Both managers restart. One that hears from no leader in time causes another election.');
+    lab.say('Both managers restart as followers, and catch up with the current term.', {
+      subject: 'quorum',
+      zh: '两个管理节点重启后成为跟随者，并跟上当前任期。',
+    });
     lab.restart('manager1', second);
     lab.untilNode('manager1', 'ready');
     lab.untilNode(second, 'ready');

@@ -11,6 +11,9 @@ const cluster = { managers: 1, workers: 3, nodes: { worker1: machine, worker2: m
 
 /** @returns how many tasks of each service the kernel has killed */
 function loseWorker(lab: Lab, reserves: boolean): { readonly db: number; readonly api: number } {
+  lab.say(
+    `Each worker has 4 GiB. db uses 3 GiB and each api task 2 GiB, which ${reserves ? 'they reserve' : 'the scheduler does not know'}.`,
+  );
   lab.image('db:1', { usage: { memory: '3g' } });
   lab.image('api:1', { usage: { memory: '2g' } });
   lab.service.create('db', {
@@ -26,6 +29,9 @@ function loseWorker(lab: Lab, reserves: boolean): { readonly db: number; readonl
     ...(reserves && { reserveMemory: '2g' }),
   });
   lab.untilConverged('api');
+  lab.say(
+    `worker3 loses power. Its task moves ${reserves ? 'to the worker that has room' : 'next to db, which the kernel then kills for lack of memory (exit 137)'}.`,
+  );
   lab.crash('worker3');
   lab.wait('1m');
   const killed = (service: string): number =>

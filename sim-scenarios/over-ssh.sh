@@ -17,6 +17,7 @@ on() {
   $SSH "root@$node" "$@"
 }
 
+lab say 'The first machine starts the swarm.'
 address="$(on $FIRST "hostname -I | awk '{ print \$1 }'")"
 log "init at $address"
 on $FIRST docker swarm init --advertise-addr "$address" >/dev/null
@@ -29,7 +30,7 @@ join() {
   on "$node" docker swarm join --token "${token[$role]}" "$address:2377" >/dev/null && log "$node is a $role"
 }
 
-# Managers join one at a time, because each changes the quorum. Workers join in parallel.
+lab say 'Managers join one at a time, because each changes the quorum. Workers join in parallel.'
 for node in "${MANAGERS[@]}"; do join manager "$node"; done
 jobs=()
 for node in "${WORKERS[@]}"; do join worker "$node" & jobs+=($!); done

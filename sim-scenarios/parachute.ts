@@ -70,7 +70,7 @@ export default [
       lab.service.create('web', { image: 'app:1', replicas: 2 });
       lab.untilConverged('web');
       const created = lab.inspect('web');
-      lab.expectEqual('the previous spec of a new service', created.previousSpec, undefined);
+      lab.expect('a new service has no previous spec', created.previousSpec === undefined);
       lab.service.update('web', { image: 'app:2' });
       lab.untilUpdate('web', 'completed');
       lab.expectEqual('the previous image', lab.inspect('web').previousSpec?.task.container.image, 'app:1');

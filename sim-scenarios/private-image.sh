@@ -5,23 +5,23 @@ set -e
 image=registry.example.com/app:1
 state() { docker service ps app --no-trunc --format '{{.CurrentState}} {{.Error}}'; }
 
+lab say 'The image is private, and the client logs in to its registry.'
 lab image $image --private
 echo secret | docker login --username me --password-stdin registry.example.com
 
-# The credentials stay on the client. docker warns that the image could not be resolved, and every task is rejected
-# with "No such image". The registry's denial appears only in the daemon logs.
+lab say "The credentials stay on the client. docker warns that the image could not be resolved, and every task is rejected with "No such image". The registry's denial appears only in the daemon logs."
 docker service create -d --name app --replicas 3 $image
 lab wait 20s
 lab expect tasks app 0 --message 'no machine can pull the image, although the client is logged in'
 state | grep '^Rejected' | head -n 1
 state | grep -q "No such image: $image"
 
-# With --with-registry-auth, the service stores the credentials and sends them to the node of each task.
+lab say 'With --with-registry-auth, the service stores the credentials and sends them to the node of each task.'
 docker service update -d --with-registry-auth --force app
 lab wait converged app
 lab expect tasks app 3
 
-# The registry denies one machine anyway. Its tasks are rejected, and later attempts go to other nodes.
+lab say 'The registry denies one machine anyway. Its tasks are rejected, and later attempts go to other nodes.'
 other=registry.example.com/other:1
 lab image $other --denied --on worker1
 docker service create -d --name other --replicas 6 --with-registry-auth $other

@@ -47,10 +47,14 @@ export default {
     lab.node.update('worker2', { removeLabels: ['agent'] });
     lab.wait('10m');
     lab.expectEqual('the nodes of agent', nodes(), ['worker2', 'worker3']);
+
+    lab.say('worker2 is active again, so its task is evicted too.');
     lab.node.update('worker2', { availability: 'active' });
     lab.until('worker2 to be empty', () => lab.containers('worker2').length === 0, '10s');
 
-    lab.say('Both nodes get the label back, and new tasks. A drain then stops the task on worker1.');
+    lab.say(
+      'Both nodes get the label back, and new tasks. A drain then stops the task on worker1, until it is active again.',
+    );
     lab.node.update('worker1', { addLabels: { agent: 'yes' } });
     lab.node.update('worker2', { addLabels: { agent: 'yes' } });
     lab.until('three tasks', () => lab.running('agent').length === 3);

@@ -24,8 +24,16 @@ export default [1, 3, 5, 7].map((managers) => {
   const tolerated = (managers - 1) / 2;
   return {
     title: `Quorum loss: ${managers} ${managers === 1 ? 'manager' : 'managers'}, of which ${words[tolerated]} may fail`,
+    zh: `失去法定人数：${managers} 个管理节点，可容忍 ${tolerated} 个故障`,
     cluster: { managers, workers: 3 },
     script(lab: Lab) {
+      lab.say(
+        `Managers store the state of the swarm, and elect a leader for a numbered period, called a term. Each election and each change needs a quorum, more than half of the managers: here ${managers - tolerated} of ${managers}.`,
+        {
+          subject: 'quorum',
+          zh: `管理节点保存集群的状态，并为每段带编号的时期（任期）选出一个领导者。选举和变更都需要法定人数，即超过半数的管理节点：这里是 ${managers} 个中的 ${managers - tolerated} 个。`,
+        },
+      );
       lab.service.create('web', { image: 'nginx:1.27', replicas: 3, constraints: ['node.role==worker'] });
       lab.untilConverged('web');
 
@@ -33,7 +41,10 @@ export default [1, 3, 5, 7].map((managers) => {
       if (tolerated > 0) {
         const failing = followers.slice(0, tolerated);
         lab.say(
-          `${managers - tolerated} of ${managers} managers are a majority: ${words[tolerated]} may fail.`,
+          `${tolerated} of ${managers} managers may fail. The other ${managers - tolerated} are a quorum, so web can still be scaled.`,
+          {
+            zh: `${managers} 个管理节点中可以有 ${tolerated} 个故障。其余 ${managers - tolerated} 个达到法定人数，所以 web 仍能扩容。`,
+          },
         );
         lab.crash(...failing);
         lab.service.scale('web', 6);
@@ -46,7 +57,10 @@ export default [1, 3, 5, 7].map((managers) => {
       if (managers === 1) loseTheOnlyManager(lab);
       else loseOneMore(lab, followers.slice(tolerated, tolerated + 1));
 
-      lab.say('The containers keep running, but one that dies is not replaced.');
+      lab.say('The containers keep running without a leader, but a container that dies is not replaced.', {
+        subject: 'service web',
+        zh: '没有领导者时容器照常运行，但退出的容器不会被替换。',
+      });
       lab.expectEqual('running containers', containers(), running);
       const host = workers.find((worker) => lab.containers(worker).length > 0) ?? '';
       const [victim] = lab.containers(host);
@@ -54,7 +68,12 @@ export default [1, 3, 5, 7].map((managers) => {
       lab.wait('1m');
       lab.expectEqual('running containers', containers(), running - 1);
 
-      lab.say('The managers restart, elect a leader and receive the current task states.');
+      lab.say(
+        `The power returns, and with it the quorum. The elected leader replaces the dead container.${managers > 1 ? ' The scaling that failed may take effect after all.' : ''}`,
+        {
+          zh: `供电恢复，法定人数随之恢复。当选的领导者替换了退出的容器。${managers > 1 ? '先前报错的扩容仍可能生效。' : ''}`,
+        },
+      );
       const back = lab.seconds;
       const down = ['manager1', ...followers].filter((host) => !lab.managers().includes(host));
       lab.restart(...down);
@@ -66,9 +85,6 @@ export default [1, 3, 5, 7].map((managers) => {
       const whole = () => lab.converged('web') && containers() === wanted;
       lab.until('the dead task to be replaced', whole, '5m');
       if (managers > 1) {
-        lab.say(
-          `A change that failed when leadership was lost may or may not take effect. This time web has ${wanted} replicas.`,
-        );
         lab.expect('web has 6 replicas, or the 9 of the failed change', wanted === 6 || wanted === 9);
       }
     },
@@ -76,7 +92,10 @@ export default [1, 3, 5, 7].map((managers) => {
 }) satisfies Scenario[];
 
 function loseTheOnlyManager(lab: Lab): void {
-  lab.say('The only manager loses power. Its engine is unreachable, and workers reject management commands.');
+  lab.say(
+    'The only manager loses power. Workers only run containers, so no machine accepts a swarm command.',
+    { subject: 'quorum', zh: '唯一的管理节点断电。工作节点只运行容器，所以没有机器能接受集群命令。' },
+  );
   lab.crash('manager1');
   lab.expectEqual('docker node ls on manager1', refusedList(lab, 'manager1'), noDaemon);
   lab.expectEqual('docker node ls on worker1', refusedList(lab, 'worker1'), notManager);
@@ -84,7 +103,10 @@ function loseTheOnlyManager(lab: Lab): void {
 
 /** Loses the quorum. The leader, manager1, stays up with at most half of the managers. */
 function loseOneMore(lab: Lab, failing: readonly string[]): void {
-  lab.say('One more manager fails. The leader has lost the quorum but has not detected it yet.');
+  lab.say(
+    'One more manager fails, and the quorum is lost. The leader has not noticed, and answers from its outdated records.',
+    { subject: 'quorum', zh: '又一个管理节点故障，法定人数不足。领导者尚未察觉，仍用过时的记录作答。' },
+  );
   lab.crash(...failing);
   const lost = lab.seconds;
   lab.expect(
@@ -92,7 +114,13 @@ function loseOneMore(lab: Lab, failing: readonly string[]): void {
     lab.node.ls().some(({ name, status }) => failing.includes(name) && status === 'ready'),
   );
 
-  lab.say('A write needs a majority, so it blocks until the leader steps down.');
+  lab.say(
+    "A change is an entry in the managers' log, and counts once a quorum has stored it. This change waits until the leader steps down.",
+    {
+      subject: 'entry',
+      zh: '变更是管理节点日志中的一个条目，达到法定人数的节点保存它之后才算数。这次变更一直等到领导者退位。',
+    },
+  );
   lab.expectEqual(
     'docker service scale',
     lab.rejection(() => lab.service.scale('web', 9)),
@@ -101,13 +129,19 @@ function loseOneMore(lab: Lab, failing: readonly string[]): void {
   const deposed = lab.seconds - lost;
   lab.expect('the leader noticed within 20 s', deposed >= 9 && deposed <= 20.1);
 
-  lab.say('Now there is no leader. A command waits for one until the engine times out after 20 s.');
+  lab.say('Now there is no leader, and no election can be won. A command waits for 20 s and then fails.', {
+    subject: 'quorum',
+    zh: '现在没有领导者，也没有节点能赢得选举。命令等待 20 秒后失败。',
+  });
   const asked = lab.seconds;
   lab.expectEqual('docker node ls', refusedList(lab, 'manager1'), deadline);
   const waited = lab.seconds - asked;
   lab.expect('the command took 20 s', waited >= 20 && waited < 20.1);
 
-  lab.say('After more than 10 s without a leader, commands fail at once.');
+  lab.say('After more than 10 s without a leader, commands fail at once.', {
+    subject: 'quorum',
+    zh: '没有领导者超过 10 秒之后，命令会立即失败。',
+  });
   lab.expectEqual('docker node ls', refusedList(lab, 'manager1'), noLeader);
 }
 

@@ -12,6 +12,7 @@ address() { docker node inspect self --format '{{.ManagerStatus.Addr}}'; }
 ready_workers() { docker node ls --filter role=worker --format '{{.Status}}' | grep -c Ready || true; }
 old=$(address)
 
+lab say 'The only manager is backed up, and then lost.'
 ssh manager1 'systemctl stop docker; tar cf /tmp/backup.tar -C /var/lib/docker swarm'
 scp manager1:/tmp/backup.tar backup.tar
 lab crash manager1
@@ -25,16 +26,16 @@ restore() {
   echo "restored on $1 at $(docker info --format '{{.Swarm.NodeAddr}}'): Raft address $(address), $(ready_workers) ready workers"
 }
 
-echo '== The trap'
+lab say 'The trap: the backup is restored at another address, and the workers do not return.'
 restore spare
 [ "$(address)" = "$old" ]
 [ "$(ready_workers)" = 0 ]
-# The new manager counts for the quorum at once, but sends its responses to the old address.
+lab say 'The new manager counts for the quorum at once, but sends its responses to the old address.'
 docker --context second swarm join --token "$(docker swarm join-token -q manager)" spare:2377 || true
 sleep 30
 if docker node ls; then exit 1; fi
 
-echo '== The way out'
+lab say 'The way out: the backup is restored on a machine with the old address, and the workers return.'
 lab crash spare second
 # A new machine takes the address of the lost one.
 lab wipe manager1

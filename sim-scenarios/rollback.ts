@@ -11,12 +11,20 @@ const workers = ['worker1', 'worker2', 'worker3', 'worker4', 'worker5'];
 
 export default {
   title: 'Rollback: an update pauses by default, rolls back on request, and tolerates one failure in five',
+  zh: '回滚：更新默认暂停，可按要求回滚，并容忍五分之一的失败',
   cluster: { managers: 1, workers: 5 },
 
   script(lab) {
     const images = () => lab.running('web').map(({ image }) => image);
     const count = (image: string) => images().filter((each) => each === image).length;
 
+    lab.say(
+      'web runs five containers, called tasks, in numbered slots. An update replaces two at a time. Its failure ratio, the share of new tasks that may fail, is 0.2.',
+      {
+        subject: 'service web',
+        zh: 'web 在带编号的槽位中运行五个容器，即五个任务。更新每次替换两个。失败比例（允许失败的新任务所占的份额）是 0.2。',
+      },
+    );
     lab.service.create('web', {
       image: 'app:1',
       replicas: 5,
@@ -27,7 +35,13 @@ export default {
     });
     lab.untilConverged('web');
 
-    lab.say('app:2 exits 10 s after it starts. Two tasks are updated, and both fail: 2 of 5 is 0.40.');
+    lab.say(
+      'app:2 exits 10 s after it starts. Two tasks are updated, and both fail. 2 of 5 is more than the ratio allows, so the update pauses.',
+      {
+        subject: 'update web',
+        zh: 'app:2 启动 10 秒后退出。两个任务被更新，并且都失败了。五分之二超过了允许的比例，所以更新暂停。',
+      },
+    );
     lab.image('app:2', { exits: { after: '10s', code: 1 } });
     lab.service.update('web', { image: 'app:2' });
     lab.untilUpdate('web', 'paused');
@@ -39,30 +53,50 @@ export default {
         ({ id }) => lab.updateStatus('web')?.message.endsWith(`termination of task ${id}`) === true,
       ),
     );
-    lab.say('The default failure action is pause. Nothing rolls back, and three tasks keep app:1.');
+    lab.say('A pause undoes nothing. Three slots keep app:1, and the other two keep crashing.', {
+      subject: 'service web',
+      zh: '暂停不会撤销任何改动。三个槽位保持 app:1，另外两个不断崩溃。',
+    });
     lab.wait('1m');
     lab.expectEqual('the state of the update', lab.updateStatus('web')?.state, 'paused');
     lab.expectEqual('the number of tasks with app:1', count('app:1'), 3);
 
-    lab.say('The operator rolls back manually.');
+    lab.say(
+      'A rollback restores the previous definition of the service, its spec. It replaces only the tasks that differ.',
+      { subject: 'update web', zh: '回滚恢复服务的上一份定义（spec）。它只替换与之不同的任务。' },
+    );
     lab.service.rollback('web');
     lab.untilUpdate('web', 'rollback_completed');
     lab.expectEqual('the number of tasks with app:1', count('app:1'), 5);
 
-    lab.say('The same update again, with --update-failure-action rollback.');
+    lab.say(
+      'The failure action says what a failed update does. With rollback in place of the default, pause, the swarm goes back by itself. A slot can stay empty for a few seconds on the way.',
+      {
+        subject: 'update web',
+        zh: '失败动作决定更新失败后怎么办。把默认的 pause 改成 rollback，集群就会自行回滚。其间某个槽位可能空缺几秒。',
+      },
+    );
     lab.service.update('web', { update: { failureAction: 'rollback' } });
     lab.service.update('web', { image: 'app:2' });
     lab.untilUpdate('web', 'rollback_started');
     lab.expectEqual('the image in the service spec', lab.inspect('web').spec.task.container.image, 'app:1');
     lab.untilUpdate('web', 'rollback_completed');
     lab.expectEqual('the number of tasks with app:1', count('app:1'), 5);
+
+    lab.say('An automatic rollback uses up the previous spec, so Docker refuses a further rollback.', {
+      subject: 'service web',
+      zh: '自动回滚会用掉上一份定义，所以 Docker 拒绝再次回滚。',
+    });
     lab.expectEqual(
       'a second rollback',
       lab.rejection(() => lab.service.rollback('web')),
       `Error response from daemon: rpc error: code = FailedPrecondition desc = service ${lab.inspect('web').id} does not have a previous spec`,
     );
 
-    lab.say('app:3 fails once, on worker1. 1 of 5 is 0.20, which does not exceed the failure ratio of 0.20.');
+    lab.say('app:3 fails once, on worker1. 1 of 5 is exactly the ratio of 0.2, so the update goes on.', {
+      subject: 'update web',
+      zh: 'app:3 在 worker1 上失败一次。五分之一正好等于比例 0.2，所以更新继续。',
+    });
     lab.image('app:3', { exits: { after: '10s', code: 1 } }, { on: 'worker1' });
     lab.service.update('web', { image: 'app:3' });
     lab.until(

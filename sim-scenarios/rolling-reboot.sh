@@ -3,6 +3,7 @@
 # costs no write. The leader goes last, so that there is only one election.
 set -euo pipefail
 
+lab say 'web has four replicas, of which two must run at all times.'
 docker service create -d --name web --replicas 4 -p 8080:80 nginx >/dev/null
 lab wait converged web
 lab property 'web.running >= 2'
@@ -26,7 +27,7 @@ is_gone() { [[ $(state "$1") =~ ^(down|unknown) ]]; }
 is_back() { [[ $(state "$1") =~ ^ready\ (reachable)?$ ]]; }
 
 for node in $(docker node ls --filter role=worker --format '{{.Hostname}}' | sort) $(managers Reachable) $(managers Leader); do
-  echo "== $node"
+  lab say "$node is drained, rebooted and made active again."
   other=$(managers '[A-Za-z]*' | grep -vx "$node" | sed -n 1p)
   export DOCKER_CONTEXT=$other
   docker node update --availability drain "$node" >/dev/null

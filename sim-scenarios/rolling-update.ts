@@ -1,19 +1,18 @@
 // Two rolling updates of one service: stop-first with parallelism 2 and a delay, then start-first one at a time.
 //
-// Stop-first drops below the replica count, and start-first exceeds it. Parallelism 2 means two independent update
-// workers, not batches: each waits for the delay after each of its tasks.
+// Stop-first drops below the replica count, and start-first exceeds it. Parallelism 2 does not mean batches:
+// whenever one slot is done and its delay is over, the update takes the next.
 //
 // After the last task is up, the update waits for the delay and then for the monitor period before it completes. If
 // the delay is at least as long as the monitor period, the second wait is the delay plus one second.
 
 import type { Lab, Scenario } from 'swarmlab';
 
-/** The range of running tasks in an update, and when the last task was up and it completed (seconds). */
+/** The range of running tasks in an update, and when the last task was up (seconds). */
 interface UpdateStats {
   readonly fewest: number;
   readonly most: number;
   readonly up: number;
-  readonly completed: number;
 }
 
 function watchUpdate(lab: Lab, image: string, replicas: number): UpdateStats {
@@ -33,59 +32,79 @@ function watchUpdate(lab: Lab, image: string, replicas: number): UpdateStats {
     },
     '10m',
   );
-  const up = lab.seconds;
-  lab.until('the update to be completed', () => {
-    count();
-    return lab.updateStatus('web')?.state === 'completed';
-  });
-  return { fewest, most, up, completed: lab.seconds };
+  return { fewest, most, up: lab.seconds };
 }
 
 export default {
   title: 'Rolling update: parallelism, delay, order and completion',
+  zh: '滚动更新：并行数、间隔、顺序与完成时间',
   cluster: { managers: 1, workers: 3 },
 
   script(lab) {
+    lab.say('web runs four containers, called tasks. Each fills a numbered slot, from web.1 to web.4.', {
+      subject: 'service web',
+      zh: 'web 运行四个容器，即四个任务。每个任务占一个带编号的槽位，从 web.1 到 web.4。',
+    });
     lab.service.create('web', {
       image: 'nginx:1.27',
       replicas: 4,
       update: { parallelism: 2, delay: '10s' },
     });
     lab.untilConverged('web');
-    lab.expectEqual('the update status of a new service', lab.updateStatus('web'), undefined);
+    lab.expect('a new service has no update status', lab.updateStatus('web') === undefined);
 
     lab.say(
-      'Stop-first is the default. Each of two update workers stops a task, starts the new one and waits 10 s.',
+      'A rolling update replaces the tasks in turn. The parallelism, here 2, is how many slots it takes at once. The delay, here 10 s, is its wait before the next slot. The default order is stop-first: the old task stops before the new one starts.',
+      {
+        subject: 'update web',
+        zh: '滚动更新依次替换任务。并行数（这里是 2）是同时处理的槽位数；间隔（这里是 10 秒）是处理下一个槽位之前的等待时间。默认顺序是 stop-first：先停旧任务，再启动新任务。',
+      },
     );
     const begun = lab.seconds;
     lab.service.update('web', { image: 'nginx:1.28' });
     const first = watchUpdate(lab, 'nginx:1.28', 4);
-    lab.say(`Between ${first.fewest} and ${first.most} tasks ran.`);
     lab.expect('at least two of four tasks ran throughout', first.fewest >= 2 && first.fewest < 4);
     lab.expect('at most four tasks ran', first.most === 4);
-    lab.expect('each update worker waited for the delay before its second task', first.up - begun > 10);
+    lab.expect('the last two slots waited for the delay', first.up - begun > 10);
 
     lab.say(
-      'The delay (10 s) exceeds the monitor period (5 s), so the update completes 10 s + 11 s after the last task.',
+      'All tasks are new, but the update is not complete. It waits for the delay once more, and then watches for failures. That monitor period is 5 s by default, but a longer delay stretches it, here to 11 s.',
+      {
+        subject: 'update web',
+        zh: '所有任务都已更新，但更新还没完成。它再等一个间隔，然后观察是否有任务失败。这段观察期默认是 5 秒，但会被更长的间隔拉长，这里是 11 秒。',
+      },
     );
-    const wait = first.completed - first.up;
+    lab.untilUpdate('web', 'completed');
+    const wait = lab.seconds - first.up;
     lab.expect(`completed 21 s after the last task was up (${wait.toFixed(2)} s)`, about(wait, 21));
 
-    lab.say('Start-first, one at a time, with no delay: the old task stops once the new one runs.');
+    lab.say(
+      'With start-first, the old task stops once the new container has started. This time the parallelism is 1, with no delay. A release that crashes also counts as started, unless a health check tests it.',
+      {
+        subject: 'update web',
+        zh: '使用 start-first 时，新容器启动后旧任务才停止。这次并行数是 1，没有间隔。除非有健康检查把关，会崩溃的版本同样算作已启动。',
+      },
+    );
     lab.service.update('web', {
       image: 'nginx:1.29',
       update: { parallelism: 1, delay: '0s', order: 'start-first' },
     });
     const second = watchUpdate(lab, 'nginx:1.29', 4);
-    lab.say(`Between ${second.fewest} and ${second.most} tasks ran.`);
     lab.expect('four tasks ran throughout', second.fewest === 4);
     lab.expect('a fifth task ran during the update', second.most > 4);
 
-    lab.say('Without a delay, the update completes when the monitor period of 5 s ends.');
-    const pause = second.completed - second.up;
+    lab.say('Without a delay, the update completes when the monitor period of 5 s ends.', {
+      subject: 'update web',
+      zh: '没有间隔时，5 秒的观察期一结束，更新就完成。',
+    });
+    lab.untilUpdate('web', 'completed');
+    const pause = lab.seconds - second.up;
     lab.expect(`completed 5 s after the last task was up (${pause.toFixed(2)} s)`, about(pause, 5));
 
-    lab.say('Changing labels or the replica count replaces no task, so there is no update status.');
+    lab.say('A new label or a fifth slot changes no existing task, so neither starts an update.', {
+      subject: 'service web',
+      zh: '新增标签或第五个槽位都不改变现有任务，所以不会触发更新。',
+    });
     const ids = lab.running('web').map(({ id }) => id);
     lab.service.update('web', { labels: { team: 'blue' } });
     lab.service.scale('web', 5);
@@ -95,7 +114,7 @@ export default {
       'the four tasks are the same',
       ids.every((id) => now.includes(id)),
     );
-    lab.expectEqual('the update status', lab.updateStatus('web'), undefined);
+    lab.expect('web has no update status', lab.updateStatus('web') === undefined);
   },
 } satisfies Scenario;
 

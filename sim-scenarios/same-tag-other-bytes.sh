@@ -4,18 +4,19 @@ set -e
 digest() { docker service inspect app --format '{{.Spec.TaskTemplate.ContainerSpec.Image}}'; }
 running() { docker service ps app --filter desired-state=running --no-trunc --format '{{.Image}}' | sort -u; }
 
+lab say 'A new service stores the digest that its tag points to.'
 lab image shop/app:latest --content 'the first build' --log 'first build'
 docker service create -d --name app --replicas 3 shop/app:latest
 lab wait converged app
 first="$(digest)"
 case "$first" in shop/app:latest@sha256:*) ;; *) exit 1 ;; esac
 
-# A new build is pushed under the same tag. Swarm does not watch tags, so hours later nothing has changed.
+lab say 'A new build is pushed under the same tag. Swarm does not watch tags, so hours later nothing has changed.'
 lab image shop/app:latest --content 'the second build' --log 'second build'
 lab wait 2h
 test "$(running)" = "$first"
 
-# A new task on any machine starts the old build, because the service spec holds its digest.
+lab say 'A new task on any machine starts the old build, because the service spec holds its digest.'
 docker service scale -d app=6
 lab wait converged app
 lab crash worker1
@@ -23,13 +24,13 @@ lab wait node worker1 down
 lab wait converged app
 test "$(running)" = "$first"
 
-# Even a forced update restarts everything with the old build.
+lab say 'Even a forced update restarts everything with the old build.'
 docker service update -d --force app
 lab wait update app completed
 test "$(digest)" = "$first"
 test "$(running)" = "$first"
 
-# Passing --image resolves the tag again.
+lab say 'Passing --image resolves the tag again.'
 docker service update -d --image shop/app:latest app
 lab wait update app completed
 second="$(digest)"
@@ -37,12 +38,12 @@ test "$second" != "$first"
 test "$(running)" = "$second"
 lab expect tasks app 6 --message 'six tasks run the second build after the update with --image'
 
-# A rollback restores the first digest, which the registry still has.
+lab say 'A rollback restores the first digest, which the registry still has.'
 docker service rollback -d app
 lab wait update app rollback_completed
 test "$(running)" = "$first"
 
-# Without a digest, each task runs whatever the tag pointed to when its node pulled it: one tag, two builds.
+lab say 'Without a digest, each task runs whatever the tag pointed to when its node pulled it: one tag, two builds.'
 lab restart worker1
 lab wait node worker1 ready
 lab image shop/tool:latest --content one --log one
@@ -58,7 +59,7 @@ builds() {
 }
 test "$(builds)" -eq 2
 
-# A forced update replaces every task, and each node pulls the tag again.
+lab say 'A forced update replaces every task, and each node pulls the tag again.'
 docker service update -d --no-resolve-image --force tool
 lab wait update tool completed
 test "$(builds)" -eq 1

@@ -1,6 +1,7 @@
 # The lifecycle of a service: create, inspect, scale, update, roll back, change ports and remove.
 set -e
 
+lab say 'Four services are created, with a config and a network.'
 lab image myregistry/web:1 --log 'listening on :80'
 lab image myregistry/web:2 --log 'listening on :80, better than ever'
 
@@ -14,6 +15,7 @@ docker service create -d --name data --mount type=volume,source=db,target=/var/l
 lab wait converged
 docker service ls
 
+lab say 'web is inspected and scaled, and its logs are read.'
 docker service ps web
 docker service inspect --pretty web
 docker service scale web=4
@@ -21,12 +23,12 @@ docker service logs --tail 100 web
 timeout 5s docker service logs -f --tail 100 web || test $? -eq 124
 docker service logs --since 1m30s web
 
-# Two at a time, ten seconds apart.
+lab say 'An update replaces two tasks at a time, ten seconds apart.'
 docker service update -d --image myregistry/web:2 --update-parallelism 2 --update-delay 10s web
 lab wait update web completed
 docker service ps web
 
-# An image that exits at once: the update fails and rolls back automatically.
+lab say 'An image that exits at once: the update fails and rolls back automatically.'
 lab image myregistry/web:3 --exit 1 --after 1s
 docker service update -d --image myregistry/web:3 \
   --update-failure-action rollback --rollback-parallelism 2 --rollback-monitor 5s \
@@ -35,16 +37,19 @@ lab wait update web rollback_completed
 docker service inspect -f '{{.UpdateStatus.Message}}' web
 test "$(docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Image}}' web | cut -d@ -f1)" = myregistry/web:2
 
+lab say 'A completed update is rolled back by hand.'
 docker service update -d --image myregistry/web:1 --update-failure-action continue web
 lab wait update web completed
 docker service rollback -d web
 lab wait update web rollback_completed
 
+lab say 'Ports are added, and --publish-rm removes all that lead to port 80.'
 docker service update -d --publish-add published=8080,target=80 web
 docker service update -d --publish-add 8081:80 web
 docker service update -d --publish-rm 80 web
 docker service ls --filter name=web
 
+lab say 'Removing the services stops their tasks.'
 docker service rm web agent frugal data
 sleep 20
 test -z "$(docker service ls -q)"

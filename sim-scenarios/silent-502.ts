@@ -43,13 +43,12 @@ export default [
     script(lab) {
       lab.image('web:2', slow);
       deploy(lab, 'web:1', 2);
-      lab.say('The new version starts at once and listens 8 s later. It has no health check.');
+      lab.say(
+        'The new version starts at once and listens 8 s later. It has no health check. So it gets requests before it listens.',
+      );
       const traffic = update(lab, 'web:2', 'stop-first');
       lab.expectEqual('the update', lab.updateStatus('web')?.state, 'completed');
       lab.expectEqual('failed tasks', lab.tasks('web').filter(({ state }) => state === 'failed').length, 0);
-      lab.say(
-        'Each new task received requests for 8 s before it listened. For a while, neither task was listening.',
-      );
       lab.expect(
         `more than a quarter of the requests were refused (${traffic.refused} of ${traffic.sent})`,
         traffic.refused > traffic.sent / 4,
@@ -64,13 +63,10 @@ export default [
       lab.image('web:2', slowWithCheck);
       deploy(lab, 'web:1', 2);
       lab.say(
-        'The health check passes once the program listens. Only then is the task running and added to the routing mesh.',
+        'The health check passes once the program listens. Only then is the task running and added to the routing mesh. An old task is removed from the routing mesh 2 s before it is stopped, so it gets no new requests.',
       );
       const traffic = update(lab, 'web:2', 'stop-first');
       lab.expectEqual('failed requests', traffic.failed, 0);
-      lab.say(
-        'An old task is removed from the routing mesh 2 s before it is stopped, so it gets no new requests.',
-      );
       lab.expect(
         'both tasks responded',
         traffic.byTask.get('web.1') !== undefined && traffic.byTask.get('web.2') !== undefined,

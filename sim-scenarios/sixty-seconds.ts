@@ -10,6 +10,7 @@ export default {
   cluster: { managers: 1, workers: 1 },
 
   script(lab) {
+    lab.say('web:1 takes 90 s to stop, and its grace period allows two minutes.');
     lab.image('web:1', { stop: '90s' });
     lab.service.create('web', {
       image: 'web:1',
@@ -17,12 +18,14 @@ export default {
       stopGracePeriod: '2m',
     });
     lab.untilConverged('web');
+    lab.say('The new task waits for the old one to stop, but only for a minute. Then both run.');
     lab.service.update('web', { image: 'web:2' });
     const begun = lab.seconds;
     lab.until('the new task to run', () => lab.running('web').some(({ image }) => image === 'web:2'));
     const waited = lab.seconds - begun;
     lab.expect(`the new task waited a minute (${waited.toFixed(1)} s)`, waited >= 60 && waited < 61.5);
     lab.expectEqual('the containers of web.1', lab.containers('worker1'), ['web.1', 'web.1']);
+    lab.say('The update completes, and the old container stops only afterwards.');
     lab.untilUpdate('web', 'completed');
     lab.expectEqual('containers when the update is completed', lab.containers('worker1').length, 2);
     lab.until('the old container to stop', () => lab.containers('worker1').length === 1);

@@ -32,6 +32,7 @@ configs:
 YAML
 echo 'good morning' > greeting.txt
 
+lab say 'A stack file creates two services, a network and a config.'
 docker stack deploy -c shop.yml shop
 lab wait converged
 docker stack ls
@@ -39,18 +40,18 @@ docker stack services shop
 docker stack ps shop
 docker network ls --filter name=shop_inside
 
-# The front service is reachable on every machine, whether or not it runs a task there.
+lab say 'The front service is reachable on every machine, whether or not it runs a task there.'
 for node in manager1 worker1 worker2 worker3; do
   curl -s $node:8080
 done
 
-# Redeploying with another image starts a rolling update. Without replicas in the file, three would become one.
+lab say 'Redeploying with another image starts a rolling update. Without replicas in the file, three would become one.'
 sed 's/nginx:1.27/nginx:1.28/' shop.yml > shop2.yml
 docker stack deploy -c shop2.yml shop
 lab wait update shop_front completed
 docker stack ps shop --filter desired-state=running --format '{{.Name}} {{.Image}}'
 
-# --prune removes the services that are not in the file.
+lab say 'The flag --prune removes the services that are not in the file.'
 cat > less.yml <<YAML
 services:
   front:
@@ -64,6 +65,7 @@ YAML
 docker stack deploy --prune -c less.yml shop
 test "$(docker stack services shop -q | wc -l)" -eq 1
 
+lab say 'Removing the stack removes all its objects.'
 docker stack rm shop
 sleep 20
 test -z "$(docker service ls -q)"

@@ -64,10 +64,13 @@ export default [
       lab.expectEqual('the state of the update', lab.updateStatus('app')?.state, 'updating');
       lab.say('The same update is sent again. The updater is already working on this spec and continues.');
       lab.service.update('app', { image: 'app:2' });
-      lab.expectEqual('its status', lab.updateStatus('app'), undefined);
+      lab.expect('app has no update status', lab.updateStatus('app') === undefined);
       lab.until('the task to fail', () => lab.tasks('app').some(({ state }) => state === 'failed'));
       lab.wait('1m');
-      lab.expectEqual('its status, a minute after the failure', lab.updateStatus('app'), undefined);
+      lab.expect(
+        'a minute after the failure, app still has no update status',
+        lab.updateStatus('app') === undefined,
+      );
       lab.expectEqual('the service spec', asked(lab), '3 of app:2');
       lab.expectEqual(
         'running tasks of app:1',

@@ -40,13 +40,13 @@ export default [
       lab.say('Its node loses power. The database starts on another one, with a volume of the same name.');
       const first = loseNode(lab);
       lab.expectEqual('running tasks', lab.running('db').length, 1);
-      lab.expectEqual('the rows', rows(), undefined);
+      lab.expect('the rows are missing', rows() === undefined);
       lab.volume(node(lab), 'pg').write('rows', '7');
       lab.wait('1s');
 
       lab.say('The second node fails too, and the database gets a third empty volume.');
       const second = loseNode(lab);
-      lab.expectEqual('the rows', rows(), undefined);
+      lab.expect('the rows are missing', rows() === undefined);
 
       lab.say('The data is still there, in a separate volume on each node.');
       lab.restart(first, second);

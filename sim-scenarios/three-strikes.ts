@@ -23,13 +23,15 @@ export default {
   cluster: { managers: 1, workers: 2 },
 
   script(lab) {
+    lab.say(
+      'Both services keep crashing, and allow three restarts within a window. strict gives up. The window of lax is shorter than its restart delay, so it never does.',
+    );
     lab.image('app:1', { exits: { after: '1s', code: 1 } });
     const restart = { maxAttempts: 3, delay: '10s' };
     lab.service.create('strict', { image: 'app:1', restart: { ...restart, window: '2m' } });
     lab.service.create('lax', { image: 'app:1', restart: { ...restart, window: '5s' } });
 
     const [strict, lax = 0] = watchTasks(lab, ['strict', 'lax'], 300);
-    lab.say(`After five minutes, strict has had ${strict} tasks and lax ${lax}.`);
     lab.expectEqual('tasks created for strict', strict, 4);
     lab.expect('lax has had more than twenty tasks', lax > 20);
 

@@ -49,7 +49,6 @@ export default {
       lostLeader,
     );
     const noticed = lab.seconds - crashed;
-    lab.say(`manager1 stepped down ${noticed.toFixed(1)} s after the other manager stopped responding.`);
     lab.expect('the leader steps down 10 to 20 s after the last response', noticed >= 9.9 && noticed <= 20.1);
 
     lab.say('For the next five minutes, manager1 campaigns in ever higher terms.');
@@ -58,7 +57,7 @@ export default {
     const terms = lab.term('manager1') - term;
     // One round every 10 to 19 ticks.
     lab.expect('manager1 campaigned 14 to 31 times', terms >= 14 && terms <= 31);
-    lab.expectEqual('the leader', lab.leader(), undefined);
+    lab.expect('there is no leader', lab.leader() === undefined);
     lab.expectEqual(
       'docker node ls',
       lab.rejection(() => lab.node.ls()),

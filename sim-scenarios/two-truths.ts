@@ -59,8 +59,7 @@ export default [
       lab.untilNode('worker1', 'ready');
       lab.until('the report', () => taskOn(lab, 'worker1')?.state !== 'running');
       const state = taskOn(lab, 'worker1')?.state ?? '';
-      lab.say(`Its state: ${state}.`);
-      lab.expect('the task has ended', state === 'shutdown' || state === 'failed');
+      lab.expect(`the managers now list the task as ${state}`, state === 'shutdown' || state === 'failed');
     },
   },
   {

@@ -27,7 +27,7 @@ converged() {
   local service=$1 replicas state
   replicas=$(docker service ls --filter "name=$service" --format '{{.Replicas}}')
   state=$(docker service inspect "$service" --format '{{if .UpdateStatus}}{{.UpdateStatus.State}}{{end}}')
-  [[ ${replicas%/*} == "${replicas#*/}" && $state != updating ]]
+  [[ ${replicas%/*} == "${replicas#*/}" && $state != updating && $state != rollback_started ]]
 }
 
 await() {
@@ -45,12 +45,14 @@ await() {
   done
 }
 
+lab say 'The script deploys a stack, and waits until all its tasks run.'
 docker stack deploy -c "$work/stack.yml" "$STACK"
 await
 curl -fsS --max-time 5 localhost:8080
 
-# The next version starts. The one after it fails, and the stack rolls back to the last working version.
+lab say 'The next version starts.'
 TAG=1.28 docker stack deploy -c "$work/stack.yml" "$STACK" && await
+lab say 'The version after it crashes, and the service rolls back to the last working version.'
 lab image nginx:broken --exit 1 --after 1s
 TAG=broken docker stack deploy -c "$work/stack.yml" "$STACK"
 await

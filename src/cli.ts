@@ -125,7 +125,7 @@ const run = program
   .addOption(
     new Option('--seeds <range>', 'run many seeds, such as 1..200 or 3,7,11, and report those that fail')
       .argParser(seedList)
-      .conflicts(['seed', 'trace', 'explain', 'plan', 'export', 'html', 'chapters', 'step']),
+      .conflicts(['seed', 'trace', 'explain', 'plan', 'export', 'html', 'chapters', 'step', 'lang']),
   )
   .addOption(
     new Option('--chapters', 'print the run as chapters, each with a picture of the machines').conflicts([
@@ -135,6 +135,12 @@ const run = program
   )
   .addOption(
     new Option('--step', 'print chapters, and wait for Enter after each')
+      .conflicts(['json', 'quiet'])
+      .implies({ chapters: true }),
+  )
+  .addOption(
+    new Option('--lang <language>', 'print chapters in this language (default: from LANG)')
+      .choices(['en', 'zh'])
       .conflicts(['json', 'quiet'])
       .implies({ chapters: true }),
   )
@@ -528,7 +534,9 @@ const args = process.argv.slice(2);
 process.stdout.on('error', () => process.exit(exitCode));
 
 try {
-  if (args.length === 0) exitCode = await (await import('./apps/cli/tour.ts')).tourCommand();
+  const lang = (['en', 'zh'] as const).find((each) => args.join('=') === `--lang=${each}`);
+  if (args.length === 0 || lang)
+    exitCode = await (await import('./apps/cli/tour.ts')).tourCommand({ ...(lang && { lang }) });
   else await program.parseAsync(args, { from: 'user' });
   process.exitCode = exitCode;
 } catch (error) {

@@ -45,6 +45,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     '--json',
     '--chapters',
     '--step',
+    '--lang',
     '--html',
     '--markdown',
     '--junit',

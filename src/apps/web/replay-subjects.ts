@@ -1,7 +1,7 @@
 // The subjects of a replay at one moment, and what has become of its service's data.
 
+import type { DiagramSubject } from '../../lab/observe/view-model/subject.ts';
 import type { MachineViewModel, ServiceViewModel } from '../../lab/observe/view-model/view-model.ts';
-import type { DiagramSubject } from '../../tools/lessons/subject.ts';
 import type { DataLoss, TrialFocus } from './trial-focus.ts';
 
 export interface ReplayMoment {

@@ -6,6 +6,8 @@ export const recorderName = 'recorder';
 /** The page sends one of these to have it recorded. */
 export interface ListedScenario {
   readonly title: string;
+  /** The title in Chinese. */
+  readonly zh?: string | undefined;
   /** The name that `swarmlab run` takes. */
   readonly name: string;
   /** Its position among the scenarios of its file, from 0. */

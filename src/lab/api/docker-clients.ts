@@ -202,14 +202,18 @@ export class DockerClients {
     const { session, context } = this.#driver;
     this.#reportValues(wordsOf(given), input);
     session.addStoryCommand(host, line);
+    const onResult = session.narrator?.onCommand(host, ['docker', ...wordsOf(given)]);
     context.recorder?.docker(host, line, input?.stdin ?? '', input?.env ?? {});
     this.#driver.runUntil(() => false, clientStartupTime);
     try {
       if (isFrozen() && !this.#driver.runUntil(() => !isFrozen(), frozenHostTimeout))
         throw new Rejection(noDaemonMessage);
-      return act();
+      const result = act();
+      onResult?.(/* hasFailed */ false, Array.isArray(result) ? result : String(result));
+      return result;
     } catch (error) {
       if (!(error instanceof Rejection)) throw error;
+      onResult?.(/* hasFailed */ true, error.message);
       this.#onStderr(host, error.message);
       if (!hasDaemon(this.swarm, host))
         error.remedy = `The command ran on ${host}, which is down: run it with lab.atLeader() or lab.at(machine).`;

@@ -26,6 +26,7 @@ import {
 } from '../operations/setup.ts';
 import { fork, loadWorld } from '../operations/worlds.ts';
 import type { CustomProperty } from '../properties/properties.ts';
+import { checkSay, type SayOptions } from '../session/narrator.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { Session } from '../session/session.ts';
 import type { CheckedPull, ImageScript } from '../setup/image.ts';
@@ -313,7 +314,9 @@ export class Lab extends LabAssertions {
   }
 
   /** Adds a line of narration to the story, and starts a chapter. */
-  say(text: string): void {
-    this.#session.say(text);
+  say(text: string, given: SayOptions = {}): void {
+    // `lines.forEach(lab.say, lab)` passes an index.
+    if (typeof given !== 'number') checkSay('say', given);
+    this.#session.say(text, given);
   }
 }

@@ -23,6 +23,7 @@ import {
 import { assert } from '../../simulation/sim/assert.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { boolean, list, number, options, text } from '../base/validate.ts';
+import type { RaftLog } from '../session/plan/narration.ts';
 
 /** The initial state of a node. */
 export interface RaftNode {
@@ -91,6 +92,14 @@ export class RaftHarness {
       this.#nodes.set(name, { name, id, hardState: { term, vote: NONE, commit }, entries, raft: undefined });
     }
     for (const node of this.#nodes.values()) this.#boot(node);
+  }
+
+  /** The state of all nodes, for the picture of a chapter. */
+  static logsOf(harness: RaftHarness): readonly RaftLog[] {
+    return [...harness.#nodes.values()].map(({ name, raft, hardState: { term, commit } }) => {
+      const role = raft?.role === 'leader' ? 'leads' : raft?.role === 'follower' ? 'follows' : 'asks';
+      return { name, state: raft === undefined ? 'off' : role, term, log: harness.log(name), commit };
+    });
   }
 
   // Actions.

@@ -43,8 +43,12 @@ export class LabRaft extends LabFaults {
    * message.
    */
   raft(nodes: readonly RaftNode[], options: RaftHarnessOptions = {}): RaftHarness {
-    return new RaftHarness(nodes, options, (who, text) =>
-      this.driver.session.addStoryLine('raft', who, text),
-    );
+    const { session } = this.driver;
+    const harness = new RaftHarness(nodes, options, (who, text) => {
+      session.addStoryLine('raft', who, text);
+      session.narrator?.onHarnessLine(`${who} ${text}`);
+    });
+    session.narrator?.onHarness(() => RaftHarness.logsOf(harness));
+    return harness;
   }
 }

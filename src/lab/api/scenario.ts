@@ -8,6 +8,8 @@ import type { Lab } from './lab.ts';
 export interface Scenario {
   /** One line that says what the scenario shows. */
   readonly title: string;
+  /** The title in Chinese, for chapters. */
+  readonly zh?: string;
   readonly cluster: ClusterRequest;
   /** Must not be async: virtual time passes inside the calls to `lab`. */
   readonly script: (lab: Lab) => void;

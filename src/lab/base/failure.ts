@@ -17,6 +17,9 @@ export const Refusal = Rejection;
 /** @deprecated Use {@link Rejection}. */
 export type Refusal = Rejection;
 
+/** A call has an unknown option or a bad value. The state of the swarm is not its cause. */
+export class InvalidArgument extends ScenarioFailure {}
+
 /** An assertion has no evidence either way. */
 export class NotTested extends ScenarioFailure {}
 

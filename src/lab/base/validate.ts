@@ -5,7 +5,7 @@ import { parseDuration } from '../../simulation/model/duration.ts';
 import { ParseFailure } from '../../simulation/model/failure.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { parseWebAddress, type WebAddress } from '../../simulation/model/networking/web-address.ts';
-import { ScenarioFailure } from './failure.ts';
+import { InvalidArgument, type ScenarioFailure } from './failure.ts';
 
 /**
  * Validates a value.
@@ -27,7 +27,7 @@ export function object(checks: ReadonlyMap<string, Check>): Check {
     if (!isRecord(value)) throw invalid(what, `an object with ${listOf([...checks.keys()])}`, value);
     for (const [key, given] of Object.entries(value)) {
       const check = checks.get(key);
-      if (check === undefined) throw new ScenarioFailure(unknownText(what, key, [...checks.keys()]));
+      if (check === undefined) throw new InvalidArgument(unknownText(what, key, [...checks.keys()]));
       if (given !== undefined) check(`${what}.${key}`, given);
     }
   };
@@ -39,7 +39,7 @@ export function object(checks: ReadonlyMap<string, Check>): Check {
 export function rejectMisspelt(what: string, value: object, known: readonly string[]): void {
   for (const key of Object.keys(value)) {
     if (!known.includes(key) && nearestWord(key, known) !== undefined) {
-      throw new ScenarioFailure(unknownText(what, key, known));
+      throw new InvalidArgument(unknownText(what, key, known));
     }
   }
 }
@@ -106,7 +106,7 @@ export function invalidChoice(what: string, words: readonly string[], value: unk
 export function duration(what: string, value: unknown): number {
   if (typeof value !== 'string') throw invalid(what, 'a duration like 500ms, 10s or 1m30s', value);
   if (/^\d+d$/.test(value))
-    throw new ScenarioFailure(
+    throw new InvalidArgument(
       `${what}: a duration has no unit for days: write ${value} as ${24 * Number.parseInt(value, 10)}h`,
     );
   return parsed(what, value, parseDuration);
@@ -114,7 +114,7 @@ export function duration(what: string, value: unknown): number {
 
 export function nonNegativeDuration(what: string, value: unknown): number {
   const length = duration(what, value);
-  if (length < 0) throw new ScenarioFailure(`${what} must be at least 0s, not ${String(value)}`);
+  if (length < 0) throw new InvalidArgument(`${what} must be at least 0s, not ${String(value)}`);
   return length;
 }
 
@@ -124,7 +124,7 @@ export function parsed<R>(what: string, value: string, parse: (text: string) => 
     return parse(value);
   } catch (error) {
     if (!(error instanceof ParseFailure)) throw error;
-    throw new ScenarioFailure(`${what}: ${error.message}`);
+    throw new InvalidArgument(`${what}: ${error.message}`);
   }
 }
 
@@ -135,7 +135,7 @@ function invalid(
   words: readonly string[] = [],
 ): ScenarioFailure {
   const suggestion = typeof value === 'string' ? nearestWord(value, words) : undefined;
-  return new ScenarioFailure(
+  return new InvalidArgument(
     `${what} must be ${expected}, not ${describeValue(value)}${suggestionText(suggestion)}`,
   );
 }
@@ -206,7 +206,7 @@ export function discardIfPromise(result: unknown): boolean {
 export function webAddress(given: string): WebAddress {
   const address = parseWebAddress(given);
   if (address !== undefined) return address;
-  throw new ScenarioFailure(
+  throw new InvalidArgument(
     `an address must be like https://shop.example or http://shop.example:8080/api, not ${JSON.stringify(given)}`,
   );
 }

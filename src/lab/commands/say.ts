@@ -1,6 +1,7 @@
 // `lab say`: the narration of a script.
 
 import { atLeast } from '../../simulation/docker/command-line/command.ts';
+import { list, string } from '../../simulation/docker/command-line/flag.ts';
 import type { LabCommand } from './command.ts';
 
 export const say = {
@@ -8,8 +9,12 @@ export const say = {
   usage: 'TEXT...',
   short: 'Print a line of narration, and start a chapter',
   arity: atLeast(1),
-  run({ args, session, terminal }) {
-    session.say(args.join(' '));
+  flags: [
+    { name: 'subject', kind: list, usage: 'What the picture is about, such as "vote" or "service web"' },
+    { name: 'zh', kind: string, usage: 'The text in Chinese' },
+  ],
+  run({ args, flags, session, terminal }) {
+    session.say(args.join(' '), { subject: flags.list('subject'), zh: flags.text('zh') });
     terminal.out(`${args.join(' ')}\n`);
   },
 } as const satisfies LabCommand;

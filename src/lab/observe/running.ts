@@ -138,6 +138,11 @@ export class ContainerTracker {
     return { healthy, total: members.size + lingering };
   }
 
+  /** Makes the next read scan every machine. Call it after a read that was made just before an event takes effect. */
+  invalidate(): void {
+    this.#struck = -1;
+  }
+
   #containersOf(service: string): ServiceContainers {
     const known = this.#byService.get(service);
     if (known !== undefined) return known;

@@ -33,6 +33,7 @@ import { formSwarm } from '../setup/form-swarm.ts';
 import type { WorldSetup } from '../setup/world-setup.ts';
 import type { Check } from './checks.ts';
 import { FaultInjector, type FaultSource } from './faults/injector.ts';
+import { captionOf, type Narrator, type SayOptions } from './narrator.ts';
 import { CommandHistory } from './plan/command-history.ts';
 import type { Plan } from './plan/plan.ts';
 import { harmlessExcept, type MetRace, racesMetIn } from './races.ts';
@@ -410,12 +411,13 @@ export class Session implements PropertyHost {
     this.#story.addLine(this.#swarm.world.now, kind, who, text);
   }
 
-  /** Called with the narration that starts a chapter. */
-  onChapter: (text: string) => void = () => {};
+  /** Set while the run is recorded as chapters. */
+  narrator: Narrator | undefined;
 
   /** Adds narration to the story, which starts a chapter. */
-  say(text: string): void {
-    this.onChapter(text);
+  say(text: string, options: SayOptions = {}): void {
+    const caption = captionOf(text, options);
+    this.narrator?.onChapter(caption);
     this.addStoryLine('say', '', text);
   }
 

@@ -1,16 +1,18 @@
 // The page of `swarmlab run --html`: the chapters, the checks and the timeline of each run.
 
-import { groupsOf } from '../../lab/base/groups.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { count } from '../../lab/base/wording.ts';
-import { equalData } from '../../simulation/model/equal.ts';
 import { type Content, type Html, html } from '../report/html/html.ts';
-import { badge, list, listSection, note, page, plate, preformatted, section } from '../report/html/page.ts';
+import { listSection, note, page, plate, preformatted, scrolling, section } from '../report/html/page.ts';
 import { verdictTags } from '../report/report.ts';
 import type { Verdict } from '../sweep/evidence.ts';
+import type { ChapterTexts } from './catalogue/en/chapters.ts';
+import { figuresOf } from './figures.ts';
+import { linesOf } from './lines.ts';
+import type { Figure } from './log-figure.ts';
 import type { Picture } from './picture.ts';
 import type { RecordedChapter } from './record.ts';
-import { changesText } from './text.ts';
+import { type UpdateChart, updateChart } from './update-chart.ts';
 
 export interface NarratedRun {
   readonly title: string;
@@ -23,7 +25,7 @@ export interface NarratedRun {
 }
 
 /** @param runs one for each scenario of the file */
-export function storyHtml(file: string, runs: readonly NarratedRun[]): string {
+export function storyHtml(file: string, runs: readonly NarratedRun[], t: ChapterTexts): string {
   const verdict = runs.find((run) => run.verdict !== 'held')?.verdict ?? 'held';
   const isAlone = runs.length === 1;
   const headline = (isAlone && runs[0]?.title) || count(runs.length, 'scenario');
@@ -35,43 +37,72 @@ export function storyHtml(file: string, runs: readonly NarratedRun[]): string {
       facts: runs.map(({ summary }) => summary),
     },
     runs.map(({ title, chapters, caveats, timeline }) => [
-      section(isAlone ? 'Timeline' : title, plate(timeline)),
-      section('Chapters', chapters.map(chapterHtml)),
-      listSection('Caveats', caveats),
+      section(isAlone ? t.headings.timeline : title, plate(timeline)),
+      section(
+        t.headings.chapters,
+        note(t.legend),
+        chapters.map((chapter, i) => chapterHtml(chapter, i, chapters[i - 1]?.picture, t)),
+      ),
+      listSection(t.headings.caveats, caveats),
     ]),
   );
 }
 
-function chapterHtml(chapter: RecordedChapter, index: number, all: readonly RecordedChapter[]): Html {
-  const { text, from, actions, changes, checks, picture } = chapter;
-  const [heading, ...moreLines] = text.split('\n');
+const cellsPerSlot = 80;
+
+function chapterHtml(
+  chapter: RecordedChapter,
+  index: number,
+  before: Picture | undefined,
+  t: ChapterTexts,
+): Html {
+  const { text, from, entries, updates } = chapter;
+  const [heading = '', ...moreLines] = (t.translated(chapter) ?? text).split('\n');
+  const lines = linesOf(chapter, entries, t).map(
+    ({ time, kind, text }) => html`<small>${time}</small><div class="is-${kind}">${text}</div>`,
+  );
   return plate(
     html`<h3>${index + 1}. ${heading} <small>${formatTime(from).slice(0, -4)}</small></h3>`,
-    [moreLines, actions].map((lines) => lines.length > 0 && preformatted(lines.join('\n'))),
-    changes.length > 0 && html`<p>${changesText(chapter)}</p>`,
-    !equalData(picture, all[index - 1]?.picture) && pictureHtml(picture),
-    checks.length > 0 &&
-      list(
-        checks.map((check) => html`${badge(check.held ? 'held' : 'violated')} ${check.text}`),
-        checks.length,
-      ),
+    moreLines.length > 0 && preformatted(moreLines.join('\n')),
+    html`<div class="entries">${lines}</div>`,
+    updates.map((update) => chartHtml(updateChart(update, from, cellsPerSlot, t))),
+    figuresOf(chapter, before, t).map((figure) => figureHtml(figure, heading)),
   );
 }
 
-function pictureHtml({ machines, services, omitted }: Picture): Content {
-  const cards = machines.map(({ name, notes }, i) => {
-    const containers = services.flatMap((service) =>
-      groupsOf(service.images[i] ?? [], (image) => image).map(
-        (alike) =>
-          html`<span class="container">${alike.length > 1 && `${alike.length} × `}<b>${service.name}</b> ${alike[0]}</span>`,
-      ),
-    );
-    const state = notes.find((each) => each === 'leader' || each === 'off');
-    return html`<div class="machine ${state}"><b><svg width="12" height="12" aria-hidden="true"><circle cx="6" cy="6" r="5"/></svg> ${name}</b><small>${notes.join(', ')}</small>${containers}</div>`;
-  });
+function chartHtml({ heading, slots, marks, legend, axis }: UpdateChart): Content {
+  const rows = [
+    html`<i></i><div class="slot">${axis.map((time) => html`<small>${time}</small>`)}</div>`,
+    slots.map(
+      ({ name, cells }) =>
+        html`<b>${name}</b><div class="slot">${cells.map((cell) => html`<i class="runs-${cell}"></i>`)}</div>`,
+    ),
+    marks.map(({ cell, text }) =>
+      cell < cellsPerSlot / 2
+        ? html`<i></i><small style="margin-left: ${(100 * cell) / cellsPerSlot}%">▲ ${text}</small>`
+        : html`<i></i><small style="text-align: right; width: ${(100 * (cell + 1)) / cellsPerSlot}%">${text} ▲</small>`,
+    ),
+  ];
   return [
-    html`<div class="machines">${cards}</div>`,
-    omitted > 0 && note(`Not drawn: ${count(omitted, 'further machine')}.`),
-    services.map(({ name, pending }) => pending !== '' && note(`${name}: ${pending}`)),
+    html`<p>${heading}</p><div class="entries" role="img" aria-label="${heading}">${rows}</div>`,
+    note(
+      legend.map(
+        ([cell, meaning]) => html`<span class="slot-key"><i class="runs-${cell}"></i> ${meaning}</span> `,
+      ),
+    ),
+  ];
+}
+
+function figureHtml({ table: [head = [], ...rows], notes }: Figure, label: string): Content {
+  const body = rows.map(
+    ([name, ...cells]) =>
+      html`<tr><th scope="row">${name}</th>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`,
+  );
+  return [
+    scrolling(
+      label,
+      html`<table class="figure"><tr>${head.map((cell) => (cell === '' ? html`<td></td>` : html`<th scope="col">${cell}</th>`))}</tr>${body}</table>`,
+    ),
+    notes.map(note),
   ];
 }

@@ -4,11 +4,19 @@
 // shows whole microseconds. So each chapter is moved one microsecond further than the chapter before it. Its last
 // moment then shows its own result, and nothing of the next chapter.
 
+import type { Chapter } from '../../lab/session/plan/narration.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { formatDuration, parseDuration } from '../../simulation/model/duration.ts';
+import { chapterTexts } from './catalogue/en/chapters.ts';
+import { type Entry, isFaultEntry } from './entries.ts';
+import { linesOf } from './lines.ts';
 import type { RecordedChapter } from './record.ts';
 
-export function narratedPlan(plan: Plan, title: string, recorded: readonly RecordedChapter[]): Plan {
+export function narratedPlan(
+  plan: Plan,
+  { title, zh }: { readonly title: string; readonly zh?: string | undefined },
+  recorded: readonly RecordedChapter[],
+): Plan {
   const times = plan.lines.map(({ at }) => parseDuration(at));
   let latest = recorded.find(({ linesBefore }) => linesBefore !== undefined)?.from ?? 0;
   const starts = recorded.map(({ from, linesBefore }, i) => {
@@ -18,14 +26,36 @@ export function narratedPlan(plan: Plan, title: string, recorded: readonly Recor
     return latest;
   });
   const end = Math.max(parseDuration(plan.until ?? '0s'), recorded.at(-1)?.to ?? 0);
-  const chapters = recorded.map(({ picture, linesBefore, ...chapter }, i) => ({
-    ...chapter,
-    from: (starts[i] ?? 0) + i,
-    to: (starts[i + 1] ?? end) + i + 1,
-  }));
+  const chapters = recorded.map(({ picture, linesBefore, updates, entries, ...chapter }, i): Chapter => {
+    const [from, to] = [(starts[i] ?? 0) + i, (starts[i + 1] ?? end) + i + 1];
+    const saved = entries.flatMap((entry) =>
+      entry.what === 'event' ? [] : { ...entry, at: Math.max(from, Math.min(entry.at + i + 1, to)) },
+    );
+    return { ...chapter, from, to, entries: saved, ...summaryOf(chapter, entries) };
+  });
   const lines = plan.lines.map((line, index) => {
     const chapter = recorded.findLastIndex(({ linesBefore = 0 }) => linesBefore <= index);
     return { ...line, at: formatDuration(parseDuration(line.at) + chapter + 1) };
   });
-  return { ...plan, lines, until: formatDuration(end + chapters.length), narration: { title, chapters } };
+  return {
+    ...plan,
+    lines,
+    until: formatDuration(end + chapters.length),
+    narration: { title, ...(zh && { zh }), chapters },
+  };
+}
+
+function summaryOf(
+  chapter: Pick<Chapter, 'text' | 'from'>,
+  entries: readonly Entry[],
+): Pick<Chapter, 'actions' | 'changes' | 'checks'> {
+  const texts = (isWanted: (entry: Entry) => boolean): readonly string[] =>
+    linesOf(chapter, entries.filter(isWanted), chapterTexts).map(({ text }) => text);
+  return {
+    actions: texts((entry) => entry.what === 'command' || isFaultEntry(entry)),
+    changes: texts((entry) => entry.what === 'task' || (entry.what === 'event' && !isFaultEntry(entry))),
+    checks: entries.flatMap((entry) =>
+      entry.what === 'check' ? { text: entry.text, held: entry.held } : [],
+    ),
+  };
 }

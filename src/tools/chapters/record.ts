@@ -1,166 +1,333 @@
 // Records the chapters of a run, for the terminal, the saved page and the playground.
 //
-// Only the end of a run shows whether it has narration. So the recorder starts a section at each `lab.say`, and at each
-// command or fault. With narration, the sections from one `lab.say` to the next form a chapter.
+// Only the end of a run shows whether it has narration. So until the first `lab.say`, each fault and each command
+// that changes something starts a chapter. The first `lab.say` joins those chapters into one.
 
 import { quoted } from '../../lab/base/shell-words.ts';
-import { watchEvents } from '../../lab/observe/events/watch-events.ts';
+import { faultText as chineseFaultText } from '../../lab/observe/catalogue/zh/faults.ts';
+import { ContainerTracker } from '../../lab/observe/running.ts';
+import { SwarmTimeline } from '../../lab/observe/timeline/swarm-timeline.ts';
+import { UpdateHistory } from '../../lab/observe/view-model/update-history.ts';
 import type { Check } from '../../lab/session/checks.ts';
-import { isMutation } from '../../lab/session/plan/changes.ts';
-import type { Chapter, ChapterCheck } from '../../lab/session/plan/narration.ts';
+import type { Narrator, OnResult } from '../../lab/session/narrator.ts';
+import { isLogin, isMutation } from '../../lab/session/plan/changes.ts';
+import type { Caption, Chapter, RaftLog } from '../../lab/session/plan/narration.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../simulation/cluster/types.ts';
 import { faultText, isFault, isReverse } from '../../simulation/faults/records.ts';
+import { second } from '../../simulation/model/duration.ts';
+import { equalData } from '../../simulation/model/equal.ts';
 import type { Sender, SimEvent } from '../../simulation/sim/event.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
 import { assertionLine } from '../run/session-run.ts';
-import { type Change, changeReader, changeSentences } from './changes.ts';
+import { chapterTexts as en } from './catalogue/en/chapters.ts';
+import { chapterTexts as zh } from './catalogue/zh/chapters.ts';
+import { shortOutput } from './command-output.ts';
+import { type Entry, entryOf } from './entries.ts';
 import { type Picture, pictureOf } from './picture.ts';
+import { watchTasks } from './task-entries.ts';
+import { type ShownUpdate, shownUpdate } from './update-chart.ts';
 
-export interface RecordedChapter extends Chapter {
+export interface RecordedChapter extends Caption, Pick<Chapter, 'from' | 'to' | 'logs'> {
+  /** In order of time. */
+  readonly entries: readonly Entry[];
+  readonly updates: readonly ShownUpdate[];
   /** The state at its end. */
   readonly picture: Picture;
   /** How many lines the run's plan had at its start. Undefined if it ran in an earlier world, which the plan lacks. */
   readonly linesBefore: number | undefined;
 }
 
-interface Section {
-  readonly kind: 'start' | 'narration' | 'action';
-  readonly text: string;
+type Ending = Pick<RecordedChapter, 'to' | 'picture' | 'logs'>;
+
+interface Recording {
   readonly swarm: Swarm;
-  readonly from: number;
-  readonly linesBefore: number;
-  readonly changes: Change[];
-  readonly checks: ChapterCheck[];
-  end?: { readonly to: number; readonly picture: Picture };
+  readonly updates: UpdateHistory;
 }
 
-const firstText = 'The starting point';
+interface Draft extends Recording {
+  readonly caption: Caption;
+  readonly from: number;
+  readonly linesBefore: number;
+  readonly entries: Entry[];
+  ending?: Ending;
+}
 
-export class ChapterRecorder {
+interface Command {
+  readonly words: readonly string[];
+  readonly entry: Extract<Entry, { readonly what: 'command' }>;
+  hasActed: boolean;
+}
+
+const start: Caption = { text: en.startingPoint, zh: zh.startingPoint };
+
+/** A chapter that ends this long after its last entry says so. */
+const quietEnd = 5 * second;
+/** The world records these programs, but they change nothing that a chapter shows. */
+const unlistedPrograms: readonly unknown[] = ['mkdir', 'mktemp'];
+/** The `lab` commands that are listed with their output. The others show as faults, checks or captions. */
+const listedLabCommands: readonly unknown[] = [
+  'image',
+  'balancer',
+  'registry',
+  'load',
+  'volume',
+  'status',
+  'log',
+  'explain',
+  'why-not',
+];
+
+export class ChapterRecorder implements Narrator {
   readonly #session: Session;
-  readonly #sections: Section[] = [];
-  /** The commands that have a section. One command can change the swarm several times. */
+  #ended: Draft[] = [];
+  #current: Draft;
+  #isNarrated = false;
+  readonly #running = new Set<Command>();
+  /** The commands that have had an effect. One command can change the swarm several times. */
   readonly #senders = new WeakSet<Sender>();
-  /** Where each open check began. Only the end of the run shows whether it has failed. */
-  readonly #sectionOf = new Map<Check, Section>();
-  #current: Section;
+  /** Entries that have turned out to say nothing, such as a command whose output only the script has read. */
+  readonly #dropped = new WeakSet<Entry>();
+  /** The ID of the task of each start and stop, which the chart of an update may show instead. */
+  readonly #taskIds = new WeakMap<Entry, string>();
+  /** The entry of each open check. Only the end of the run shows whether the check has failed. */
+  readonly #checks = new Map<Check, Entry>();
+  #readLogs: (() => readonly RaftLog[]) | undefined;
   #lastFault: Fault | undefined;
 
   /** Create it before the workload starts. */
   constructor(session: Session) {
     this.#session = session;
-    this.#current = this.#open('start', firstText);
-    session.onChapter = (text) => this.#begin('narration', String(text));
-    session.listen(({ kind, who, text }) => {
-      if (kind === 'kept') this.#current.checks.push({ text, held: true });
-      if (kind === 'request') this.#current.changes.push({ subject: who, predicate: text });
+    this.#current = this.#open(start, this.#watch());
+    session.narrator = this;
+    session.listen(({ kind, at, who, text }) => {
+      if (kind === 'kept') this.#add({ what: 'check', at, text, held: true });
+      if (kind === 'say' && String(text) !== this.#current.caption.text)
+        this.#add({ what: 'note', at, text });
+      // A command prints the results of its own requests.
+      if (kind === 'request' && session.commands.current === undefined)
+        this.#add({ what: 'note', at, text: `${who} ${text}` });
     });
-    this.#watch();
+    // The times of two worlds cannot share a list, so a chapter that has entries ends with its world.
     session.onWorldReplaced(() => {
-      this.#begin('start', firstText);
-      this.#watch();
+      for (const { entry } of this.#running) this.#dropped.add(entry);
+      if (this.#current.entries.some((entry) => !this.#dropped.has(entry))) this.#end();
+      this.#current = this.#open(this.#isNarrated ? this.#current.caption : start, this.#watch());
     });
+  }
+
+  /** Whether the run has had a `lab.say`. */
+  get isNarrated(): boolean {
+    return this.#isNarrated;
   }
 
   /** @param problems why the run has failed. Apart from assertions, they become failed checks of the last chapter */
   chapters(problems: readonly string[]): readonly RecordedChapter[] {
-    const sections = new Map(
-      this.#session.failedAssertions.map((check) => [assertionLine(check), this.#sectionOf.get(check)]),
+    const failed = new Map(
+      this.#session.failedAssertions.map((check) => [assertionLine(check), this.#checks.get(check)]),
     );
-    for (const text of problems) (sections.get(text) ?? this.#current).checks.push({ text, held: false });
-    const isNarrated = this.#sections.some(({ kind }) => kind === 'narration');
-    const groups: [Section, ...Section[]][] = [];
-    for (const section of this.#sections) {
-      const last = groups.at(-1);
-      if (last === undefined || section.kind === (isNarrated ? 'narration' : 'action'))
-        groups.push([section]);
-      else last.push(section);
+    for (const text of problems) {
+      const entry = failed.get(text);
+      if (entry === undefined) this.#add({ what: 'check', at: this.#now, text, held: false });
+      else this.#dropped.delete(Object.assign(entry, { text }));
     }
-    return groups
-      .map((group) => this.#chapterOf(group))
-      .filter(({ actions, checks }, i) => i > 0 || groups.length === 1 || actions.length + checks.length > 0);
+    return [...this.#ended, this.#current]
+      .map((draft) => this.#chapterOf(draft))
+      .filter(({ entries }, i) => this.#ended[i]?.caption !== start || entries.length > 0);
   }
 
-  #chapterOf([first, ...rest]: readonly [Section, ...Section[]]): RecordedChapter {
-    const all = [first, ...rest];
-    const last = rest.at(-1) ?? first;
-    const { from, linesBefore } = all.find(({ swarm }) => swarm === last.swarm) ?? last;
-    return {
-      text: first.text,
-      from,
-      ...(last.end ?? endOf(last)),
-      actions: rest.filter(({ kind }) => kind === 'action').map(({ text }) => text),
-      changes: changeSentences(all.flatMap(({ changes }) => changes)),
-      checks: all.flatMap(({ checks }) => checks),
-      linesBefore: last.swarm === this.#session.swarm ? linesBefore : undefined,
+  onChapter(caption: Caption): void {
+    if (!this.#isNarrated) {
+      const own = [...this.#ended, this.#current].filter(({ swarm }) => swarm === this.#current.swarm);
+      const { ending, ...first } = own[0] ?? this.#current;
+      this.#ended = this.#ended.filter((draft) => !own.includes(draft));
+      this.#current = { ...first, entries: own.flatMap(({ entries }) => entries) };
+      this.#isNarrated = true;
+    }
+    this.#end();
+    this.#current = this.#open(caption, this.#current);
+  }
+
+  onCommand(machine: string, words: readonly string[]): OnResult {
+    const command = this.#addCommand(machine, words);
+    const { entry } = command;
+    this.#running.add(command);
+    return (hasFailed, printed) => {
+      this.#running.delete(command);
+      const isCheck = this.#addOpenChecks();
+      const isLab = words[0] === 'lab';
+      if (!isLab && !command.hasActed && !isLogin(words.join(' '))) Object.assign(entry, { isRead: true });
+      const isListed = isLab && listedLabCommands.includes(words[1]);
+      const isReceipt =
+        command.hasActed &&
+        !hasFailed &&
+        words[0] === 'docker' &&
+        !words.some((word) => ['exec', 'run', 'stack'].includes(word));
+      const result = shortOutput(printed, isReceipt);
+      const isShown = isLab && !isListed ? hasFailed && !isCheck : hasFailed || result.output !== '';
+      if (isShown) this.#add({ what: 'result', at: this.#now, line: entry.line, hasFailed, ...result });
+      else if (!command.hasActed && !isListed) this.#dropped.add(entry);
     };
   }
 
-  #watch(): void {
+  onHarness(readLogs: () => readonly RaftLog[]): void {
+    this.#readLogs = readLogs;
+  }
+
+  onHarnessLine(text: string): void {
+    this.#add({ what: 'note', at: this.#now, text });
+  }
+
+  get #now(): number {
+    return this.#current.swarm.world.now;
+  }
+
+  #add(entry: Entry): void {
+    this.#current.entries.push(entry);
+  }
+
+  #addCommand(machine: string, words: readonly string[]): Command {
+    const needsSsh =
+      words[0] !== 'lab' && this.#session.swarm.machines.findIndex(({ name }) => name === machine) > 0;
+    // Every typed call adds `--detach`.
+    const line = [...(needsSsh ? ['ssh', machine] : []), ...words.filter((word) => word !== '--detach')]
+      .map(quoted)
+      .join(' ');
+    const entry = { what: 'command', at: this.#now, line } as const;
+    this.#add(entry);
+    return { words, entry, hasActed: false };
+  }
+
+  /** @returns whether there was a new one */
+  #addOpenChecks(): boolean {
+    const added = [...this.#session.openChecks].filter((check) => !this.#checks.has(check));
+    for (const check of added) {
+      const entry: Entry = { what: 'check', at: this.#now, text: '', held: false };
+      this.#checks.set(check, entry);
+      this.#dropped.add(entry);
+      this.#add(entry);
+    }
+    return added.length > 0;
+  }
+
+  #chapterOf({
+    caption,
+    swarm,
+    from,
+    linesBefore,
+    ending = this.#ending(),
+    ...draft
+  }: Draft): RecordedChapter {
+    const updates = draft.updates
+      .until(ending.to)
+      .flatMap((update) => shownUpdate(update, from, ending.to) ?? []);
+    const isCharted = (entry: Entry): boolean =>
+      updates.some(
+        ({ from, to, lanes }) =>
+          entry.at >= from &&
+          entry.at <= to &&
+          lanes.some(({ tasks }) => tasks.some(({ id }) => id === this.#taskIds.get(entry))),
+      );
+    const entries = draft.entries.filter((entry) => !this.#dropped.has(entry) && !isCharted(entry));
+    if (caption !== start && ending.to - (entries.at(-1)?.at ?? from) > quietEnd)
+      entries.push({ what: 'end', at: ending.to });
+    return {
+      ...caption,
+      from,
+      ...ending,
+      entries,
+      updates,
+      linesBefore: swarm === this.#session.swarm ? linesBefore : undefined,
+    };
+  }
+
+  #watch(): Recording {
     const { swarm } = this.#session;
-    const read = changeReader();
-    watchEvents(swarm, (events) =>
-      this.#current.changes.push(...events.flatMap((event) => read(event) ?? [])),
-    );
+    // This watcher comes first, so that a fault belongs to the chapter that it starts.
     swarm.watch({
       event: (event) => {
-        const text = event.kind === 'command' || event.kind === 'fault' ? this.#actionText(event) : undefined;
-        if (text !== undefined) this.#begin('action', text);
+        if (event.kind === 'fault' ? isFault(event.body) : event.kind === 'command' && isMutation(event.body))
+          this.#onInput(event);
       },
     });
+    const [timeline, updates] = [new SwarmTimeline(swarm), new UpdateHistory(swarm)];
+    timeline.onEvent = (event) => {
+      const entry = entryOf(event);
+      if (entry !== undefined) this.#add(entry);
+    };
+    swarm.watch(timeline);
+    swarm.watch(updates);
+    const stops = new Map<string, Entry>();
+    watchTasks(swarm, (entry, { id }) => {
+      // A failure that is reported at once stands for the stop of its container.
+      const stop = stops.get(id);
+      if (stop !== undefined && entry.at - stop.at < second) this.#dropped.add(stop);
+      if (entry.change === 'stops') stops.set(id, entry);
+      if (['starts', 'healthy', 'stops'].includes(entry.change)) this.#taskIds.set(entry, id);
+      this.#add(entry);
+    });
+    return { swarm, updates };
   }
 
-  /** Undefined unless the event is the first effect of a command, or an injected fault. */
-  #actionText({ kind, body, to }: SimEvent<SwarmTypes>): string | undefined {
-    if (kind === 'fault' ? !isFault(body) : !isMutation(body)) return undefined;
-    const { journal } = this.#session.swarm.world;
-    const entry = journal.findLast(
+  /** Called before a fault or a command changes the world. */
+  #onInput({ kind, body, to }: SimEvent<SwarmTypes>): void {
+    const input = this.#session.swarm.world.journal.findLast(
       ({ input }) => (input.kind === 'fault' ? input.fault : input.body) === body,
     );
-    const sender = entry?.sender;
-    if (entry === undefined || (sender !== undefined && this.#senders.has(sender))) return undefined;
+    if (input === undefined) return;
+    const { sender } = input;
     if (sender !== undefined) {
+      if (this.#senders.has(sender) || unlistedPrograms.includes(sender.words[0])) return;
       this.#senders.add(sender);
-      // Every typed call adds `--detach`.
-      const words = sender.words.filter((word) => word !== '--detach');
-      const machine = kind === 'fault' && 'host' in body ? body.host : to;
-      const needsSsh =
-        words[0] !== 'lab' &&
-        body.kind !== 'node.call' &&
-        this.#session.swarm.machines.findIndex(({ name }) => name === machine) > 0;
-      return `$ ${[...(needsSsh ? ['ssh', machine] : []), ...words].map(quoted).join(' ')}`;
+      const command =
+        [...this.#running].find(({ words, hasActed }) => !hasActed && equalData(words, sender.words)) ??
+        this.#addCommand(kind === 'fault' && 'host' in body ? body.host : to, sender.words);
+      command.hasActed = true;
+      this.#beginAction({ text: `$ ${command.entry.line}` }, command.entry);
+    } else if (kind === 'fault' && isFault(body)) {
+      const isSecondHalf = isReverse(body, this.#lastFault);
+      this.#lastFault = isSecondHalf ? undefined : body;
+      if (!isSecondHalf) this.#beginAction({ text: faultText(body), zh: chineseFaultText(body) });
     }
-    if (kind !== 'fault' || !isFault(body)) return undefined;
-    const isSecondHalf = isReverse(body, this.#lastFault);
-    this.#lastFault = isSecondHalf ? undefined : body;
-    return isSecondHalf ? undefined : faultText(body);
   }
 
-  #begin(kind: Section['kind'], text: string): void {
-    for (const check of this.#session.openChecks)
-      if (!this.#sectionOf.has(check)) this.#sectionOf.set(check, this.#current);
-    this.#current.end = endOf(this.#current);
-    this.#current = this.#open(kind, text);
-  }
-
-  #open(kind: Section['kind'], text: string): Section {
-    const { swarm, history } = this.#session;
-    const section = {
-      kind,
-      text,
-      swarm,
-      from: swarm.world.now,
-      linesBefore: history?.size ?? 0,
-      changes: [],
-      checks: [],
+  /** @param command its entry moves to the new chapter, with the entries that follow it */
+  #beginAction(caption: Caption, command?: Entry): void {
+    if (this.#isNarrated) return;
+    const { entries, swarm } = this.#current;
+    const index = command === undefined ? -1 : entries.lastIndexOf(command);
+    const moved = index < 0 ? [] : entries.splice(index);
+    this.#end();
+    ContainerTracker.of(swarm).invalidate();
+    this.#current = {
+      ...this.#open(caption, this.#current),
+      from: moved[0]?.at ?? this.#now,
+      entries: moved,
     };
-    this.#sections.push(section);
-    return section;
   }
-}
 
-function endOf({ swarm }: Section): NonNullable<Section['end']> {
-  return { to: swarm.world.now, picture: pictureOf(swarm) };
+  #end(): void {
+    this.#ended.push({ ...this.#current, ending: this.#ending() });
+  }
+
+  #ending(): Ending {
+    const { swarm, entries } = this.#current;
+    // A scenario that has created Raft nodes may return to its swarm.
+    const logs = entries.every(({ what }) => what === 'note' || what === 'check')
+      ? this.#readLogs?.()
+      : undefined;
+    return { to: this.#now, picture: pictureOf(swarm), ...(logs && { logs }) };
+  }
+
+  #open(caption: Caption, { swarm, updates }: Recording): Draft {
+    return {
+      caption,
+      swarm,
+      updates,
+      from: swarm.world.now,
+      linesBefore: this.#session.history?.size ?? 0,
+      entries: [],
+    };
+  }
 }

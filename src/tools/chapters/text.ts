@@ -1,100 +1,119 @@
 // Formats chapters for a terminal.
 
 import type { Colour, Paint } from '../../lab/base/screen.ts';
-import { count } from '../../lab/base/wording.ts';
 import { widthOf, wrapped } from '../../lab/base/wrap.ts';
-import { formatDuration, second } from '../../simulation/model/duration.ts';
-import { equalData } from '../../simulation/model/equal.ts';
 import { masked } from '../io/hiding/masks.ts';
 import { printable } from '../report/printable.ts';
-import { atMost } from '../report/report.ts';
-import { containersText, type Picture } from './picture.ts';
+import type { ChapterTexts } from './catalogue/en/chapters.ts';
+import { figuresOf } from './figures.ts';
+import { isHeld, type Line, linesOf } from './lines.ts';
+import type { Picture } from './picture.ts';
 import type { RecordedChapter } from './record.ts';
+import { tableLines } from './table.ts';
+import { type ShownUpdate, signs, updateChart } from './update-chart.ts';
 
 export interface ChapterLayout {
   readonly columns: number;
   readonly paint: Paint;
+  readonly t: ChapterTexts;
   /** Whether to list the checks that held. A failed check is always listed. */
   readonly listsChecks: boolean;
 }
 
-export const pictureLegend =
-  'Each [image] is a running container. A table has only the services that have changed.';
-
 const indent = '   ';
-const gap = 2;
-const maxActions = 8;
+const bar = '| ';
+const [minCells, maxCells] = [20, 64];
+const colours: Partial<Record<Line['kind'], Colour>> = {
+  command: 'cyan',
+  error: 'yellow',
+  held: 'green',
+  failed: 'red',
+};
+
+const safe = (text: string): string => masked(text).split('\n').map(printable).join('\n');
+const rowsOf = (text: string, width: number): readonly string[] => wrapped(safe(text), width).split('\n');
 
 /** One text for each chapter. */
-export function chapterTexts(
+export function terminalChapters(
   chapters: readonly RecordedChapter[],
-  { columns, paint, listsChecks }: ChapterLayout,
+  { columns, paint, t, listsChecks }: ChapterLayout,
 ): readonly string[] {
   const width = columns - indent.length;
-  const linesOf = (text: string, colour?: Colour): readonly string[] =>
-    wrapped(masked(text).split('\n').map(printable).join('\n'), width)
-      .split('\n')
-      .map((line) => paint(colour, line));
   return chapters.map((chapter, i) => {
-    const { text, actions, changes, checks, picture } = chapter;
-    const lines = [
-      ...linesOf(text, 'bold'),
-      ...atMost(maxActions, actions).flatMap((action) => linesOf(action, 'cyan')),
-      ...(changes.length === 0 ? [] : linesOf(changesText(chapter))),
-      ...checks
-        .filter(({ held }) => listsChecks || !held)
-        .flatMap((check) => linesOf(`${check.held ? '✓' : '✕'} ${check.text}`, check.held ? 'green' : 'red')),
-      ...pictureLines(picture, chapters[i - 1]?.picture, width).flatMap((line) => linesOf(line)),
+    const { text, from, entries, updates, subjects } = chapter;
+    const lines = linesOf(
+      chapter,
+      entries.filter((entry) => listsChecks || !isHeld(entry)),
+      t,
+    );
+    const isOnlyUpdate = updates.length > 0 && subjects?.every(({ kind }) => kind === 'update');
+    const drawings = [
+      ...updates.map((update) => chartRows(update, from, width - bar.length, t)),
+      ...(isOnlyUpdate ? [] : [figureRows(chapter, chapters[i - 1]?.picture, width - bar.length, t)]),
     ];
-    return paint('bold', `${i + 1} `.padEnd(indent.length)) + lines.join(`\n${indent}`);
+    const rows = [
+      ...rowsOf(t.translated(chapter) ?? text, width).map((row) => paint('bold', row)),
+      ...entryRows(lines, width, paint),
+      ...drawings
+        .flatMap((drawing) => ['', ...drawing])
+        .slice(1)
+        .map((row) => (bar + row).trimEnd()),
+    ];
+    return paint('bold', `${i + 1} `.padEnd(indent.length)) + rows.join(`\n${indent}`);
   });
 }
 
-export function changesText({ from, to, changes }: RecordedChapter): string {
-  return `In ${formatDuration(Math.max(1, Math.round((to - from) / second)) * second)}: ${changes.join('; ')}.`;
+function entryRows(lines: readonly Line[], width: number, paint: Paint): readonly string[] {
+  const margin = Math.max(...lines.map(({ time }) => (time === '' ? 0 : time.length + 1)));
+  return lines.flatMap(({ time, kind, text }) =>
+    rowsOf(text, width - margin).map(
+      (row, i) =>
+        paint('dim', (i === 0 && time !== '' ? `${time} ` : '').padStart(margin)) + paint(colours[kind], row),
+    ),
+  );
 }
 
-/** Empty if nothing has changed since `before`. */
-function pictureLines(picture: Picture, before: Picture | undefined, width: number): readonly string[] {
-  if (equalData(picture, before)) return [];
-  const services = picture.services.filter((row) => !before?.services.some((old) => equalData(old, row)));
-  const labels = ['', '', ...services.map(({ name }) => name)];
-  const tableWith = (shorten: (image: string) => string): readonly string[] =>
-    tableLines(
-      labels,
-      picture.machines.map(({ name, notes }, i) => [
-        name,
-        notes.join(' '),
-        ...services.map(({ images }) => containersText(images[i]?.map(shorten) ?? []) || '-'),
-      ]),
-      width,
-    );
-  const [whole, onlyTags] = [tableWith((image) => image), tableWith((image) => image.replace(/^.*:/, ':'))];
+function chartRows(update: ShownUpdate, origin: number, width: number, t: ChapterTexts): readonly string[] {
+  const margin = Math.max(...update.lanes.map(({ name }) => widthOf(name))) + 2;
+  const length = Math.max(minCells, Math.min(maxCells, width - margin));
+  const {
+    heading,
+    slots,
+    marks,
+    legend,
+    axis: [from, to],
+  } = updateChart(update, origin, length, t);
   return [
-    ...(onlyTags.length < whole.length ? onlyTags : whole),
-    ...(picture.omitted > 0 ? [`and ${count(picture.omitted, 'further machine')}`] : []),
-    ...services.flatMap(({ name, pending }) => (pending === '' ? [] : `${name}: ${pending}`)),
+    ...rowsOf(heading, width),
+    ...tableLines([
+      ['', from + to.padStart(length - from.length)],
+      ...slots.map(({ name, cells }) => [safe(name), cells.map((cell) => signs[cell]).join('')]),
+      ...marks.map(({ cell, text }) => [
+        '',
+        cell > widthOf(text)
+          ? `${' '.repeat(cell - widthOf(text) - 1)}${text} ^`
+          : `${' '.repeat(cell)}^ ${text}`,
+      ]),
+    ]),
+    ...rowsOf(legend.map(([cell, meaning]) => `${signs[cell]} ${meaning}`).join('   '), width),
   ];
 }
 
-/** The columns that do not fit into `width` continue below. */
-function tableLines(
-  labels: readonly string[],
-  columns: readonly (readonly string[])[],
+/** Images lose their repository if the table then needs fewer rows. */
+function figureRows(
+  chapter: RecordedChapter,
+  before: Picture | undefined,
   width: number,
+  t: ChapterTexts,
 ): readonly string[] {
-  const padded = (cells: readonly string[]): readonly string[] => {
-    const widest = Math.max(...cells.map(widthOf));
-    return cells.map((cell) => cell + ' '.repeat(widest - widthOf(cell) + gap));
-  };
-  const start = padded(labels).map((label) => `| ${label}`);
-  const bands: (readonly string[])[] = [];
-  for (const column of columns.map(padded)) {
-    const fits = widthOf(`${bands.at(-1)?.[0]}${column[0]}`) - gap <= width;
-    bands.push(((fits && bands.pop()) || start).map((line, i) => line + column[i]));
-  }
-  return bands
-    .flat()
-    .map((line) => line.trimEnd())
-    .filter((line) => line !== '|');
+  const rowsWith = (imageText?: (image: string) => string): readonly string[] =>
+    figuresOf(chapter, before, t, imageText).flatMap(({ table, notes }) => [
+      ...tableLines(
+        table.map((row) => row.map((cell) => printable(masked(cell)))),
+        width,
+      ),
+      ...notes.flatMap((note) => rowsOf(note, width)),
+    ]);
+  const [whole, onlyTags] = [rowsWith(), rowsWith((image) => image.replace(/^.*:/, ':'))];
+  return onlyTags.length < whole.length ? onlyTags : whole;
 }

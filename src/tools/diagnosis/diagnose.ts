@@ -1,6 +1,7 @@
 // Investigates a failed run for its report. It looks first for a culprit, the command of a script whose
 // failure led to the violation. If there is none, it looks for a fix, a change with which the test passes.
 
+import { InvalidArgument } from '../../lab/base/failure.ts';
 import { groupsOf } from '../../lab/base/groups.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
 import { causeAmong } from '../../lab/observe/cause/cause-of.ts';
@@ -64,6 +65,7 @@ export function causeOfFailure(
 ): Cause | undefined {
   const { location } = failure;
   if (location === undefined) return causes.of(failure);
+  if (run.failure?.cause instanceof InvalidArgument) return undefined;
   const { swarm, commands } = run.session;
   // Compare only the ends, because the location of an assertion names its script without the folder.
   const command = failed.findLast((each) => each.location?.endsWith(location));

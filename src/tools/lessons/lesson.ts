@@ -6,8 +6,8 @@
 // the swarm, and the learner repairs it. The checker is the tool that plays a lesson to test it.
 
 import type { Language } from '../../lab/base/language.ts';
-import type { DiagramSubject } from './subject.ts';
-import type { ViewName } from './views.ts';
+import type { DiagramSubject } from '../../lab/observe/view-model/subject.ts';
+import type { ViewName } from '../../lab/observe/view-model/view-names.ts';
 
 export type { Language };
 

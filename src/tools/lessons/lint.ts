@@ -1,5 +1,6 @@
 // The checks of a lesson that need no simulation: its shape, and whether a translation matches it.
 
+import { subjectLine } from '../../lab/observe/view-model/subject.ts';
 import {
   type Block,
   type CommandBlock,
@@ -10,7 +11,6 @@ import {
   type Section,
   type SourceLine,
 } from './lesson.ts';
-import { subjectLine } from './subject.ts';
 import { isTask } from './task.ts';
 
 export interface Problem {

@@ -2,6 +2,8 @@
 
 import { Lexer, type MarkedToken, type Tokens } from 'marked';
 import { isUnfinished, LineBuffer } from '../../lab/bash/interact.ts';
+import { type DiagramSubject, parseSubject, viewOf } from '../../lab/observe/view-model/subject.ts';
+import { viewNamed, viewNames } from '../../lab/observe/view-model/view-names.ts';
 import {
   type Block,
   type Cause,
@@ -20,8 +22,6 @@ import {
   type WrongAttempt,
 } from './lesson.ts';
 import { inlineOf, isBuiltIn, proseOf } from './markdown.ts';
-import { type DiagramSubject, parseSubject, viewOf } from './subject.ts';
-import { viewNamed, viewNames } from './views.ts';
 
 /** A malformed lesson. The message is `FILE:LINE: problem`. */
 export class LessonError extends Error {

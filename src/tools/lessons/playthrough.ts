@@ -9,6 +9,7 @@
 
 import { formatTime } from '../../lab/base/time.ts';
 import type { CommandFailure } from '../../lab/bash/shell.ts';
+import { type DiagramSubject, subjectLine } from '../../lab/observe/view-model/subject.ts';
 import { formatDuration } from '../../simulation/model/duration.ts';
 import { lookAhead } from './goal.ts';
 import { createHost, type LessonHost } from './host.ts';
@@ -28,7 +29,6 @@ import {
 } from './lesson.ts';
 import { type Problem, unverifiedNumbers } from './lint.ts';
 import { LessonPlayer, stepTimeout, type Unmet } from './player.ts';
-import { type DiagramSubject, subjectLine } from './subject.ts';
 import { stateOf } from './subject-state.ts';
 import { subjectWorldOf } from './subject-world.ts';
 import { unmetText } from './unmet-text.ts';

@@ -2,6 +2,7 @@
 // cannot contradict its picture.
 
 import type { RequestTrace } from '../../lab/observe/view-model/network/network-view.ts';
+import type { DiagramSubject, SubjectKind } from '../../lab/observe/view-model/subject.ts';
 import type {
   MachineViewModel,
   ObjectViewModel,
@@ -12,7 +13,6 @@ import type {
   ViewModel,
   VolumeViewModel,
 } from '../../lab/observe/view-model/view-model.ts';
-import type { DiagramSubject, SubjectKind } from './subject.ts';
 import { type NetworkState, networkState, type RequestState, requestState } from './subject-network.ts';
 import { type EntryState, entryState, type RaftEvent, type VoteState, voteState } from './subject-raft.ts';
 import { type SettingsState, settingsState } from './subject-settings.ts';

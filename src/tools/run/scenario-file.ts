@@ -9,6 +9,7 @@ import type { Workload } from './workload.ts';
 
 export interface LoadedScenario {
   readonly title: string;
+  readonly zh: string | undefined;
   /** @throws ScenarioFailure if the scenario is malformed */
   workload(): Workload;
 }
@@ -23,6 +24,7 @@ export function scenariosIn(file: string, watchdog: boolean): readonly LoadedSce
   stopWatching();
   return scenarios.map((scenario) => ({
     title: scenario.title,
+    zh: typeof scenario.zh === 'string' ? scenario.zh : undefined,
     workload: () => {
       const workload = scenarioWorkload(scenario, placeOfFile(file));
       return watchdog ? watched(workload, ({ swarm }) => watchScenarioFile(file)(swarm.world)) : workload;

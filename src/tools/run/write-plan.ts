@@ -39,8 +39,13 @@ function isSameCourse(whole: Replay, { difference, events, failed }: Replay): bo
   return difference === undefined && events === whole.events && failed.length === whole.failed.length;
 }
 
+/** The members whose values are our own keywords, which a password may happen to equal. */
+const keywordMembers: readonly string[] = ['what', 'change', 'kind', 'state'];
+
 function maskedNarration(narration: Narration): Narration {
   return JSON.parse(
-    JSON.stringify(narration, (_, value) => (typeof value === 'string' ? masked(value) : value)),
+    JSON.stringify(narration, (key, value) =>
+      typeof value === 'string' && !keywordMembers.includes(key) ? masked(value) : value,
+    ),
   );
 }

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
@@ -27,12 +27,34 @@ async function pageOf(command: string, lines: readonly string[], ...flags: strin
   return { code, page: readFileSync(`${file}.html`, 'utf8') };
 }
 
-test('the tour fits 80 lines of 100 columns, and ends with its outcome and what to try', async () => {
+test('the tour fits 110 lines of 100 columns, and ends with its outcome and what to try', async () => {
   const { code, out } = await inProcess([]);
   const lines = out.trimEnd().split('\n');
-  expect([code, lines.length <= 80, lines.filter(({ length }) => length > 100)]).toEqual([0, true, []]);
-  expect(out).toMatch(/--constraint.*--mode global.*completed its update.*rolled back.*won the election/s);
+  expect([code, lines.length <= 110, lines.filter(({ length }) => length > 100)]).toEqual([0, true, []]);
+  expect(out).toMatch(
+    /--constraint.*--mode global.*completed the update.*completed the rollback.*2 of 3 votes/s,
+  );
   expect(lines.slice(-4).join('\n')).toMatch(/^The tour passed.*play tour.*learn/s);
+});
+
+test('the tour is in Chinese with --lang, and under a Chinese locale', async () => {
+  const { out } = await inProcess(['--lang', 'zh']);
+  expect(out).toMatch(/^导览.*请求投票.*导览通过/s);
+  vi.stubEnv('LC_ALL', 'zh_CN.UTF-8');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect((await inProcess([])).out).toBe(out);
+});
+
+test("a scenario's unknown option is not blamed on the swarm", async () => {
+  const file = write(
+    'typo.mjs',
+    "export default { title: 'Typo', cluster: { managers: 3 }, script(lab) {",
+    "  lab.isolate('manager1');",
+    "  lab.service.create('web', { image: 'nginx', replica: 2 });",
+    '} };',
+  );
+  const { code, err } = await inProcess(['run', file]);
+  expect([code, err.includes('replica'), err.includes('quorum')]).toEqual([1, true, false]);
 });
 
 test('`lab say` starts a chapter, with its commands, checks and picture', async () => {
@@ -62,7 +84,8 @@ test('--step asks for Enter after each chapter', () => {
 test('the page of a pass has the chapters as text, no password, and a lane for the update', async () => {
   const { code, page } = await pageOf('run', told);
   expect(code).toBe(0);
-  for (const text of ['Second part', 'update of shop', 'ends as completed']) expect(page).toContain(text);
+  for (const text of ['Second part', 'update of shop', 'ends as completed', '<i class="runs-none">'])
+    expect(page).toContain(text);
   expect(page).not.toMatch(/<b>part|kx7Qw9zz41|down to 0|(?:src|href)="http/);
 });
 
@@ -100,7 +123,7 @@ test('a failed assertion stands once, in its own chapter', async () => {
     'lab say Third part',
   ];
   const { out } = await inProcess(['run', write('story.sh', ...lines), '--chapters']);
-  expect(out).toMatch(/^[^✕]*Second part[^✕]*stopped[^✕]*✕[^✕]*Third part[^✕]*$/);
+  expect(out).toMatch(/^[^✕]*Second part[^✕]*Stopped[^✕]*✕[^✕]*Third part[^✕]*$/);
 });
 
 test('a command that acts on another machine names it', async () => {

@@ -7,9 +7,16 @@ import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
 import { viewAt } from '../../../src/apps/web/worker/past-view.ts';
 import { openWorld } from '../../../src/apps/web/worker/worlds.ts';
 import { Lab } from '../../../src/lab/api/lab.ts';
+import { widthOf } from '../../../src/lab/base/wrap.ts';
 import { chapterAt } from '../../../src/lab/session/plan/narration.ts';
+import { chapterTexts as en } from '../../../src/tools/chapters/catalogue/en/chapters.ts';
+import { chapterTexts as zh } from '../../../src/tools/chapters/catalogue/zh/chapters.ts';
+import { figuresOf } from '../../../src/tools/chapters/figures.ts';
 import { pictureOf } from '../../../src/tools/chapters/picture.ts';
+import type { RecordedChapter } from '../../../src/tools/chapters/record.ts';
 import { catalogue, included } from '../../apps/web/included.ts';
+import { printed } from './story.ts';
+import { Witness } from './witness.ts';
 
 test('every included scenario and script is listed', () => {
   const names = readdirSync('sim-scenarios').flatMap((file) => /^(.*)\.(?:ts|sh)$/.exec(file)?.[1] ?? []);
@@ -26,11 +33,23 @@ test('the playground records a scenario as `swarmlab play` does', async () => {
   expect(plan).toEqual(JSON.parse((await recordFile('sim-scenarios/drain.ts')).text));
 });
 
+const highlights: Readonly<Record<string, RegExp>> = {
+  'figure-8 0': /S5 +leader +5 +\[1\] +\[3\] +\[5\]/,
+  'front-door 0': /curl -s front\s+web\.\d on/,
+  // The member that has lost its disk does not vote.
+  'lost-disk 0': /3 of 4 votes/,
+  'restore 0': /The trap(?:(?!No quorum).)*The new manager/s,
+};
+
+const tableOf = (chapter: RecordedChapter) =>
+  figuresOf({ ...chapter, subjects: [] }, undefined, en)[0]?.table;
+
 test.each(included)(
-  '$name $index passes, has its narration in order, and each chapter ends as it did in the run',
+  '$name $index passes, has its narration and its entries in order, and each chapter ends as it did in the run',
   async (listed) => {
     const say = vi.spyOn(Lab.prototype, 'say');
     onTestFinished(() => say.mockRestore());
+    const witness = new Witness();
     const { plan, chapters } = catalogue.record(listed);
     const { branches: [branch] = [], notice } = await openWorld({
       kind: 'file',
@@ -40,12 +59,27 @@ test.each(included)(
     assert(branch?.narration !== undefined, JSON.stringify(notice));
     const { narration, run } = branch;
     for (const [i, { text, to }] of narration.chapters.entries()) {
+      const chapter = chapters[i];
+      assert(chapter !== undefined);
+      const where = `${narration.title}: ${i + 1}. ${text}`;
       expect(chapterAt(narration, to)).toBe(i);
-      expect(pictureOf(viewAt(run, to).swarm), `${narration.title}: ${i + 1}. ${text}`).toEqual(
-        chapters[i]?.picture,
+      expect(tableOf({ ...chapter, picture: pictureOf(viewAt(run, to).swarm) }), where).toEqual(
+        tableOf(chapter),
       );
+      const times = [chapter.from, ...chapter.entries.map(({ at }) => at), chapter.to];
+      expect(times, where).toEqual(times.toSorted((a, b) => a - b));
+      for (const entry of chapter.entries)
+        expect(witness.hasSeen(entry), `${where} ${JSON.stringify(entry)}`).toBe(true);
     }
-    const said = say.mock.calls.flat();
+    const story = printed(chapters).join('\n');
+    expect(story).not.toContain('undefined');
+    expect(story).toMatch(highlights[`${listed.name} ${listed.index}`] ?? /^1 /);
+    if (listed.zh !== undefined) {
+      expect(chapters.filter(({ zh }) => zh === undefined)).toEqual([]);
+      const lines = [en, zh].flatMap((t) => printed(chapters, t, 80).join('\n').split('\n'));
+      expect(lines.filter((line) => widthOf(line) > 80)).toEqual([]);
+    }
+    const said = say.mock.calls.map(([text]) => text);
     expect(narration.chapters.map(({ text }) => text).filter((text) => said.includes(text))).toEqual(said);
   },
 );

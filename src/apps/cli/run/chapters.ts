@@ -2,29 +2,48 @@
 
 import process from 'node:process';
 import { createInterface } from 'node:readline';
+import { languageOf } from '../../../lab/base/language.ts';
 import { wrapped } from '../../../lab/base/wrap.ts';
+import { type ChapterTexts, chapterTexts as en } from '../../../tools/chapters/catalogue/en/chapters.ts';
+import { chapterTexts as zh } from '../../../tools/chapters/catalogue/zh/chapters.ts';
 import type { RecordedChapter } from '../../../tools/chapters/record.ts';
-import { chapterTexts, pictureLegend } from '../../../tools/chapters/text.ts';
+import { terminalChapters } from '../../../tools/chapters/text.ts';
 import { columnsOf, painter, print } from '../../../tools/io/output.ts';
 import type { RunFlags } from './flags.ts';
+import type { Runnable } from './programs.ts';
 
 const maxColumns = 100;
 
+export function textsFor({ lang }: RunFlags): ChapterTexts {
+  return (lang ?? languageOf((name) => process.env[name])) === 'zh' ? zh : en;
+}
+
+export function titleOf(program: Runnable, flags: RunFlags): string {
+  return textsFor(flags).translated(program) ?? program.title ?? program.name;
+}
+
 export async function printChapters(
-  title: string,
+  program: Runnable,
   chapters: readonly RecordedChapter[],
-  { step, isTour }: RunFlags,
+  flags: RunFlags,
 ): Promise<void> {
+  const { step, isTour } = flags;
+  const t = textsFor(flags);
   const [paint, columns] = [painter(process.stdout), Math.min(columnsOf() ?? maxColumns, maxColumns)];
-  print(wrapped(`${paint('bold', title)}\n${pictureLegend}`, columns));
+  print(
+    wrapped(
+      `${paint('bold', titleOf(program, flags))}${chapters.every(({ logs }) => logs) ? '' : `\n${t.legend}`}`,
+      columns,
+    ),
+  );
   // Without a terminal, nobody could press Enter.
   const input =
     step && process.stdin.isTTY ? createInterface({ input: process.stdin, terminal: false }) : undefined;
   const answers = input?.[Symbol.asyncIterator]();
-  for (const text of chapterTexts(chapters, { columns, paint, listsChecks: isTour !== true })) {
+  for (const text of terminalChapters(chapters, { columns, paint, t, listsChecks: isTour !== true })) {
     print(`\n${text}`);
     if (answers === undefined) continue;
-    print(paint('dim', '   Press Enter to continue.'));
+    print(paint('dim', `   ${t.pressEnter}`));
     await answers.next();
   }
   input?.close();

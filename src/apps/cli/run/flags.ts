@@ -1,5 +1,6 @@
 // The flags of `swarmlab run`.
 
+import type { Language } from '../../../lab/base/language.ts';
 import type { ReplayFlags } from '../../../tools/run/command-line.ts';
 import type { CaveatOptions } from '../../../tools/sweep/review.ts';
 
@@ -19,6 +20,8 @@ export interface RunFlags extends Omit<ReplayFlags, 'seed'>, Pick<CaveatOptions,
   readonly allowUnsafe?: boolean;
   /** Prints chapters in place of the story or the output. */
   readonly chapters?: boolean;
+  /** The language of chapters. Default: that of the locale. */
+  readonly lang?: Language;
   /** Waits for Enter after each chapter. */
   readonly step?: boolean;
   /** Leaves out the checks that held, and the details of the outcome. No flag sets it. */

@@ -20,6 +20,8 @@ export interface Runnable {
   readonly name: string;
   /** Only a scenario has a title. A scenario prints no output itself, so its story (event log) is shown. */
   readonly title?: string;
+  /** The title in Chinese. */
+  readonly zh?: string | undefined;
   /** The seed without `--seed`. Default: 1. */
   readonly seed?: string;
   /** @throws ScenarioFailure if a scenario is malformed */
@@ -52,9 +54,10 @@ export async function programsIn(file: string | undefined, flags: RunFlags): Pro
   if (!isFileAlone || fileKindOf(file) !== 'scenario' || !/\.[cm]?[jt]sx?$/.test(name))
     return [await programOf(file, name, flags)];
   if (cluster !== undefined) throw new UsageError(onlyScripts);
-  return scenariosIn(file, /* watchdog */ true).map(({ title, workload }, i, { length }) => ({
+  return scenariosIn(file, /* watchdog */ true).map(({ title, zh, workload }, i, { length }) => ({
     name: length === 1 ? name : `${name} ${i + 1}/${length}`,
     title,
+    zh,
     test: () => ({ workload: onEngine(workload(), flags.engine), properties }),
   }));
 }

@@ -85,7 +85,9 @@ async function recordRun(file: string, program: Runnable, flags: RunFlags): Prom
   // A project is a place to start from, and a violation opens at its moment. Any other run is told from its start.
   const isViolated = session.properties.hasFailed;
   const isStory = !isViolated && program.guesses === undefined;
-  const shown = isStory ? narratedPlan(recorded, program.title ?? program.name, chapters) : recorded;
+  const shown = isStory
+    ? narratedPlan(recorded, { title: program.title ?? program.name, zh: program.zh }, chapters)
+    : recorded;
   // A replay is no scenario, and may take its time.
   stopWatching();
   const { difference } = await replay(shown, checked, settings);

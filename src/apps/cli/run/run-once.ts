@@ -30,7 +30,7 @@ import type { ScriptOutcome } from '../../../tools/run/session-run.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { type Caveat, caveatsMember } from '../../../tools/sweep/caveats.ts';
 import type { Review } from '../../../tools/sweep/review.ts';
-import { printChapters } from './chapters.ts';
+import { printChapters, textsFor, titleOf } from './chapters.ts';
 import type { RunFlags } from './flags.ts';
 import {
   checkProgram,
@@ -78,7 +78,6 @@ export async function runOnce(
   const writer = new StreamWriter();
   const start = performance.now();
   const output = outputOf(program, flags, writer);
-  let isNarrated = false;
   let recorder: ChapterRecorder | undefined;
   const { outcome, checked } = await runWithProgress(request, flags, {
     ...options,
@@ -86,11 +85,6 @@ export async function runOnce(
     onSession: (session) => {
       output.onSession?.(session);
       if (flags.chapters || onPage || flags.plan !== undefined) recorder = new ChapterRecorder(session);
-      const { onChapter } = session;
-      session.onChapter = (text) => {
-        isNarrated = true;
-        onChapter(text);
-      };
     },
   });
   const wallMilliseconds = performance.now() - start;
@@ -100,13 +94,11 @@ export async function runOnce(
   const report = checked && isForReader ? await failureReport(request, checked, review, flags) : undefined;
   writer.endLine();
   const chapters = recorder?.chapters(failureLines({ ...outcome, result })) ?? [];
-  if (flags.chapters) await printChapters(program.title ?? program.name, chapters, flags);
+  if (flags.chapters) await printChapters(program, chapters, flags);
   if (hasStory || flags.chapters) print('');
   const finished = { request, outcome, review, result, report, wallMilliseconds };
   if (flags.isTour && result.passed)
-    print(
-      `The tour passed: ${result.assertions} checks held in ${Math.round(result.time / second)} s of simulated time. Try next:`,
-    );
+    print(textsFor(flags).tourPassed(result.assertions, Math.round(result.time / second)));
   else printOutcome(finished, flags);
   onPage?.(await pageOf(finished, checked, chapters, flags));
 
@@ -114,7 +106,7 @@ export async function runOnce(
   if (checked === undefined) return result.exitCode;
   const isExplained = printExplanation(checked.run.session, flags);
   if (flags.plan !== undefined)
-    await savePlan(flags.plan, request, flags, checked, isNarrated ? chapters : undefined);
+    await savePlan(flags.plan, request, flags, checked, recorder?.isNarrated ? chapters : undefined);
   return result.exitCode || (isExplained ? exitCodes.passed : exitCodes.failed);
 }
 
@@ -124,12 +116,12 @@ async function pageOf(
   chapters: readonly RecordedChapter[],
   flags: RunFlags,
 ): Promise<NarratedRun> {
-  const { name, title = name } = request.program;
+  const { name } = request.program;
   const broken = checked?.broken;
   const { rerunChart } = await import('../../../tools/report/html/rerun-chart.ts');
   const run = (options: CheckOptions): Promise<CheckedRun> => checkProgram(request, flags, options);
   return {
-    title,
+    title: titleOf(request.program, flags),
     verdict: result.passed ? 'held' : (broken?.verdict ?? 'not tested'),
     summary: outcomeText(name, result, wallMilliseconds, noColour) + handledText(result),
     chapters,
@@ -241,7 +233,11 @@ async function savePlan(
   // The recording of a plan has the same lines, so it needs no comparison.
   if (recorded !== undefined) return await writePlan(path, recorded(plan));
   const original = { checked, command: replayOf(request, flags) };
-  await writePlan(path, chapters ? narratedPlan(plan, title, chapters) : plan, original);
+  await writePlan(
+    path,
+    chapters ? narratedPlan(plan, { title, zh: request.program.zh }, chapters) : plan,
+    original,
+  );
 }
 
 /** What is printed during the run. */

@@ -15,6 +15,7 @@ import { outputKinds } from '../../../tools/io/output-kinds.ts';
 import type { CheckOptions } from '../../../tools/run/check-test.ts';
 import { type HtmlFile, withHtmlFile } from '../html-file.ts';
 import { fileOrIncluded } from '../included.ts';
+import { textsFor } from './chapters.ts';
 import type { RunFlags } from './flags.ts';
 import { programsIn, type Runnable } from './programs.ts';
 import { runOnce } from './run-once.ts';
@@ -72,7 +73,9 @@ async function runEach(
     ).catch(rethrowIn(file));
     exitCode ||= code;
   }
-  html?.write((await import('../../../tools/chapters/html.ts')).storyHtml(basename(file), pages));
+  html?.write(
+    (await import('../../../tools/chapters/html.ts')).storyHtml(basename(file), pages, textsFor(flags)),
+  );
   return exitCode;
 }
 

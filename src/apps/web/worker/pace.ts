@@ -5,7 +5,7 @@ import type { Run } from './run.ts';
 import type { Timeline } from './timeline.ts';
 
 /** The speed during an election. */
-const slowMotion = 0.001;
+export const slowMotion = 0.001;
 /** The maximum duration of slow motion, in wall-clock milliseconds. */
 const maxSlowMotion = 15_000;
 /** Wall-clock milliseconds of slow motion after a node is marked down, before its tasks are placed again. */

@@ -10,7 +10,7 @@ import { clickMark, type LessonMessage, type ToPage, type ToWorker, type WorldSo
 import { nameAfterFirstChange } from './branch-name.ts';
 import { Branches } from './branches.ts';
 import { bugText } from './bug-text.ts';
-import { type ChapterRequest, playbackOf } from './chapters.ts';
+import { type ChapterRequest, playbackOf, type SlowPeriod, slowPeriodsOf } from './chapters.ts';
 import { ComparisonBranch } from './comparison-branch.ts';
 import { Frames, objectCount } from './frames.ts';
 import type { LessonControls, LessonRun } from './lesson-run.ts';
@@ -50,6 +50,8 @@ export class Playground {
   #lesson: LessonRun | undefined;
   /** The end of the chapter that is being played, at which time pauses. */
   #chapterEnd: number | undefined;
+  /** The elections of that chapter. */
+  #slowPeriods: readonly SlowPeriod[] = [];
   /** The wall-clock time of the last turn. */
   #lastTurnAt: number;
   /** Whether the simulation cannot keep up with the chosen speed. */
@@ -88,9 +90,14 @@ export class Playground {
     return this.#branches.past !== undefined && this.#branches.now === this.#shownLesson?.provedAt;
   }
 
-  /** The past is never slowed down. */
+  /** The past is slowed down only for the elections of a chapter. */
   get #actualSpeed(): number {
-    return this.#branches.past === undefined ? this.#pace.slowedSpeed : this.#pace.speed;
+    const { past, now } = this.#branches;
+    if (past === undefined) return this.#pace.slowedSpeed;
+    const slow = this.#slowPeriods.filter(
+      ({ from, to }) => this.#pace.slowsElections && from <= now && now < to,
+    );
+    return Math.min(this.#pace.speed, ...slow.map(({ speed }) => speed));
   }
 
   /** Handles a message from the page. */
@@ -223,8 +230,12 @@ export class Playground {
     return violationsIn(run.timeline.marks.properties).map(({ at }) => at);
   }
 
-  /** Plays the recorded past up to `to`, but pauses at a violation or the end of a chapter on the way. */
-  #playPast(to: number): void {
+  /** Plays the recorded past up to `due`, but pauses at a violation or the end of a chapter on the way. */
+  #playPast(due: number): void {
+    const to = Math.min(
+      due,
+      ...this.#slowPeriods.map(({ from }) => from).filter((at) => at > this.#branches.now),
+    );
     const stops = [...this.#violationTimes, this.#chapterEnd ?? 0].filter(
       (at) => at > this.#branches.now && at <= to,
     );
@@ -238,6 +249,11 @@ export class Playground {
     if (playback === undefined) return;
     this.#seek(playback.from);
     this.#chapterEnd = playback.to;
+    this.#slowPeriods = slowPeriodsOf(
+      this.#branches.run.timeline.marks.timelineEvents,
+      playback.from,
+      playback.to,
+    );
     this.#pace.speed = playback.speed;
     this.#lastTurnAt = this.#clock();
   }
@@ -439,6 +455,7 @@ export class Playground {
     if (this.#branches.all[branch] === undefined) return;
     this.#branches.show(branch);
     this.#chapterEnd = undefined;
+    this.#slowPeriods = [];
     this.#pace.switchTo(this.#branches.run);
     // Drop a pending replay: restoring the branch may have run its `swarmlab run` command again.
     this.#branches.run.replay = undefined;

@@ -16,8 +16,7 @@ import type { ListedScenario, ScenarioTopic } from '../scenario-protocol.ts';
 /** The text of a script, or the default export of a module. */
 type FileContent = string | Scenario | readonly Scenario[];
 
-interface Entry {
-  readonly title: string;
+interface Entry extends Pick<ListedScenario, 'title' | 'zh'> {
   workload(): Workload;
 }
 
@@ -39,7 +38,7 @@ export class ScenarioCatalogue {
       for (const [, file = '', name = '', description = ''] of section.matchAll(row)) {
         const entries = entriesOf(file, read(file), description);
         this.#entries.set(name, entries);
-        scenarios.push(...entries.map(({ title }, index) => ({ title, name, index })));
+        scenarios.push(...entries.map(({ title, zh }, index) => ({ title, zh, name, index })));
       }
       const [topic = ''] = section.split(/\r?\n/, 1);
       if (scenarios.length > 0) this.topics.push({ topic, scenarios });
@@ -66,7 +65,7 @@ export class ScenarioCatalogue {
     const { passed, failure } = scriptOutcome(run);
     if (!passed) throw new ScenarioFailure(problemLines(run)[0] ?? `${run.location}: ${failure}`);
     const chapters = recorder?.chapters([]) ?? [];
-    return { plan: narratedPlan(run.plan() ?? run.session.plan, entry.title, chapters), chapters };
+    return { plan: narratedPlan(run.plan() ?? run.session.plan, entry, chapters), chapters };
   }
 }
 
@@ -81,6 +80,7 @@ function entriesOf(file: string, content: FileContent, description: string): rea
     ];
   return [content].flat().map((scenario) => ({
     title: scenario.title,
+    zh: scenario.zh,
     workload: () => scenarioWorkload(scenario, { locate: () => file, folder: '.' }),
   }));
 }

@@ -15,6 +15,7 @@ import { readRealSwarm } from '../../../lab/setup/real-swarm/cluster.ts';
 import { isInspectOutput } from '../../../lab/setup/real-swarm/read.ts';
 import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
+import { printable } from '../../../tools/report/printable.ts';
 import { planToVerdict } from '../../../tools/run/plan.ts';
 import type { Watched } from '../../../tools/stack-check/grid/replay.ts';
 import type { Answers, Notice, Question, UserFile, WorldSource } from '../protocol.ts';
@@ -135,8 +136,40 @@ export async function runOf(plan: Plan, files: readonly UserFile[] = []): Promis
     clicked: false,
   }));
   const end = until === undefined ? (lines.at(-1)?.at ?? 0) : parseDuration(until);
-  await run.repeat(lines, Math.max(end, run.now));
+  await repeatNarrated(run, lines, Math.max(end, run.now), plan.narration);
   return run;
+}
+
+/** Repeats the lines of a plan. The commands that only read are not among them, and are printed as they were recorded. */
+async function repeatNarrated(
+  run: Run,
+  lines: readonly TypedLine[],
+  end: number,
+  narration: Narration | undefined,
+): Promise<void> {
+  let rest = lines;
+  const print = async (at: number, text: string): Promise<void> => {
+    await run.repeat(
+      rest.filter((line) => line.at < at),
+      Math.max(at, run.now),
+    );
+    rest = rest.filter((line) => line.at >= at);
+    run.print(run.swarm.machines[0]?.name ?? '', `${text}\n`);
+  };
+  const reads = new Set<string>();
+  for (const entry of narration?.chapters.flatMap(({ entries = [] }) => entries) ?? []) {
+    if (entry.at > end) break;
+    if (entry.what === 'command' && entry.isRead) {
+      reads.add(entry.line);
+      // A fault of the same microsecond came before the command.
+      await print(Math.min(entry.at + 1, end), `${run.formatTime(entry.at)} $ ${printable(entry.line)}`);
+    } else if (entry.what === 'result' && reads.delete(entry.line))
+      await print(
+        entry.at,
+        entry.output.split('\n').map(printable).join('\n') + (entry.omitted > 0 ? '\n...' : ''),
+      );
+  }
+  await run.repeat(rest, end);
 }
 
 async function openPage({ branches, shown }: SavedPage): Promise<OpenedWorld> {

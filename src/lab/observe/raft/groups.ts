@@ -62,7 +62,12 @@ function isSameCluster(a: ManagerState, b: ManagerState): boolean {
 /** How many members of a manager's Raft group run and are connected to `host`, itself included. */
 export function reachableFrom(swarm: Swarm, host: string, { members }: ManagerState): number {
   const { world } = swarm;
-  const able = [...members.values()].filter(({ host: other, nodeId }) => {
+  // A manager that was restored on another machine is still recorded with its old one.
+  const ownId = swarm.managerOf(host)?.self.nodeId;
+  const placed = [...members.values()].map((member) =>
+    member.nodeId === ownId ? { ...member, host } : member,
+  );
+  const able = placed.filter(({ host: other, nodeId }) => {
     // A new member counts a moment before its manager starts.
     const runs =
       swarm.managerOf(other)?.self.nodeId === nodeId || swarm.memoryOf(other)?.joining !== undefined;

@@ -38,6 +38,11 @@ export class UpdateHistory implements Watcher<SwarmTypes> {
     }
   }
 
+  /** Every update that has begun by a moment, oldest first. */
+  until(now: number): readonly UpdateViewModel[] {
+    return this.#records.filter(({ from }) => from <= now).map((record) => record.at(now));
+  }
+
   /** The latest update of each service at a moment, newest first. */
   at(now: number): readonly UpdateViewModel[] {
     const latest = new Map<string, UpdateRecord>();

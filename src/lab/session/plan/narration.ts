@@ -1,25 +1,87 @@
 // A run as a story with chapters. A plan can carry it, so that the playground and its links tell the story too.
 
-export interface Chapter {
+import type { DiagramSubject } from '../../observe/view-model/subject.ts';
+
+export interface Caption {
   /** The text of `lab.say`. In a run without any, it is the command or the fault that starts the chapter. */
   readonly text: string;
+  /** The text in Chinese. */
+  readonly zh?: string;
+  readonly subjects?: readonly DiagramSubject[];
+}
+
+export interface Chapter extends Caption {
   /** The virtual times of its start and its end, in microseconds. */
   readonly from: number;
   readonly to: number;
-  /** Its faults, and its commands that change something. A command starts with `$ `. */
+  /** In order of time. The replay adds the events of its timeline. Absent in the plans of 0.9.0. */
+  readonly entries?: readonly SavedEntry[];
+  /** The nodes of `lab.raft` at its end, which are drawn in place of the swarm. */
+  readonly logs?: readonly RaftLog[];
+  /** The summary that 0.9.0 wrote and reads: commands and faults, the main changes in English, and the checks. */
   readonly actions: readonly string[];
-  /** The main changes that follow, in order. */
   readonly changes: readonly string[];
   readonly checks: readonly ChapterCheck[];
 }
 
-export interface ChapterCheck {
+export const taskChanges = [
+  'starts',
+  'healthy',
+  'unhealthy',
+  'stops',
+  'finishes',
+  'fails',
+  'rejected',
+] as const;
+
+/** `at` is the virtual time in microseconds. */
+export type SavedEntry = {
+  readonly at: number;
+} /** `isRead`: it has changed nothing, so the plan has no line for it. */ & (
+  | { readonly what: 'command'; readonly line: string; readonly isRead?: boolean }
+  /** The end of the command `line`. `omitted` counts the lines that `output` lacks. */
+  | {
+      readonly what: 'result';
+      readonly line: string;
+      readonly hasFailed: boolean;
+      readonly output: string;
+      readonly omitted: number;
+    }
+  /** `error` is Docker's, or empty. */
+  | {
+      readonly what: 'task';
+      readonly change: (typeof taskChanges)[number];
+      readonly task: string;
+      readonly machine: string;
+      readonly error: string;
+    }
+  | ({ readonly what: 'check' } & ChapterCheck)
+  /** The end of a chapter whose last seconds have no other entry. */
+  | { readonly what: 'end' }
+  /** A line of the story: a request, an explanation, or a step of a node of `lab.raft`. */
+  | { readonly what: 'note'; readonly text: string }
+);
+
+export const raftRoles = ['leads', 'follows', 'asks', 'off'] as const;
+
+export interface RaftLog {
+  readonly name: string;
+  readonly state: (typeof raftRoles)[number];
+  readonly term: number;
+  /** The terms of its entries, from index 1, and the last index that it knows to be committed. */
+  readonly log: readonly number[];
+  readonly commit: number;
+}
+
+interface ChapterCheck {
   readonly text: string;
   readonly held: boolean;
 }
 
 export interface Narration {
   readonly title: string;
+  /** The title in Chinese. */
+  readonly zh?: string;
   readonly chapters: readonly Chapter[];
 }
 

@@ -25,6 +25,7 @@ import { curlArguments } from '../curl-options.ts';
 import { EmptyLogs } from '../empty-logs.ts';
 import { fileTreesOf, withGoError } from '../file-trees.ts';
 import { ForwardedInput } from '../forwarded-input.ts';
+import { narrated } from '../narrated.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
 import { watchForRefusal } from '../refusals.ts';
 import type { LabSystem } from '../system.ts';
@@ -298,7 +299,7 @@ function terminalProgram(
     };
     interrupt.watchers += 1;
     try {
-      return yield* inWorld(session, command(call.args, terminal), () => stream.isReady);
+      return yield* inWorld(session, narrated(session, call, terminal, command), () => stream.isReady);
     } catch (error) {
       if (!(error instanceof ScenarioFailure)) throw error;
       call.errors.print(`${error.message}\n`);

@@ -118,13 +118,22 @@ const histogram = `
 `;
 
 const timeline = `
-.machines { display: grid; grid-template-columns: repeat(auto-fill, minmax(130px, 1fr)); gap: 8px; margin-block: 12px; }
-.machine { display: grid; align-content: start; gap: 4px; padding: 8px; border-radius: 8px; background: var(--ground); overflow-wrap: anywhere; }
-.machine small { min-height: 1.4em; }
-.machine circle { fill: none; stroke: var(--edge); }
-.machine.leader circle { fill: var(--accent); }
-.machine.off { background: var(--bad-soft); }
-.container { padding: 2px 6px; border: 1px solid var(--line); border-radius: 6px; background: var(--surface); font-size: 12px; }
+.entries { display: grid; grid-template-columns: max-content minmax(0, 1fr); align-items: baseline; gap: 3px 12px; margin-block: 12px; overflow-wrap: anywhere; }
+.is-command, .is-output { font: 13px/1.5 ui-monospace, monospace; white-space: pre-wrap; }
+.is-command { font-weight: 600; }
+.is-error, .is-failed { color: var(--bad); white-space: pre-wrap; }
+.slot { display: flex; justify-content: space-between; align-self: center; }
+.slot i { flex: 1; height: 16px; }
+.slot-key { margin-right: 12px; white-space: nowrap; }
+.slot-key i { display: inline-block; width: 14px; height: 12px; }
+.runs-old { background: var(--h1); }
+.runs-waiting { background: repeating-linear-gradient(var(--h1) 0 3px, var(--h4) 3px 4px); }
+.runs-new { background: var(--h4); }
+.runs-both { background: linear-gradient(var(--accent) 50%, var(--h4) 50%); }
+.runs-none { border-bottom: 2px dotted var(--edge); }
+.runs-failed { background: var(--bad); transform: scaleY(1.35); }
+.figure { margin-block: 12px; border-collapse: collapse; font-size: 13px; }
+.figure th, .figure td { padding: 4px 10px; border: 1px solid var(--line); text-align: left; white-space: nowrap; }
 .timeline { margin: 12px 16px 0 0; font-size: 12px; break-inside: avoid; }
 .lane { display: grid; grid-template-columns: 180px minmax(0, 1fr); column-gap: 12px; }
 .lane > p:first-child { align-self: center; padding: 3px 0; font-size: 13px; line-height: 1.2; }

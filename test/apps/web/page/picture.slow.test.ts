@@ -4,10 +4,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { headlineOf } from '../../../../src/apps/web/page/diagram/headline.ts';
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
-import { plain } from '../../../../src/apps/web/page/texts/sentence.tsx';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
 import { notableEvents } from '../../../../src/apps/web/page/timeline/notable-events.ts';
 import { Run } from '../../../../src/apps/web/worker/run.ts';
+import { plain } from '../../../../src/lab/base/sentence.ts';
 import { ViewModelBuilder } from '../../../../src/lab/observe/view-model/build-view-model.ts';
 import { second } from '../../../../src/simulation/model/duration.ts';
 

@@ -1,5 +1,6 @@
 // The included scenarios in the built playground, served as a static site.
 
+import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { assert, expect, test } from 'vitest';
 import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
@@ -63,7 +64,18 @@ describePage('scenarios', 'vite.web.config.ts', (open) => {
     );
     await page.keyboard.press('ArrowLeft');
     await shows(page, texts.at(-2));
+    expect(await page.locator('#stage').getAttribute('data-subject')).toBe('service db');
     expect(await barriers(page)).toEqual([]);
+  });
+
+  test('a figure of the Raft paper has its logs in place of the swarm, and its picture has the caption', async () => {
+    const { page, texts } = await playAll('figure-8', clickNext);
+    const stage = await page.locator('#stage').textContent();
+    expect([stage?.includes('S5leader5[1][3][5]'), stage?.includes('manager1')]).toEqual([true, false]);
+    expect(await barriers(page)).toEqual([]);
+    await button(page, t.save).click();
+    const [download] = await Promise.all([page.waitForEvent('download'), page.getByText(t.saveSvg).click()]);
+    expect(readFileSync(await download.path(), 'utf8')).toContain(texts.at(-1));
   });
 
   test('the learner can take over, and return', async () => {

@@ -1,7 +1,7 @@
 // What the stage must show at the end of a lesson step, read from the lesson and not from the page's code.
 
+import type { DiagramSubject } from '../../../../src/lab/observe/view-model/subject.ts';
 import type { Section } from '../../../../src/tools/lessons/lesson.ts';
-import type { DiagramSubject } from '../../../../src/tools/lessons/subject.ts';
 
 /** A selector inside the scene, and how many elements match it. */
 export type Claim = readonly [selector: string, count: number];

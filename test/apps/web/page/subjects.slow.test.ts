@@ -9,6 +9,7 @@ import { course, readLesson } from '../../../../src/apps/cli/learn/lesson-files.
 import { lessonTexts as en } from '../../../../src/apps/web/page/texts/en/lessons.ts';
 import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
 import { lessonTexts as zh } from '../../../../src/apps/web/page/texts/zh/lessons.ts';
+import { subjectLine } from '../../../../src/lab/observe/view-model/subject.ts';
 import {
   type Language,
   type Lesson,
@@ -17,7 +18,6 @@ import {
   type Section,
   whatIfsOf,
 } from '../../../../src/tools/lessons/lesson.ts';
-import { subjectLine } from '../../../../src/tools/lessons/subject.ts';
 import { variantOf } from '../../../../src/tools/lessons/variant.ts';
 import type { Watched } from '../../../../src/tools/stack-check/grid/replay.ts';
 import { cases, rotated } from '../../../support/cases.ts';

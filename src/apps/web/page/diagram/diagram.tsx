@@ -3,8 +3,9 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { subjectLine } from '../../../../lab/observe/view-model/subject.ts';
 import { maxDetailedMachines } from '../../../../lab/observe/view-model/view-model.ts';
-import { subjectLine } from '../../../../tools/lessons/subject.ts';
+import { HarnessLogs, harnessLogs } from '../panels/chapters.tsx';
 import { ComparedBranches, CompareHeadline } from '../panels/compare.tsx';
 import { FirstSuggestion } from '../panels/phone.tsx';
 import { phone } from '../state/preferences.ts';
@@ -93,6 +94,13 @@ export function Diagram(): JSX.Element {
   const count = machines.value.length;
   // On a phone, `main` also holds the terminal and the story.
   const Root = phone.value ? 'div' : 'main';
+  if (harnessLogs.value !== undefined) {
+    return (
+      <Root class="stage" id="stage">
+        <HarnessLogs />
+      </Root>
+    );
+  }
   const isComparingBranches = beside.value !== undefined;
   if (isComparingBranches && count <= maxDetailedMachines) {
     return (

@@ -6,12 +6,16 @@ export interface SvgFile {
   readonly height: number;
 }
 
-/** Undefined if there is no diagram yet. */
-export function pictureSvg(): SvgFile | undefined {
+/**
+ * Undefined if there is no diagram yet.
+ * @param caption is written above the diagram
+ */
+export function pictureSvg(caption?: string): SvgFile | undefined {
   const stage = document.getElementById('stage');
   if (stage === null) return undefined;
   const { width } = stage.getBoundingClientRect();
-  const height = stage.scrollHeight + 16;
+  const heading = caption === undefined ? undefined : headingOf(caption, width);
+  const height = stage.scrollHeight + 16 + (heading?.height ?? 0);
   const copy = document.createElement('div');
   copy.dataset.theme = document.documentElement.dataset.theme ?? 'light';
   // Some styles depend on the classes of the diagram's ancestors.
@@ -21,7 +25,7 @@ export function pictureSvg(): SvgFile | undefined {
   inner.style.minHeight = `${stage.offsetHeight}px`;
   keepPaint(stage, inner);
   const hatches = document.querySelector('.hatches')?.cloneNode(true);
-  copy.append(...(hatches === undefined ? [] : [hatches]), inner);
+  copy.append(...[hatches, heading?.element].filter((each) => each !== undefined), inner);
   copy.style.display = 'block';
   copy.style.minHeight = '0';
   copy.style.width = `${width}px`;
@@ -35,6 +39,18 @@ export function pictureSvg(): SvgFile | undefined {
   const body = new XMLSerializer().serializeToString(copy);
   const text = `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}"><style>${escaped(styles)}\n.as-file { background: var(--ground); color: var(--ink); font: 400 13px/1.4 var(--sans); }</style><foreignObject width="100%" height="100%">${body}</foreignObject></svg>`;
   return { text, width, height };
+}
+
+function headingOf(text: string, width: number): { readonly element: HTMLElement; readonly height: number } {
+  const element = document.createElement('p');
+  element.className = 'file-caption';
+  element.textContent = text;
+  element.style.width = `${width}px`;
+  // Only an element in the document has a height.
+  document.body.append(element);
+  const height = element.offsetHeight;
+  element.remove();
+  return { element, height };
 }
 
 /** The rules that apply to this window. The file may be opened in a window of another size. */

@@ -2,6 +2,7 @@
 
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { plain } from '../../../../lab/base/sentence.ts';
 import type {
   EntrySummary,
   LogCopy,
@@ -11,7 +12,6 @@ import type {
 } from '../../../../lab/observe/view-model/view-model.ts';
 import { Term } from '../panels/term.tsx';
 import { machines, marks, now } from '../state/world.ts';
-import { plain } from '../texts/sentence.tsx';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
 import { type Discard, recentDiscard } from './headline.ts';

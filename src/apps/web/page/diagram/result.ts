@@ -1,6 +1,7 @@
 // Says what the user's last action has led to, for the headline of a sandbox in which nothing is wrong.
 
 import { computed } from '@preact/signals';
+import { plain } from '../../../../lab/base/sentence.ts';
 import { captionOf } from '../../../../tools/lessons/subject-text.ts';
 import { isFirstScreen } from '../state/first-world.ts';
 import { lastAction } from '../state/last-change.ts';
@@ -15,14 +16,17 @@ export const resultOfLastAction = computed((): string | undefined => {
   const t = texts.value;
   const action = lastAction(marks.value.timelineEvents, now.value);
   const lastLine = marks.value.timelineEvents.findLast(({ what, at }) => what === 'line' && at <= now.value);
-  // Requests are the result of a command that has changed nothing else.
-  if (entryMachines.value.length > 0 && (lastLine?.at ?? 0) > (action?.at ?? 0))
+  // A client may be sending in the background, so requests are the result only of a command that sends them.
+  const sendsRequests = lastLine?.what === 'line' && /\b(?:curl|wget|lab load)\b/.test(lastLine.line);
+  if (entryMachines.value.length > 0 && sendsRequests && lastLine.at > (action?.at ?? 0))
     return t.requestsEnter(entryMachines.value.slice(0, 3));
   switch (action?.what) {
     case 'leads':
       return t.leaderResult(action.machine, action.term);
     case 'joined':
       return t.joinResult(action.machine);
+    case 'labels':
+      return plain(t.timelineEvent(action));
     case 'availability':
     case 'role': {
       const machine = machines.value.find(({ name }) => name === action.machine);

@@ -3,19 +3,88 @@
 import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { chapterAt } from '../../../../lab/session/plan/narration.ts';
-import { chapterIndex, goToChapter, narration, nextScenario, showScenario } from '../state/chapters.ts';
-import { branches, now, shown } from '../state/world.ts';
+import { replayedEntries } from '../../../../tools/chapters/entries.ts';
+import { linesOf } from '../../../../tools/chapters/lines.ts';
+import { harnessFigure } from '../../../../tools/chapters/log-figure.ts';
+import {
+  chapter,
+  chapterIndex,
+  chapterText,
+  goToChapter,
+  narration,
+  nextScenario,
+  showScenario,
+  textOf,
+} from '../state/chapters.ts';
+import { branches, marks, now, shown } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 
-const chapter = computed(() => narration.value?.chapters[chapterIndex.value]);
-const hasEnded = computed(() => now.value >= (chapter.value?.to ?? 0));
+const entries = computed(() =>
+  chapter.value === undefined
+    ? []
+    : replayedEntries(
+        chapter.value,
+        marks.value.timelineEvents.filter((event) => event.what !== 'property'),
+      ),
+);
+const pastEntries = computed(() => entries.value.filter(({ at }) => at <= now.value).length);
+
+/** The nodes of `lab.raft`. Before the first chapter, they are those of that chapter. */
+export const harnessLogs = computed(() => (chapter.value ?? narration.value?.chapters[0])?.logs);
+
+/** Takes the place of the swarm, which such a chapter is not about. */
+export function HarnessLogs(): JSX.Element {
+  const t = texts.value.scenarios;
+  const {
+    table: [head = [], ...rows],
+    notes,
+  } = harnessFigure(harnessLogs.value ?? [], t.generated);
+  return (
+    <>
+      <div class="headline">
+        <h1>{t.raftLogs}</h1>
+      </div>
+      <div class="harness-logs">
+        <table>
+          <tr>
+            {head.map((cell) =>
+              cell === '' ? (
+                <td key={cell} />
+              ) : (
+                <th key={cell} scope="col">
+                  {cell}
+                </th>
+              ),
+            )}
+          </tr>
+          {rows.map(([name, ...cells], row) => {
+            const { state, commit = 0, log = [] } = harnessLogs.value?.[row] ?? {};
+            const first = cells.length - log.length;
+            return (
+              <tr key={name} data-state={state}>
+                <th scope="row">{name}</th>
+                {cells.map((cell, i) => (
+                  <td key={i} data-committed={i < first ? undefined : String(i - first < commit)}>
+                    {cell}
+                  </td>
+                ))}
+              </tr>
+            );
+          })}
+        </table>
+        <p>{notes}</p>
+      </div>
+    </>
+  );
+}
 
 export function ChapterCard(): JSX.Element | null {
   const t = texts.value.scenarios;
   if (narration.value === undefined) return <BackToScenario />;
-  const { title, chapters } = narration.value;
+  const { chapters } = narration.value;
+  const title = t.generated.translated(narration.value) ?? narration.value.title;
   const index = chapterIndex.value;
-  const text = chapter.value?.text ?? t.howToStart;
+  const text = chapterText.value ?? t.howToStart;
   return (
     <section class="chapter" aria-label={title}>
       <h2>{title}</h2>
@@ -38,7 +107,7 @@ export function ChapterCard(): JSX.Element | null {
           {nextScenario.value === undefined ? t.next : t.nextScenario}
         </button>
       </div>
-      <p class={`chapter-text ${text.includes('\n') ? 'lines' : ''}`} aria-live="polite">
+      <p class="chapter-text" aria-live="polite">
         {text}
       </p>
     </section>
@@ -65,36 +134,31 @@ function BackToScenario(): JSX.Element | null {
 
 export function ChapterDetails(): JSX.Element {
   const t = texts.value.scenarios;
-  const { actions = [], changes = [], checks = [] } = chapter.value ?? {};
+  const lines = chapter.value
+    ? linesOf(chapter.value, entries.value.slice(0, pastEntries.value), t.generated)
+    : [];
   return (
     <>
       <div class="chapter-details">
-        {actions.map((action, i) => (
-          <code key={i}>{action}</code>
+        {lines.map(({ time, kind, text }, i) => (
+          <p key={i} data-kind={kind}>
+            <small>{time}</small>
+            {kind === 'command' || kind === 'output' ? <code>{text}</code> : <span>{text}</span>}
+          </p>
         ))}
-        {hasEnded.value && changes.map((change) => <p key={change}>{change}.</p>)}
-        {hasEnded.value &&
-          checks.map(({ text, held }, i) => (
-            <p key={i} class={held ? '' : 'failed'}>
-              <b role="img" aria-label={held ? t.held : t.failed}>
-                {held ? '✓' : '✕'}
-              </b>{' '}
-              {text}
-            </p>
-          ))}
         <small>{t.takeOver}</small>
       </div>
       <nav aria-label={t.chapters}>
         <h3 class="label">{t.chapters}</h3>
-        {narration.value?.chapters.map(({ text, from }, i) => (
+        {narration.value?.chapters.map((each, i) => (
           <button
-            key={from}
+            key={each.from}
             type="button"
             class="chapter-link"
             aria-current={i === chapterIndex.value ? 'step' : undefined}
             onClick={() => goToChapter(i)}
           >
-            {i + 1}. {text}
+            {i + 1}. {textOf(each)}
           </button>
         ))}
       </nav>

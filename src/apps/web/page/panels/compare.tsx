@@ -1,6 +1,7 @@
 // Two branches at the same moment, side by side. Machines that differ are highlighted.
 
 import type { JSX } from 'preact';
+import { plain } from '../../../../lab/base/sentence.ts';
 import {
   type MachineViewModel,
   swarmsOf,
@@ -16,7 +17,6 @@ import { BranchBeside } from '../state/explanation.ts';
 import { language } from '../state/preferences.ts';
 import { typeLine } from '../state/typing.ts';
 import { beside, branches, machines, marks, now, shown, swarm } from '../state/world.ts';
-import { plain } from '../texts/sentence.tsx';
 import { texts } from '../texts/texts.ts';
 import { notableEvents } from '../timeline/notable-events.ts';
 import { ExplanationView } from './why.tsx';

@@ -67,7 +67,8 @@ export function ScenarioList({ onChoose }: { readonly onChoose: (world: WorldSou
                 aria-current={(status.kind === 'recording' && status.scenario === scenario) || undefined}
                 onClick={() => record(scenario)}
               >
-                {scenario.title} <small>{scenario.name}</small>
+                {texts.value.scenarios.generated.translated(scenario) ?? scenario.title}{' '}
+                <small>{scenario.name}</small>
               </button>
             ))}
           </section>

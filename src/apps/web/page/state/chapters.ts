@@ -1,7 +1,8 @@
 // The scenario that is shown, and its current chapter.
 
 import { computed } from '@preact/signals';
-import { chapterAt } from '../../../../lab/session/plan/narration.ts';
+import { type Caption, chapterAt } from '../../../../lab/session/plan/narration.ts';
+import { texts } from '../texts/texts.ts';
 import { tell } from './worker-link.ts';
 import { branches, now, shown } from './world.ts';
 
@@ -11,6 +12,8 @@ export const narration = computed(() => branches.value[shown.value]?.narration);
 export const chapterIndex = computed(() =>
   narration.value === undefined ? -1 : chapterAt(narration.value, now.value),
 );
+
+export const chapter = computed(() => narration.value?.chapters[chapterIndex.value]);
 
 /** The branch with the next scenario of the same file, once the last chapter is reached. */
 export const nextScenario = computed(() =>
@@ -28,3 +31,10 @@ export function showScenario(branch: number, chapter: number): void {
   tell({ kind: 'branch', branch });
   tell({ kind: 'chapter', to: chapter, skipsWaits: true });
 }
+
+export function textOf(caption: Caption): string {
+  return texts.value.scenarios.generated.translated(caption) ?? caption.text;
+}
+
+/** The text of the current chapter, in the page's language. */
+export const chapterText = computed(() => chapter.value && textOf(chapter.value));

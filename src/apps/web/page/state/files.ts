@@ -7,6 +7,7 @@ import { isLocalPage } from '../one-file/save.ts';
 import { showLink } from '../panels/dialogs.tsx';
 import { texts } from '../texts/texts.ts';
 import { begin } from './begin.ts';
+import { chapterText } from './chapters.ts';
 import { download } from './download.ts';
 import { draft, editPasted, kindOf, write } from './editor.ts';
 import { isLessonLink, lessonToShare, withLessons } from './lesson.ts';
@@ -32,7 +33,7 @@ export function saveSession(): Promise<void> {
 }
 
 export async function savePicture(as: 'svg' | 'png'): Promise<void> {
-  const svg = pictureSvg();
+  const svg = pictureSvg(chapterText.value);
   if (svg === undefined) return;
   download(`swarm.${as}`, as === 'svg' ? new Blob([svg.text], { type: 'image/svg+xml' }) : await toPng(svg));
 }

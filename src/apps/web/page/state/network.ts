@@ -8,6 +8,7 @@ import {
   type RequestTrace,
 } from '../../../../lab/observe/view-model/network/network-view.ts';
 import { requestsSince } from '../../../../lab/observe/view-model/network/summary.ts';
+import { chapter } from './chapters.ts';
 import { lessonView } from './lesson.ts';
 import { tell } from './worker-link.ts';
 
@@ -27,7 +28,7 @@ export const network = signal<NetworkViewModel | undefined>(undefined);
 const stepStart = computed(() => {
   const { state, hasDetour } = lessonView.value ?? {};
   const isUntouched = state?.phase === 'working' && state.commandsRun === 0 && !hasDetour;
-  return isUntouched ? undefined : (state?.startedAt ?? 0);
+  return isUntouched ? undefined : (state?.startedAt ?? chapter.value?.from ?? 0);
 });
 
 /** The requests that were sent during the lesson step. */

@@ -1,14 +1,14 @@
 // Chooses the subjects of the playground's diagram, and computes their state at the moment that is shown. A
 // subject is something that the diagram focuses on, such as the service `web`, a volume or an election.
 //
-// A lesson step or the replay of a finding names its subjects. The diagram then draws only those subjects,
+// A lesson step, a chapter or a finding's replay names its subjects. The diagram then draws only those subjects,
 // under a one-sentence caption. Otherwise the subjects follow from the view that the user has selected, an
 // election, a violated property or the last command.
 
 import { computed, signal } from '@preact/signals';
+import { type DiagramSubject, viewOf } from '../../../../lab/observe/view-model/subject.ts';
 import { hasQuorum, maxDetailedMachines, swarmsOf } from '../../../../lab/observe/view-model/view-model.ts';
 import { plainText, sectionAt } from '../../../../tools/lessons/lesson.ts';
-import { type DiagramSubject, viewOf } from '../../../../tools/lessons/subject.ts';
 import type { RaftEvent } from '../../../../tools/lessons/subject-raft.ts';
 import { type SubjectState, stateOf } from '../../../../tools/lessons/subject-state.ts';
 import { captionOf } from '../../../../tools/lessons/subject-text.ts';
@@ -17,6 +17,7 @@ import type { TimelineEvent } from '../../protocol.ts';
 import { strandedLeader } from '../diagram/headline.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
+import { chapter } from './chapters.ts';
 import { lastChangedServices } from './last-change.ts';
 import { lessonView, showsRaft } from './lesson.ts';
 import { isPacketMoving, networkStage, stepRequests } from './network.ts';
@@ -29,13 +30,14 @@ export const showsEverything = signal(false);
 
 const none: readonly DiagramSubject[] = [];
 
-/** The subjects that the lesson step or the replay names, whether or not they are drawn. */
+/** The subjects that the lesson step, the chapter or the replay names, whether or not they are drawn. */
 export const namedSubjects = computed((): readonly DiagramSubject[] => {
   // `beside` is set while two branches are compared.
   if (beside.value !== undefined) return none;
   if (replayFocus.value !== undefined) return replayFocus.value.subjects;
   // A large swarm's view model lacks details that some subjects of lessons need. Replays do not need them.
   if (machines.value.length > maxDetailedMachines) return none;
+  if (chapter.value?.subjects !== undefined) return chapter.value.subjects;
   const view = lessonView.value;
   if (view === undefined || branches.value[shown.value]?.isLesson !== true) return none;
   return sectionAt(view.lesson, view.state.position)?.subjects ?? none;
@@ -137,6 +139,7 @@ export const subjects = computed((): readonly DiagramSubject[] =>
 const focusKey = computed(() =>
   JSON.stringify([
     shown.value,
+    chapter.value?.from,
     lessonView.value?.name,
     lessonView.value?.state.position,
     namedSubjects.value.length === 0 && followedServices.value,

@@ -2,11 +2,13 @@
 // selected. subject.ts turns it into subjects, the things that the diagram focuses on.
 
 import { batch, computed, signal } from '@preact/signals';
+import { viewOf } from '../../../../lab/observe/view-model/subject.ts';
 import type { UpdateViewModel } from '../../../../lab/observe/view-model/update-view.ts';
+import { type ViewName, viewNamed } from '../../../../lab/observe/view-model/view-names.ts';
 import { sectionAt } from '../../../../tools/lessons/lesson.ts';
-import { type ViewName, viewNamed } from '../../../../tools/lessons/views.ts';
 import { isUpdateInFocus } from '../../trial-focus.ts';
 import { second } from '../timeline/format-time.ts';
+import { chapter } from './chapters.ts';
 import { lastChangedServices } from './last-change.ts';
 import { lessonView } from './lesson.ts';
 import { networkStage } from './network.ts';
@@ -26,13 +28,17 @@ const urlView = viewNamed(query.get('view'));
 /** The URL's view applies to the moment at which the page opens. A later update is shown as usual. */
 const hasLaterUpdate = signal(false);
 
-/** The view that the lesson step names. Undefined outside a lesson. */
+/** The view that the lesson step or the chapter names, if any. */
 export const stepView = computed(() => {
+  const [subject] = chapter.value?.subjects ?? [];
+  if (subject !== undefined) return viewOf(subject);
   const view = lessonView.value;
   return view && sectionAt(view.lesson, view.state.position)?.view;
 });
 /** A string, so that it changes only with the step. */
-const stepKey = computed(() => JSON.stringify([lessonView.value?.name, lessonView.value?.state.position]));
+const stepKey = computed(() =>
+  JSON.stringify([lessonView.value?.name, lessonView.value?.state.position, chapter.value?.subjects]),
+);
 const namedView = computed(() => stepView.value ?? urlView);
 const newestUpdateStart = computed(() => updates.value[0]?.from);
 

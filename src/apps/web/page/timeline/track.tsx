@@ -3,6 +3,7 @@
 import { computed, signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
+import { plain } from '../../../../lab/base/sentence.ts';
 import type { Marks } from '../../protocol.ts';
 import { isUpdateInFocus } from '../../trial-focus.ts';
 import { comparison } from '../state/comparison.ts';
@@ -10,7 +11,6 @@ import { phone } from '../state/preferences.ts';
 import { seek } from '../state/seek.ts';
 import { shownTrial } from '../state/views.ts';
 import { beside, end, marks, now } from '../state/world.ts';
-import { plain } from '../texts/sentence.tsx';
 import { texts } from '../texts/texts.ts';
 import { moment, second } from './format-time.ts';
 import { laneHeight, PropertyLane } from './property-lane.tsx';

@@ -298,7 +298,10 @@ export const commandHelp: LabHelp = {
   },
   'lab resume': { short: '让冻结的机器恢复运行' },
   'lab save': { short: '把整个世界保存到文件' },
-  'lab say': { short: '打印一行解说，并开始新的一章' },
+  'lab say': {
+    short: '打印一行解说，并开始新的一章',
+    flags: { subject: '画面的主题，例如 "vote" 或 "service web"', zh: '解说的中文版本' },
+  },
   'lab seed': { short: '输出种子，或用同样的机器和新的种子重新开始' },
   'lab change-address': {
     short: '更改机器的 IP 地址',

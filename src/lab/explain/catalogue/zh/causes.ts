@@ -1,7 +1,7 @@
 // Chinese messages for the links of a chain: commands, faults, image behaviour and committed changes.
 
+import { faultText } from '../../../observe/catalogue/zh/faults.ts';
 import type { causes as english } from '../en/causes.ts';
-import { faultText } from './faults.ts';
 import { zh } from './spacing.ts';
 
 const linkSettings = {

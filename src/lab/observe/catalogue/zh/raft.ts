@@ -1,6 +1,7 @@
 // Raft's decisions in Chinese.
 
 import type { LogEnd, VoteRefusal } from '../../../../simulation/manager/context.ts';
+import type { SplitVote } from '../../view-model/view-model.ts';
 
 export function refusalReason(voter: string, refusal: VoteRefusal): string {
   const end = ({ index, term }: LogEnd): string => `条目 ${index}（任期 ${term}）`;
@@ -16,4 +17,12 @@ export function refusalReason(voter: string, refusal: VoteRefusal): string {
     case 'later term':
       return `它已在任期 ${refusal.term}`;
   }
+}
+
+export function entryRange(first: number, last: number): string {
+  return first === last ? `条目 ${first}` : `条目 ${first} 至 ${last}`;
+}
+
+export function votesText({ candidates, needed }: SplitVote): string {
+  return `${candidates.map(({ name, votes }) => `${name} 得 ${votes} 票`).join('，')}，当选需要 ${needed} 票`;
 }

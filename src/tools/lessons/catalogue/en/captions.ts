@@ -1,6 +1,7 @@
 // The English captions above a lesson's picture. subject-text.ts picks one for the state of the pictured object.
 
 import { count, listOf } from '../../../../lab/base/wording.ts';
+import type { SubjectKind } from '../../../../lab/observe/view-model/subject.ts';
 import type {
   MachineViewModel,
   NodeStatus,
@@ -8,7 +9,6 @@ import type {
   Shortage,
 } from '../../../../lab/observe/view-model/view-model.ts';
 import { second } from '../../../../simulation/model/duration.ts';
-import type { SubjectKind } from '../../subject.ts';
 import type { EntryState } from '../../subject-raft.ts';
 import type { SettingsState } from '../../subject-settings.ts';
 import type { Placement } from '../../subject-state.ts';

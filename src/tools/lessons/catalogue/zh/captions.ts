@@ -1,5 +1,6 @@
 // The Chinese captions of subjects.
 
+import type { SubjectKind } from '../../../../lab/observe/view-model/subject.ts';
 import type {
   MachineViewModel,
   NodeStatus,
@@ -7,7 +8,6 @@ import type {
   Shortage,
 } from '../../../../lab/observe/view-model/view-model.ts';
 import { second } from '../../../../simulation/model/duration.ts';
-import type { SubjectKind } from '../../subject.ts';
 import type { Captions, TaskOutcome } from '../en/captions.ts';
 
 const nouns: Readonly<Record<SubjectKind, string>> = {

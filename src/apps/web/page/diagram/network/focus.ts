@@ -8,7 +8,7 @@ import type {
   OverlayViewModel,
   TraceStep,
 } from '../../../../../lab/observe/view-model/network/network-view.ts';
-import type { DiagramSubject, SubjectKind } from '../../../../../tools/lessons/subject.ts';
+import type { DiagramSubject, SubjectKind } from '../../../../../lab/observe/view-model/subject.ts';
 import { isTaskOf } from '../../../../../tools/lessons/subject-state.ts';
 import { placeKey, stopsOf } from './route.ts';
 

@@ -1,13 +1,13 @@
 // Filters the view models down to the subjects: the services, nodes, volumes and so on that the diagram
 // focuses on (see state/subject.ts).
 
+import type { DiagramSubject, SubjectKind } from '../../../../../lab/observe/view-model/subject.ts';
 import type {
   MachineViewModel,
   ServiceViewModel,
   SwarmView,
   TaskViewModel,
 } from '../../../../../lab/observe/view-model/view-model.ts';
-import type { DiagramSubject, SubjectKind } from '../../../../../tools/lessons/subject.ts';
 import { isTaskOf } from '../../../../../tools/lessons/subject-state.ts';
 import { hasEnded } from '../task-card.tsx';
 

@@ -1,9 +1,9 @@
 // The tasks of a slot or a service, oldest first: when the container of each ran, or what it printed last.
 
 import type { JSX } from 'preact';
+import type { Downtime } from '../../../../../lab/observe/timeline/swarm-event.ts';
 import type { TaskRecord } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { SubjectState } from '../../../../../tools/lessons/subject-state.ts';
-import type { Downtime } from '../../../protocol.ts';
 import { machines, marks, now } from '../../state/world.ts';
 import { texts } from '../../texts/texts.ts';
 import { changedTasks } from '../changed-tasks.ts';

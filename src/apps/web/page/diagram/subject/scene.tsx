@@ -9,9 +9,9 @@
 
 import type { JSX } from 'preact';
 import { useRef } from 'preact/hooks';
+import { viewOf } from '../../../../../lab/observe/view-model/subject.ts';
 import type { UpdateViewModel } from '../../../../../lab/observe/view-model/update-view.ts';
 import { maxDetailedMachines, type SwarmView } from '../../../../../lab/observe/view-model/view-model.ts';
-import { viewOf } from '../../../../../tools/lessons/subject.ts';
 import type { SubjectState } from '../../../../../tools/lessons/subject-state.ts';
 import { phone } from '../../state/preferences.ts';
 import { isCaptioned, subjectStates, subjectSwarm, subjects } from '../../state/subject.ts';

@@ -1,9 +1,9 @@
 // English labels of the stack check. Its findings and caveats come from the report.
 
+import { list } from '../../../../../lab/observe/catalogue/en/format.ts';
 import type { CellState } from '../../../../../tools/stack-check/grid/grid-cell.ts';
 import type { TrialGroup } from '../../../../../tools/stack-check/result.ts';
 import type { DataState } from '../../../replay-subjects.ts';
-import { list } from './format.ts';
 
 const groups: Readonly<Record<TrialGroup, string>> = {
   deploy: 'deploy',

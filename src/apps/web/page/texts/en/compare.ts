@@ -1,8 +1,9 @@
 // English texts of the comparison of two branches.
 
+import { many } from '../../../../../lab/observe/catalogue/en/format.ts';
 import type { ComparisonRow } from '../../../protocol.ts';
 import { moment } from '../../timeline/format-time.ts';
-import { many, seconds } from './format.ts';
+import { seconds } from './format.ts';
 
 export const compareTexts = {
   // Two branches.

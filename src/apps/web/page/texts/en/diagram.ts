@@ -1,11 +1,12 @@
 // English texts of the diagram.
 
+import { list } from '../../../../../lab/observe/catalogue/en/format.ts';
 import type {
   MachineViewModel,
   ServiceViewModel,
   TaskStateWord,
 } from '../../../../../lab/observe/view-model/view-model.ts';
-import { list, seconds } from './format.ts';
+import { seconds } from './format.ts';
 
 const taskStates: Readonly<Record<TaskStateWord, string>> = {
   new: 'new',

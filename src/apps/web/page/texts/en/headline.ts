@@ -1,9 +1,10 @@
 // The headline in English.
 
+import { capital, few, list, many } from '../../../../../lab/observe/catalogue/en/format.ts';
 import { entryRange, votesText } from '../../../../../lab/observe/raft/text.ts';
 import type { OutageView, Shortage } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { Headline, Members } from '../../diagram/headline.ts';
-import { capital, few, list, many, seconds } from './format.ts';
+import { seconds } from './format.ts';
 
 function sentences(...parts: readonly (string | undefined)[]): string {
   return parts.filter((part) => part !== undefined).join(' ');

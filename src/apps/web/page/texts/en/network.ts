@@ -1,13 +1,13 @@
 // English texts of the network view.
 
+import { b, type Name, type Sentence, say } from '../../../../../lab/base/sentence.ts';
+import { list } from '../../../../../lab/observe/catalogue/en/format.ts';
 import type {
   PathFailure,
   PathStop,
   ReplyStatus,
   TraceStep,
 } from '../../../../../lab/observe/view-model/network/network-view.ts';
-import { b, type Name, type Sentence, say } from '../sentence.tsx';
-import { list } from './format.ts';
 
 export function nameOf(stop: PathStop): Name {
   return b(stop.kind === 'container' ? stop.name : stop.host);

@@ -1,8 +1,8 @@
 // English texts about properties.
 
+import { b, type Sentence, say } from '../../../../../lab/base/sentence.ts';
 import type { PropertyEvent, PropertyState } from '../../../property-view.ts';
 import { moment } from '../../timeline/format-time.ts';
-import { b, type Sentence, say } from '../sentence.tsx';
 import { seconds } from './format.ts';
 
 const causes: Readonly<Record<NonNullable<PropertyEvent['causeKind']>, string>> = {

@@ -1,9 +1,10 @@
 // English texts of the Raft view.
 
+import { capital, list, many } from '../../../../../lab/observe/catalogue/en/format.ts';
 import { fieldsText, isIgnored, refusalReason } from '../../../../../lab/observe/raft/text.ts';
 import type { RaftMessageFields } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { VoteRefusal } from '../../../../../simulation/manager/context.ts';
-import { capital, list, many, seconds } from './format.ts';
+import { seconds } from './format.ts';
 
 export const raftTexts = {
   backToMachines: 'Back to the machines',

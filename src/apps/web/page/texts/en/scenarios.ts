@@ -1,5 +1,7 @@
 // The list of included scenarios, and the chapters of one.
 
+import { chapterTexts } from '../../../../../tools/chapters/catalogue/en/chapters.ts';
+
 export const scenarios = {
   title: 'Scenarios',
   about: 'Each scenario shows one behaviour of a swarm, chapter by chapter.',
@@ -16,6 +18,6 @@ export const scenarios = {
   nextScenario: 'Next scenario',
   resume: 'Back to the scenario',
   takeOver: 'To take over from here, type a command or click a machine.',
-  held: 'held',
-  failed: 'failed',
+  raftLogs: 'The logs of the Raft nodes',
+  generated: chapterTexts,
 };

@@ -1,5 +1,6 @@
 // English texts of the update view.
 
+import { list, many, restoredText } from '../../../../../lab/observe/catalogue/en/format.ts';
 import type {
   TaskBar,
   TaskVerdict,
@@ -7,7 +8,7 @@ import type {
   UpdateViewModel,
 } from '../../../../../lab/observe/view-model/update-view.ts';
 import { moment } from '../../timeline/format-time.ts';
-import { list, many, restoredText, seconds } from './format.ts';
+import { seconds } from './format.ts';
 
 type Pass = UpdateViewModel['passes'][number];
 

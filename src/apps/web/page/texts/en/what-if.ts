@@ -1,7 +1,7 @@
 // English texts of what-if branches.
 
+import { capital, few } from '../../../../../lab/observe/catalogue/en/format.ts';
 import type { TimelineEvent } from '../../../protocol.ts';
-import { capital, few } from './format.ts';
 
 /** The text after "What if", and the name of the resulting branch. */
 type WhatIfText = readonly [question: string, name: string];

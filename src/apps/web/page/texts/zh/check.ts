@@ -1,7 +1,7 @@
 // Chinese labels of the stack check.
 
+import { list } from '../../../../../lab/observe/catalogue/zh/format.ts';
 import type { checkTexts as english } from '../en/check.ts';
-import { list } from './format.ts';
 
 export const checkTexts: typeof english = {
   title: '故障检查',

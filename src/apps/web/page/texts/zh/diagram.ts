@@ -1,8 +1,9 @@
 // Chinese texts of the diagram.
 
+import { list } from '../../../../../lab/observe/catalogue/zh/format.ts';
 import type { FilterName } from '../../../../../simulation/manager/scheduler/filter.ts';
 import type { diagramTexts as english } from '../en/diagram.ts';
-import { list, seconds } from './format.ts';
+import { seconds } from './format.ts';
 
 const rejectedBy: Readonly<Record<FilterName, (nodes: number) => string>> = {
   ready: (nodes) => `${nodes} 个节点不接受新任务`,

@@ -1,10 +1,11 @@
 // The headline in Chinese.
 
+import { list } from '../../../../../lab/observe/catalogue/zh/format.ts';
+import { entryRange, votesText } from '../../../../../lab/observe/catalogue/zh/raft.ts';
 import type { OutageView, Shortage } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { Members } from '../../diagram/headline.ts';
 import type { headlineTexts as english } from '../en/headline.ts';
-import { list, seconds } from './format.ts';
-import { entryRange, votesText } from './raft.ts';
+import { seconds } from './format.ts';
 
 function membersUp({ managers, machines }: Members): string {
   return `${machines} 个节点在线，其中 ${managers} 个是管理节点。`;

@@ -1,12 +1,12 @@
 // Chinese texts of the network view.
 
+import { b, type Name, type Sentence, say } from '../../../../../lab/base/sentence.ts';
 import type {
   PathFailure,
   ReplyStatus,
   TraceStep,
 } from '../../../../../lab/observe/view-model/network/network-view.ts';
 import { type network as english, nameOf } from '../en/network.ts';
-import { b, type Name, type Sentence, say } from '../sentence.tsx';
 
 export const network: typeof english = {
   view: '网络视图',

@@ -1,9 +1,9 @@
 // Chinese texts about properties.
 
+import { b, type Sentence, say } from '../../../../../lab/base/sentence.ts';
 import type { PropertyEvent } from '../../../property-view.ts';
 import { moment } from '../../timeline/format-time.ts';
 import type { propertyTexts as english } from '../en/properties.ts';
-import { b, type Sentence, say } from '../sentence.tsx';
 import { seconds } from './format.ts';
 
 const causes: Readonly<Record<NonNullable<PropertyEvent['causeKind']>, string>> = {

@@ -1,18 +1,11 @@
 // Chinese texts of the Raft view.
 
-import { refusalReason } from '../../../../../lab/observe/catalogue/zh/raft.ts';
+import { list } from '../../../../../lab/observe/catalogue/zh/format.ts';
+import { entryRange, refusalReason } from '../../../../../lab/observe/catalogue/zh/raft.ts';
 import { isIgnored } from '../../../../../lab/observe/raft/text.ts';
-import type { RaftMessageFields, SplitVote } from '../../../../../lab/observe/view-model/view-model.ts';
+import type { RaftMessageFields } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { raftTexts as english } from '../en/raft.ts';
-import { list, seconds } from './format.ts';
-
-export function entryRange(first: number, last: number): string {
-  return first === last ? `条目 ${first}` : `条目 ${first} 至 ${last}`;
-}
-
-export function votesText({ candidates, needed }: SplitVote): string {
-  return `${candidates.map(({ name, votes }) => `${name} 得 ${votes} 票`).join('，')}，当选需要 ${needed} 票`;
-}
+import { seconds } from './format.ts';
 
 function details(fields: RaftMessageFields): readonly string[] {
   switch (fields.type) {

@@ -1,10 +1,11 @@
 // The list of included scenarios, and the chapters of one.
 
+import { chapterTexts } from '../../../../../tools/chapters/catalogue/zh/chapters.ts';
 import type { scenarios as english } from '../en/scenarios.ts';
 
 export const scenarios: typeof english = {
   title: '场景',
-  about: '每个场景分章演示集群的一种行为。场景的解说为英文。',
+  about: '每个场景分章演示集群的一种行为。标题为英文的场景，解说也是英文。',
   loading: '正在加载场景…',
   recording: (name) => `正在模拟 ${name}…`,
   notRecorded: (reason) => `此场景运行失败，这是 swarmlab 的缺陷：${reason}`,
@@ -17,6 +18,6 @@ export const scenarios: typeof english = {
   nextScenario: '下一个场景',
   resume: '回到场景',
   takeOver: '输入命令或点击机器，即可从这里接手。',
-  held: '成立',
-  failed: '失败',
+  raftLogs: '各 Raft 节点的日志',
+  generated: chapterTexts,
 };

@@ -1,6 +1,6 @@
 // Chinese texts of the timeline.
 
-import { faultText } from '../../../../../lab/explain/catalogue/zh/faults.ts';
+import { faultText } from '../../../../../lab/observe/catalogue/zh/faults.ts';
 import { moment } from '../../timeline/format-time.ts';
 import type { timelineTexts as english } from '../en/timeline.ts';
 import { seconds } from './format.ts';

@@ -1,8 +1,9 @@
 // Chinese texts of the update view.
 
+import { list, restoredText } from '../../../../../lab/observe/catalogue/zh/format.ts';
 import { moment } from '../../timeline/format-time.ts';
 import { type updateTexts as english, ratio } from '../en/update.ts';
-import { list, restoredText, seconds } from './format.ts';
+import { seconds } from './format.ts';
 
 const verdicts = {
   counted: '计为失败',

@@ -1,6 +1,6 @@
 // Chinese texts of what-if branches.
 
-import { faultText } from '../../../../../lab/explain/catalogue/zh/faults.ts';
+import { faultText } from '../../../../../lab/observe/catalogue/zh/faults.ts';
 import type { whatIfTexts as english } from '../en/what-if.ts';
 
 export const whatIfTexts: typeof english = {

@@ -1,6 +1,6 @@
 // The periods during which a condition holds for at least one service.
 
-import type { Span } from '../protocol.ts';
+import type { Span } from './swarm-event.ts';
 
 export class Spans {
   readonly #services = new Set<string>();

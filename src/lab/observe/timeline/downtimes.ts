@@ -1,7 +1,7 @@
 // The periods in which a service that had been up had no healthy container.
 
-import type { ContainerTracker } from '../../../lab/observe/running.ts';
-import type { Downtime } from '../protocol.ts';
+import type { ContainerTracker } from '../running.ts';
+import type { Downtime } from './swarm-event.ts';
 
 export class Downtimes {
   readonly #tracker: ContainerTracker;

@@ -4,11 +4,11 @@ import { lookupLabel } from '../../../simulation/model/labels.ts';
 import type { Node } from '../../../simulation/model/objects.ts';
 import { predefinedLabel } from '../../../simulation/model/validate.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
-import type { TimelineEvent } from '../protocol.ts';
+import type { SwarmEvent } from './swarm-event.ts';
 
 /** An entry of the timeline without its time. */
-export type UntimedEvent = TimelineEvent extends infer H
-  ? H extends TimelineEvent
+export type UntimedEvent = SwarmEvent extends infer H
+  ? H extends SwarmEvent
     ? Omit<H, 'at'>
     : never
   : never;

@@ -1,6 +1,6 @@
-// What a lesson step or a replay is about. subject-state.ts finds it in a world, and subject-text.ts captions it.
+// What a lesson step, a chapter or a replay is about. lessons/subject-state.ts finds it in a world.
 
-import type { ViewName } from './views.ts';
+import type { ViewName } from './view-names.ts';
 
 interface KindRecord {
   /** What follows the kind in a `subject` block. An optional name is in brackets. */

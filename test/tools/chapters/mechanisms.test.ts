@@ -1,0 +1,135 @@
+// A chapter shows the mechanism that it speaks of.
+
+import { expect, test } from 'vitest';
+import { readNarration } from '../../../src/lab/session/plan/read-narration.ts';
+import { replayedEntries } from '../../../src/tools/chapters/entries.ts';
+import { printed, storyOf } from './story.ts';
+
+function update(flags: string, image = '') {
+  const { last } = storyOf(`lab cluster --managers 1 --workers 0
+    ${image && `lab image app:2 ${image}`}
+    docker service create --name web --replicas 2 --update-delay 8s ${flags} app:1
+    lab say Release
+    docker service update -d --image app:2 web
+    sleep 40`);
+  return { last, rows: [...last.matchAll(/\| web\.\d {2}(\S+)/g)].map(([, row = '']) => row) };
+}
+
+test.each([
+  ['stop-first', /^-+~*\.+#+$/],
+  ['start-first', /^-+~*\++#+$/],
+])('each slot shows the order %s', (order, row) => {
+  expect(update(`--update-order ${order}`).rows).toEqual(Array(2).fill(expect.stringMatching(row)));
+});
+
+test.each([
+  [1, 2],
+  [2, 1],
+])('with parallelism %i, two slots are taken at %i moments', (parallelism, moments) => {
+  const { rows } = update(`--update-parallelism ${parallelism}`);
+  expect(new Set(rows.map((row) => row.lastIndexOf('-'))).size).toBe(moments);
+});
+
+test.each([
+  ['rollback', /#x\.*-+$/, 'rollback starts ^'],
+  ['pause', /#x[^-]*$/, 'paused ^'],
+])('a failed update shows its %s', (action, row, mark) => {
+  const { rows, last } = update(`--update-failure-action ${action}`, '--exit 1 --after 2s');
+  expect(rows).toEqual([expect.stringMatching(row), expect.stringMatching(/^-+$/)]);
+  expect(last).toContain(mark);
+});
+
+test.each([
+  ['crash', /machine +no power/],
+  ['isolate', /steps down.*side +A +B +B.*cut off.*Side B has the quorum/s],
+])('after `lab %s` of the leader, the election has its votes', (fault, picture) => {
+  const { last } = storyOf(`lab cluster --managers 3 --workers 0; lab ${fault} manager1; sleep 60`);
+  expect(last).toMatch(/manager\d asks for votes.*2 of 3 votes: manager2, manager3/s);
+  expect(last).toMatch(picture);
+});
+
+test('a typed call shows its listing or its refusal, and a discarded entry shows the logs', () => {
+  const { chapters } = storyOf({
+    title: '',
+    cluster: { managers: 3, workers: 0 },
+    script(lab) {
+      lab.say('Lost', { subject: 'entry' });
+      lab.node.ls();
+      lab.isolate('manager1');
+      lab.rejection(() => lab.config.create('motd', 'hello'));
+      lab.wait('30s');
+      lab.say('Discarded');
+      lab.heal();
+      lab.wait('2m');
+    },
+  });
+  expect(printed(chapters)).toEqual([
+    expect.stringMatching(
+      /node ls.*manager1 +ready +active +Leader.*steps down.*fails: Error.*\(manager1\): docker config create/s,
+    ),
+    expect.stringMatching(/manager1 discards.*\| log /s),
+  ]);
+});
+
+test('a script shows errors and shortened output, but not what it captures', () => {
+  const { last } = storyOf(`lab say Questions
+    id=$(docker node ls -q)
+    docker node inspect self
+    for i in 1 2 3 4 5; do docker service rm absent || true; done`);
+  expect(last).toMatch(/node inspect self.*"ID".*\.\.\. \d+ more lines/s);
+  expect(last.match(/fails: .*not found/g)).toHaveLength(2);
+  expect(last).not.toContain('node ls');
+});
+
+test('of many machines, the busy one is drawn, beside those that its constraint excludes', () => {
+  const { last } = storyOf(`lab cluster --managers 1 --workers 12
+    docker service create --name cache --constraint node.hostname==worker12 redis:7`);
+  expect(last).toMatch(/excluded +\[redis:7\].*Not drawn: 1 machine.*do not meet node.hostname==worker12/s);
+});
+
+test('standalone Raft nodes are drawn in place of the swarm', () => {
+  const { last, plan } = storyOf({
+    title: '',
+    cluster: { managers: 1 },
+    script: (lab) =>
+      void lab.raft([
+        { name: 'S1', log: [1, 2], commit: 1 },
+        { name: 'S2', log: [1] },
+      ]),
+  });
+  expect(last).toMatch(/S1 +follower +2 +\[1\] +\(2\)/);
+  expect(last).not.toContain('manager1');
+  expect(readNarration(plan.narration).chapters[0]?.logs).toHaveLength(2);
+});
+
+test('an unknown subject is refused', () => {
+  expect(() =>
+    storyOf({ title: '', cluster: { managers: 1 }, script: (lab) => lab.say('Look', { subject: 'votes' }) }),
+  ).toThrow('unknown subject `votes`');
+});
+
+const released = {
+  text: '',
+  from: 0,
+  to: 1,
+  actions: ['$ a'],
+  changes: ['b'],
+  checks: [{ text: 'c', held: true }],
+};
+
+test('a chapter of 0.9.0 keeps its lines', () => {
+  const { chapters } = readNarration({ title: '', chapters: [released] });
+  expect(chapters.flatMap((chapter) => replayedEntries(chapter, []))).toMatchObject([
+    { text: '$ a' },
+    { text: 'b' },
+    { text: 'c' },
+  ]);
+});
+
+test.each([
+  { entries: [{ what: 'result', at: 0 }] },
+  { subjects: [{ kind: 'votes', name: '' }] },
+  { logs: [{}] },
+])('a chapter with %j is refused', (part) => {
+  expect(() => readNarration({ title: '', chapters: [{ ...released, ...part }] })).toThrow('plan.narration');
+});
