@@ -61,6 +61,7 @@ export const mayAwait: readonly string[] = [
   'src/tools/run/client.ts',
   'src/tools/run/optional-step.ts',
   'src/tools/run/write-plan.ts',
+  'src/tools/run/hidden-recording.ts',
   'src/tools/run/plan-workload.ts',
   'src/tools/run/plan.ts',
 
@@ -93,6 +94,7 @@ export const mayAwait: readonly string[] = [
   'src/tools/tolerance/runs.ts',
   'src/tools/tolerance/search.ts',
   'src/apps/testing/tolerance.ts',
+  'src/apps/web/one-file/format.ts',
   'src/apps/web/worker/branches.ts',
   'src/apps/web/worker/check.ts',
   'src/apps/web/worker/lesson-run.ts',
