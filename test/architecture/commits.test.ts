@@ -7,7 +7,6 @@ test('only the change feed reads the note store.changed', () => {
   const users = readSources('src').filter(({ text }) => /['"`]store\.changed['"`]/.test(text));
   expect(users.map(({ path }) => path)).toEqual([
     'src/lab/observe/events/change-feed.ts',
-    'src/lab/observe/view-model/update-history.ts',
     'src/simulation/manager/context.ts',
     'src/simulation/manager/round.ts',
   ]);

@@ -9,6 +9,7 @@ import type { Watcher } from '../../../simulation/sim/world.ts';
 import type { StoreEvent } from '../../../simulation/store/event.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { reader } from '../../../simulation/store/store.ts';
+import { type Commit, watchCommits } from '../events/change-feed.ts';
 import { specChangeOf } from '../raft/entry-command.ts';
 import { restoredBy } from './restored.ts';
 import { slotName, UpdateRecord } from './update-record.ts';
@@ -30,6 +31,7 @@ export class UpdateHistory implements Watcher<SwarmTypes> {
   /** An update that is already in progress is recorded from now on, unless the updater has rolled it back. */
   constructor(swarm: Swarm) {
     this.#swarm = swarm;
+    watchCommits(swarm.world, (commit) => this.#onCommit(commit));
     const state = swarm.state();
     if (state === undefined) return;
     for (const service of state.list('service')) {
@@ -53,16 +55,14 @@ export class UpdateHistory implements Watcher<SwarmTypes> {
     return [...latest.values()].map((record) => record.at(now));
   }
 
-  note(host: string, note: SwarmTypes['note']): void {
-    const manager = note.kind === 'store.changed' ? this.#swarm.managerOf(host) : undefined;
-    if (note.kind !== 'store.changed' || manager === undefined) return;
+  #onCommit({ host, manager, events }: Commit): void {
     const state = reader(manager.store);
     const { now } = this.#swarm.world;
     for (const record of this.#open.keys()) {
       if (!record.isRecording(now)) this.#open.delete(record);
       else if (state.get('service', record.service.id) !== undefined) this.#open.set(record, host);
     }
-    for (const event of note.events) {
+    for (const event of events) {
       if (event.kind === 'service') this.#changeOfService(state, event, host);
       // A task that was already stopping does not change when its node goes down.
       if (event.kind === 'node' && event.action === 'update' && event.after.status.state === 'down')
