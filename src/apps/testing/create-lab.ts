@@ -68,7 +68,7 @@ export const labChecks: Shape<LabOptions> = {
  * A project with which a lab starts.
  * @internal
  */
-export interface LabProject {
+interface LabProject {
   readonly cwd: string | undefined;
   readonly caveatOptions: CaveatOptions;
   /** Replaces the world of a session with the deployed project. Returns what was assumed about it. */

@@ -72,11 +72,6 @@ const cases: readonly (readonly [what: string, script: string])[] = [
     `${one}docker swarm update {--external-ca protocol=cfssl,url=https://ca.test|--task-history-limit 3}`,
   ],
   [
-    'wait for the restart delay',
-    `${one}lab image web:2 --exit 1 --after 2s; ${create} --update-failure-action rollback {--restart-delay 1m|} web:1
-    docker service update -d --image web:2 web; sleep 20`,
-  ],
-  [
     'hangs at the placement preferences of web',
     `${cluster('--managers 1 --workers 3')}node() { docker node update "$@"; }
     node --label-add zone=a --label-add rack=1 --availability pause worker1

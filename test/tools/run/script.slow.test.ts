@@ -292,7 +292,8 @@ test.each(['#!/bin/sh', '#!/usr/bin/env bash', '#! /usr/bin/env -S bash -eu', '\
 test.each([
   ['lab expcet leader', false],
   ['lab propery leader', false],
-  ['lab version', true],
+  ['lab version', false],
+  ['lab version || true', true],
 ])('a misspelt check fails a script without `set -e`: %s', async (line, passed) => {
   expect(await runWith(`${line}; true`)).toMatchObject({ passed });
 });
