@@ -1,6 +1,6 @@
 // Reports when the containers of tasks really start and stop, and when the managers learn that a task has failed.
 
-import { ChangeFeed } from '../../lab/observe/events/change-feed.ts';
+import { watchCommits } from '../../lab/observe/events/change-feed.ts';
 import { ContainerTracker, type RunningContainer } from '../../lab/observe/running.ts';
 import { cardName } from '../../lab/observe/view-model/task-view.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
@@ -54,22 +54,14 @@ export function watchTasks(swarm: Swarm, onEntry: (entry: TaskEntry, task: Task)
         compare(machine);
     },
   });
-  swarm.watch(
-    new ChangeFeed(world, {
-      onFault: () => {},
-      onLeader: () => {},
-      onCommit: ({ manager, events }) => {
-        for (const event of events) {
-          if (event.kind !== 'task' || event.action !== 'update' || lost.has(event.id)) continue;
-          const { before, after: task } = event;
-          const change = ends[task.status.state];
-          if (change === undefined || before.status.state === task.status.state || task.spec.attachment)
-            continue;
-          const machine =
-            reader(manager.store).get('node', task.nodeId)?.description?.hostname ?? task.nodeId;
-          report(change, { task, machine }, task.status.err);
-        }
-      },
-    }),
-  );
+  watchCommits(world, ({ manager, events }) => {
+    for (const event of events) {
+      if (event.kind !== 'task' || event.action !== 'update' || lost.has(event.id)) continue;
+      const { before, after: task } = event;
+      const change = ends[task.status.state];
+      if (change === undefined || before.status.state === task.status.state || task.spec.attachment) continue;
+      const machine = reader(manager.store).get('node', task.nodeId)?.description?.hostname ?? task.nodeId;
+      report(change, { task, machine }, task.status.err);
+    }
+  });
 }

@@ -7,7 +7,7 @@ import { isPlan, planText, readPlan } from '../../lab/session/plan/read.ts';
 import { Session } from '../../lab/session/session.ts';
 import { readRealSwarm } from '../../lab/setup/real-swarm/cluster.ts';
 import { isInspectOutput } from '../../lab/setup/real-swarm/read.ts';
-import { masked, runValues } from '../io/hiding/masks.ts';
+import { maskedTexts, runValues } from '../io/hiding/masks.ts';
 import { type CheckedRun, checkTest } from './check-test.ts';
 import { replay } from './plan.ts';
 import { sessionWorkload } from './plan-workload.ts';
@@ -32,7 +32,7 @@ export async function hiddenRecording(text: string): Promise<HiddenRecording> {
   let difference: string | undefined;
   for (const plan of plans) {
     const original = await findValues(plan);
-    const shown = withMasks(plan);
+    const shown = maskedTexts(plan, 'link');
     if (planText(shown) !== planText(plan)) difference ??= await differenceFrom(original, shown);
     hidden.push(shown);
   }
@@ -59,7 +59,7 @@ async function hiddenSession(text: string): Promise<HiddenRecording> {
     throw new ScenarioFailure(
       'its passwords cannot be hidden, because it was saved without its commands: name a script or a plan instead',
     );
-  const shown = withMasks(plan);
+  const shown = maskedTexts(plan, 'link');
   return { text: planText(shown), difference: await differenceFrom(original, shown) };
 }
 
@@ -68,13 +68,6 @@ async function findValues(plan: Plan): Promise<CheckedRun> {
   const checked = await replay(plan, undefined, settings);
   for (const { type } of plan.lines) checked.run.session.valueWatcher?.input([], type);
   return checked;
-}
-
-/** The narration and the cluster can quote a value too, so every string is masked. */
-function withMasks(plan: Plan): Plan {
-  return JSON.parse(
-    JSON.stringify(plan, (_, value) => (typeof value === 'string' ? masked(value, 'link') : value)),
-  );
 }
 
 async function differenceFrom(original: CheckedRun, plan: Plan): Promise<string | undefined> {

@@ -1,9 +1,8 @@
 // Writes the file of `--plan`, with placeholders for hidden values if the plan runs alike with them.
 
 import { textFor } from '../../lab/session/export/plan-file.ts';
-import type { Narration } from '../../lab/session/plan/narration.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
-import { masked, maskedPlan } from '../io/hiding/masks.ts';
+import { maskedPlan, maskedTexts } from '../io/hiding/masks.ts';
 import { printError } from '../io/output.ts';
 import { OutputFile } from '../io/output-file.ts';
 import { outputKinds } from '../io/output-kinds.ts';
@@ -18,7 +17,7 @@ import { type Replay, replay } from './plan.ts';
  */
 export async function writePlan(path: string, given: Plan, original?: Original): Promise<void> {
   const file = new OutputFile('--plan', path, outputKinds.plan);
-  const plan = { ...given, ...(given.narration && { narration: maskedNarration(given.narration) }) };
+  const plan = { ...given, ...(given.narration && { narration: maskedTexts(given.narration, 'all') }) };
   const hidden = maskedPlan(plan, 'replay');
   const hasValues = hidden.lines.some(({ type }, i) => type !== plan.lines[i]?.type);
   // A replay is no scenario, and may take its time.
@@ -37,15 +36,4 @@ export async function writePlan(path: string, given: Plan, original?: Original):
 /** Compares counts, because digests depend on the values themselves. */
 function isSameCourse(whole: Replay, { difference, events, failed }: Replay): boolean {
   return difference === undefined && events === whole.events && failed.length === whole.failed.length;
-}
-
-/** The members whose values are our own keywords, which a password may happen to equal. */
-const keywordMembers: readonly string[] = ['what', 'change', 'kind', 'state'];
-
-function maskedNarration(narration: Narration): Narration {
-  return JSON.parse(
-    JSON.stringify(narration, (key, value) =>
-      typeof value === 'string' && !keywordMembers.includes(key) ? masked(value) : value,
-    ),
-  );
 }

@@ -34,10 +34,10 @@ export const taskChanges = [
   'rejected',
 ] as const;
 
-/** `at` is the virtual time in microseconds. */
+/** `at` is the virtual time in microseconds. A command with `isRead` has changed nothing, so the plan has no line for it. */
 export type SavedEntry = {
   readonly at: number;
-} /** `isRead`: it has changed nothing, so the plan has no line for it. */ & (
+} & (
   | { readonly what: 'command'; readonly line: string; readonly isRead?: boolean }
   /** The end of the command `line`. `omitted` counts the lines that `output` lacks. */
   | {

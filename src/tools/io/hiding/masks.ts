@@ -1,6 +1,7 @@
 // Hides values in every text that swarmlab prints or writes. The values belong to the process, as its streams do.
 // A project registers its values when it is read, and a run registers a value when it first uses it (watch.ts).
 
+import type { Narration } from '../../../lab/session/plan/narration.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { type Mask, MaskList } from './mask-list.ts';
 import { announcesSecret, Placeholders, placeholder } from './rules.ts';
@@ -90,6 +91,18 @@ export function masked(text: string, scope: MaskScope = 'all'): string {
 
 export function maskedPlan(plan: Plan, scope: MaskScope): Plan {
   return { ...plan, lines: plan.lines.map((line) => ({ ...line, type: masked(line.type, scope) })) };
+}
+
+/** The members whose values are our own keywords, which a password may happen to equal. */
+const keywordMembers: readonly string[] = ['swarmlab', 'what', 'change', 'kind', 'state'];
+
+/** Masks every text of a plan or its narration, where `maskedPlan` masks only the commands. */
+export function maskedTexts<T extends Plan | Narration>(data: T, scope: MaskScope): T {
+  return JSON.parse(
+    JSON.stringify(data, (key, value) =>
+      typeof value === 'string' && !keywordMembers.includes(key) ? masked(value, scope) : value,
+    ),
+  );
 }
 
 /** The placeholder that stands for a value in all output. */
