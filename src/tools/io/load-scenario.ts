@@ -1,8 +1,8 @@
 // Loads the scenarios that a TypeScript or JavaScript module exports.
 
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire, Module } from 'node:module';
-import { resolve } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import type { Scenario } from '../../lab/api/scenario.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { isObject } from '../../simulation/model/is-record.ts';
@@ -92,9 +92,17 @@ function isLoaderError(error: unknown): boolean {
 function loadFailure(file: string, path: string, error: unknown): string {
   const [first = '', ...others] = (error instanceof Error ? error.message : String(error)).split('\n');
   // esbuild reports a syntax error as PATH:LINE:COLUMN: ERROR: TEXT.
-  const [, syntaxLocation, syntax] = /:(\d+:\d+): ERROR: (.*)$/.exec(others[0] ?? '') ?? [];
-  const location = syntaxLocation ?? (error instanceof Error ? locationIn(path, error.stack) : undefined);
-  return `${file}${location === undefined ? '' : `:${location}`}: cannot be loaded: ${syntax ?? first}`;
+  const [, source, position, syntax] = /^(.*?):(\d+:\d+): ERROR: (.*)$/.exec(others[0] ?? '') ?? [];
+  if (source !== undefined && syntax !== undefined) {
+    const real = realpathSync(path);
+    const name = source === real ? file : join(dirname(file), relative(dirname(real), source));
+    const reason = syntax.startsWith('Top-level await')
+      ? 'a scenario cannot use `await` at the top level: use a synchronous call, such as readFileSync'
+      : syntax;
+    return `${name}:${position}: cannot be loaded: ${reason}`;
+  }
+  const location = error instanceof Error ? locationIn(path, error.stack) : undefined;
+  return `${file}${location === undefined ? '' : `:${location}`}: cannot be loaded: ${first}`;
 }
 
 function defaultOf(value: unknown): unknown {
