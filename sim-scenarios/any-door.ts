@@ -40,9 +40,13 @@ export default {
     const replies = Array.from({ length: 10 }, () => lab.request(`${asked}:8080`));
     const first = replies.filter(({ task }) => task === 'web.1').length;
     lab.expectEqual('responses from web.1', first, 5);
-    lab.expectEqual('client addresses seen by web', new Set(replies.map(({ client }) => client)).size, 1);
+    lab.expectEqual(
+      'distinct source addresses seen by web',
+      new Set(replies.map(({ client }) => client)).size,
+      1,
+    );
     lab.expect(
-      'the address is on the ingress network',
+      `web sees ${replies[0]?.client}, an address on the ingress network`,
       replies.every(({ client }) => client.startsWith('10.0.0.')),
     );
 

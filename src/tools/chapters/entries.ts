@@ -29,7 +29,7 @@ const raft: Kinds = [
   'quorum-lost',
   'quorum-back',
 ];
-const nodes: Kinds = ['initialized', 'joined', 'left', 'believed', 'tasks-lost', 'container'];
+const nodes: Kinds = ['initialized', 'forced', 'joined', 'left', 'believed', 'tasks-lost', 'container'];
 const listed: Kinds = [...faults, ...raft, ...nodes, 'pending', 'rolled-back', 'update-ended'];
 
 export function isFaultEntry(entry: Entry): boolean {

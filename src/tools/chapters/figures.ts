@@ -39,7 +39,13 @@ export function figuresOf(
   const swarms = swarmsOf(picture);
   const machines = machinesThatMatter(picture, before);
   const all = swarms
-    .flatMap(({ services }, swarm) => services.map((service) => ({ ...service, swarm })))
+    .flatMap(({ services }, swarm) =>
+      services.map((service) => ({
+        ...service,
+        running: runningCount(picture, service, swarm),
+        swarm,
+      })),
+    )
     .sort((a, b) => compareNatural(a.name, b.name));
   const named = all.filter((service) =>
     subjects.some(({ name }) => name === service.name || name === service.stack),
@@ -86,6 +92,20 @@ export function figuresOf(
   ].filter((note) => typeof note === 'string');
   const showsLog = events.includes('discarded') || subjects.some(({ kind }) => kind === 'entry');
   return [{ table, notes }, ...(showsLog ? [logFigure(picture, t)] : [])];
+}
+
+/** A node that is marked down has not been told to stop its containers. */
+function keepsRunning(state: TaskViewModel['state'], belief: MachineViewModel['belief']): boolean {
+  return state === 'running' || (state === 'stopping' && belief === 'down');
+}
+
+/** Counts what the cells show. The view model counts only the tasks that should run. */
+function runningCount({ machines }: Picture, { id }: ServiceViewModel, swarm: number): number {
+  return machines
+    .filter((machine) => machine.swarm === swarm)
+    .flatMap(({ tasks, belief }) =>
+      tasks.filter(({ service, state }) => service === id && keepsRunning(state, belief)),
+    ).length;
 }
 
 /** The items with the highest scores, in their own order. */
@@ -163,6 +183,8 @@ function machineRows(
           .filter(Boolean)
           .join(', '),
     ],
+    [t.rows.closed, ({ name }) => picture.hosts.get(name)?.closedPorts.join(' ')],
+    [t.rows.memory, ({ name }) => share(picture.hosts.get(name)?.memory ?? [0, 0], 2 ** 30, 'GiB')],
     [t.rows.labels, ({ labels }) => showsLabels && labels?.join(' ')],
     [
       t.rows.reserved,
@@ -206,8 +228,7 @@ function containersText(
       return wanted === 'run' ? `(${state === 'silent' ? t.notRunning : state})` : [];
     const version =
       digest !== undefined && registry?.images.some(({ name }) => name === image) ? `@${digest}` : '';
-    // A node that is marked down has not been told to stop its containers.
-    const runs = state === 'running' || (state === 'stopping' && belief === 'down');
+    const runs = keepsRunning(state, belief);
     return `[${imageText(image)}${version}${runs ? '' : ` ${state}`}]`;
   });
   return groupsOf(texts.sort(compareNatural), (text) => text)

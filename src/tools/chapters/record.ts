@@ -21,6 +21,7 @@ import { equalData } from '../../simulation/model/equal.ts';
 import type { Sender, SimEvent } from '../../simulation/sim/event.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
 import { assertionLine } from '../run/session-run.ts';
+import { watchBalancers } from './balancer-entries.ts';
 import { chapterTexts as en } from './catalogue/en/chapters.ts';
 import { chapterTexts as zh } from './catalogue/zh/chapters.ts';
 import { shortOutput } from './command-output.ts';
@@ -258,6 +259,7 @@ export class ChapterRecorder implements Narrator {
     };
     swarm.watch(timeline);
     swarm.watch(updates);
+    watchBalancers(swarm, (entry) => this.#add(entry));
     const stops = new Map<string, Entry>();
     watchTasks(swarm, (entry, { id }) => {
       // A failure that is reported at once stands for the stop of its container.
@@ -285,6 +287,8 @@ export class ChapterRecorder implements Narrator {
         this.#addCommand(kind === 'fault' && 'host' in body ? body.host : to, sender.words);
       command.hasActed = true;
       this.#beginAction({ text: `$ ${command.entry.line}` }, command.entry);
+    } else if (body.kind === 'node.write') {
+      this.#addCommand(to, ['lab', 'volume', to, body.volume, body.key, body.value]);
     } else if (kind === 'fault' && isFault(body)) {
       const isSecondHalf = isReverse(body, this.#lastFault);
       this.#lastFault = isSecondHalf ? undefined : body;

@@ -133,3 +133,38 @@ test.each([
 ])('a chapter with %j is refused', (part) => {
   expect(() => readNarration({ title: '', chapters: [{ ...released, ...part }] })).toThrow('plan.narration');
 });
+
+test.each([
+  [
+    'a closed port',
+    3,
+    'lab close-port manager1 2377; sleep 60',
+    /steps down.*closed +2377\/tcp.*Quorum: 2 managers/s,
+  ],
+  ['a forced cluster', 1, 'docker swarm init --force-new-cluster', /only manager, and keeps the state/],
+  ['an update of ports', 1, 'docker service update --publish-rm 80 web', /web\.1 +-~*\.+#+/],
+  ['the container of a down node', 1, 'lab isolate worker1; sleep 30', /web 1\/1 +excluded +\[web:1\]/],
+  ['stated memory', 1, 'sleep 1', /memory used +1\/\d+ GiB/],
+  [
+    'the checks of a balancer',
+    1,
+    'lab balancer front worker1:80; sleep 9; lab crash worker1; sleep 20',
+    /s front marks worker1 as down/,
+  ],
+])('a chapter shows %s', (_, managers, line, shown) => {
+  const { last } = storyOf(`lab cluster --managers ${managers} --workers 1; lab image web:1 --memory 1g
+docker service create --name web -p 80:80 --constraint node.role==worker web:1; lab say Look; ${line}`);
+  expect(last).toMatch(shown);
+});
+
+test('a typed write to a volume is listed', () => {
+  const { last } = storyOf({
+    title: '',
+    cluster: { managers: 1 },
+    script(lab) {
+      lab.volume('manager1', 'data').write('rows', '7');
+      lab.wait('1s');
+    },
+  });
+  expect(last).toContain('$ lab volume manager1 data rows 7');
+});

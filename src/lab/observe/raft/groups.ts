@@ -1,6 +1,7 @@
 // Which managers form one swarm. A world can hold several: after `docker swarm leave` and `init`, or when
 // `--force-new-cluster` splits one.
 
+import { managersPort } from '../../../simulation/cluster/ports.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { ManagerState } from '../../../simulation/manager/state.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
@@ -74,9 +75,10 @@ export function reachableFrom(swarm: Swarm, host: string, { members }: ManagerSt
     return runs && !world.isPaused(other);
   });
   if (!able.some((member) => member.host === host)) return 0;
-  return able.filter(
-    ({ host: other }) => other === host || !(world.isCut(host, other) || world.isCut(other, host)),
-  ).length;
+  const reaches = (from: string, to: string): boolean =>
+    !world.isCut(from, to) && !world.isClosed(to, managersPort, from);
+  return able.filter(({ host: other }) => other === host || (reaches(host, other) && reaches(other, host)))
+    .length;
 }
 
 /** The number of managers that make a quorum in a manager's Raft group. */

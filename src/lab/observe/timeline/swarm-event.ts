@@ -64,7 +64,7 @@ export type SwarmEvent = { readonly at: number } & (
       readonly to: readonly string[];
       readonly tasks: readonly string[];
     }
-  | { readonly what: 'initialized' | 'joined' | 'left' | 'node-removed'; readonly machine: string }
+  | { readonly what: 'initialized' | 'forced' | 'joined' | 'left' | 'node-removed'; readonly machine: string }
   | {
       readonly what: 'availability';
       readonly machine: string;

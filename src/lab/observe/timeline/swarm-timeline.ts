@@ -76,8 +76,8 @@ export class SwarmTimeline<Extra extends { readonly what: 'property'; readonly a
   readonly #pending = new Set<string>();
   /** The services whose last entry says that a task is pending. */
   readonly #wasPending = new Set<string>();
-  /** The IDs of `docker swarm init` commands in progress. */
-  readonly #inits = new Set<number>();
+  /** What each `docker swarm init` will have done, by the ID of the command. */
+  readonly #inits = new Map<number, 'initialized' | 'forced'>();
   #isQuorumLost = false;
   /** Whether a fault or a change of membership may have changed the quorum. */
   #needsQuorumCheck = true;
@@ -178,7 +178,11 @@ export class SwarmTimeline<Extra extends { readonly what: 'property'; readonly a
 
   event(event: SimEvent<SwarmTypes>): void {
     this.#now = event.at;
-    if (event.kind === 'command' && event.body.kind === 'node.init') this.#inits.add(event.body.command);
+    if (event.kind === 'command' && event.body.kind === 'node.init')
+      this.#inits.set(
+        event.body.command,
+        event.body.forceNewCluster && this.#swarm.managerOf(event.to) ? 'forced' : 'initialized',
+      );
     if (event.body.kind === 'node.election-timeout') {
       this.#record({ what: 'timed-out', machine: event.to });
       this.#sawHopelessCampaign = false;
@@ -249,7 +253,7 @@ export class SwarmTimeline<Extra extends { readonly what: 'property'; readonly a
         return;
       case 'answer':
         if ('joined' in note)
-          this.#record({ what: this.#inits.delete(note.command) ? 'initialized' : 'joined', machine: host });
+          this.#record({ what: this.#inits.get(note.command) ?? 'joined', machine: host });
         else if ('done' in note && note.done === 'left') this.#record({ what: 'left', machine: host });
         else return;
         this.#needsQuorumCheck = true;

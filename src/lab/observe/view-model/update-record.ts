@@ -166,8 +166,10 @@ export class UpdateRecord {
     return lane;
   }
 
-  #barOf({ id, spec }: Task, created: number): Bar {
-    const isAskedFor = equalData(spec, this.service.spec.task);
+  #barOf({ id, spec, endpoint }: Task, created: number): Bar {
+    const isAskedFor =
+      equalData(spec, this.service.spec.task) &&
+      equalData(endpoint?.spec?.ports ?? [], this.service.spec.endpoint?.ports ?? []);
     const isNew = this.#transitions[0]?.cause === 'rollback' ? !isAskedFor : isAskedFor;
     return { id, image: shortImage(spec.container.image), isNew, created };
   }

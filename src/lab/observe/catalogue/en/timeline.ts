@@ -101,6 +101,8 @@ export function eventSentence(event: SwarmEvent): Sentence {
       return say`${b(list(event.tasks))} of ${event.from} ${event.tasks.length === 1 ? 'is' : 'are'} replaced on ${list(event.to)}.`;
     case 'initialized':
       return say`${b(event.machine)} starts a new swarm.`;
+    case 'forced':
+      return say`${b(event.machine)} becomes the only manager, and keeps the state of the swarm.`;
     case 'joined':
       return say`${b(event.machine)} joins the swarm.`;
     case 'left':

@@ -109,6 +109,8 @@ export function eventSentence(event: SwarmEvent): Sentence {
       return say`${event.from} 上的 ${b(list(event.tasks))} 已由 ${list(event.to)} 上的新任务替换。`;
     case 'initialized':
       return say`${b(event.machine)} 创建了新集群。`;
+    case 'forced':
+      return say`${b(event.machine)} 成为唯一的管理节点，并保留集群的状态。`;
     case 'joined':
       return say`${b(event.machine)} 加入集群。`;
     case 'left':

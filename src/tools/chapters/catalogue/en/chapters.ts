@@ -68,6 +68,8 @@ export const chapterTexts = {
     votes: 'votes',
     machine: 'machine',
     listed: 'listed as',
+    closed: 'closed',
+    memory: 'memory used',
     labels: 'labels',
     reserved: 'reserved',
     volumes: 'volumes',

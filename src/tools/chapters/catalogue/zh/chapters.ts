@@ -54,6 +54,8 @@ export const chapterTexts: ChapterTexts = {
     votes: '得票',
     machine: '机器',
     listed: '记录状态',
+    closed: '已关闭',
+    memory: '已用内存',
     labels: '标签',
     reserved: '已预留',
     volumes: '卷',

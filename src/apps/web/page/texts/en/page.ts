@@ -67,7 +67,7 @@ export const pageTexts = {
   openFile: 'Open a file',
   dropHere: 'Drop a stack file, script, plan or session here.',
 
-  opening: 'Restoring your swarm …',
+  opening: 'Opening the swarm …',
 
   // The first visit.
   manual: 'Manual',

@@ -84,7 +84,7 @@ export const pageTexts: typeof english = {
   openFile: '打开文件',
   dropHere: '把堆栈文件、脚本、计划或会话拖到这里打开。',
 
-  opening: '正在把你的集群重放到原来的时刻……',
+  opening: '正在打开集群……',
 
   comma: '，',
   stop: '。',
