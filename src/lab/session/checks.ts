@@ -75,7 +75,7 @@ export function addRefusal(
     place,
     verdict: 'not tested',
     at: session.swarm.world.now,
-    message: `${reason.replace(/\.$/, '')}. Correct it, or append "|| true" if it may fail`,
+    message: `${reason.replace(/[^.?]$/, '$&.')} Correct it, or append "|| true" if it may fail`,
     isTested: session.faults.hasInjected,
     needsHandler: true,
   };

@@ -16,7 +16,7 @@ export class Placeholders {
 }
 
 export const secretName =
-  /(?:PASS(?:WORD|WD|PHRASE)?|(?:^|_)PW|_PWD|SECRET|TOKEN|KEY|SALT|CREDENTIALS?|AUTH_CONFIG)$/i;
+  /(?:PASS(?:WORD|WD|PHRASE)?|(?:^|_)PW|_PWD|SECRET|TOKEN|KEY|SALT|CREDENTIALS?|AUTH_CONFIG|(?:MASTER|PRIMARY)_?AUTH)$/i;
 
 /** A value consists of words, and of the signs of lists, URLs and command lines between them. */
 export const word = /[^\s,;=&?:/@"'`|()[\]]+/g;
@@ -84,7 +84,7 @@ export const credentialForms: readonly RegExp[] = [
   /\b(?:sshpass|mongo(?:sh|dump|restore))\s(?:[^\n;&|]{0,200}? )?(-p +)["']?([^\s"';]+)/g,
   /\bcurl\b[^\n;&|]{0,200}? (?:-u|--user)[ =]["']?([^\s:]+:)([^\s"';]+)/g,
   // A line of a settings file, such as `requirepass VALUE`.
-  /^[ \t]*((?:requirepass|masterauth|auth_pass|[\w-]*passw(?:or)?d)[ \t]+)["']?([^\s"';=:][^\s"';]*)["';\r]*$/gim,
+  /^[ \t]*((?:requirepass|masterauth|primaryauth|auth_pass|[\w-]*passw(?:or)?d)[ \t]+)["']?([^\s"';=:][^\s"';]*)["';\r]*$/gim,
   /\bAuthorization: *(\w+ )([\w.~+/=-]+)/gi,
 ];
 
