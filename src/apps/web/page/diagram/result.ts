@@ -1,7 +1,6 @@
 // Says what the user's last action has led to, for the headline of a sandbox in which nothing is wrong.
 
 import { computed } from '@preact/signals';
-import { plain } from '../../../../lab/base/sentence.ts';
 import { captionOf } from '../../../../tools/lessons/subject-text.ts';
 import { isFirstScreen } from '../state/first-world.ts';
 import { lastAction } from '../state/last-change.ts';
@@ -25,8 +24,6 @@ export const resultOfLastAction = computed((): string | undefined => {
       return t.leaderResult(action.machine, action.term);
     case 'joined':
       return t.joinResult(action.machine);
-    case 'labels':
-      return plain(t.timelineEvent(action));
     case 'availability':
     case 'role': {
       const machine = machines.value.find(({ name }) => name === action.machine);

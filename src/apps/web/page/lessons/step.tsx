@@ -5,7 +5,7 @@
 // `isDriving`: the lesson runs the clock. `isBusy`: a command is running. `isTest`: this is the final test.
 
 import type { JSX } from 'preact';
-import { useEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { questionOf, solutionOf } from '../../../../tools/lessons/lesson.ts';
 import { openTest } from '../../../../tools/lessons/progress.ts';
 import type { LessonView } from '../../protocol.ts';
@@ -42,9 +42,13 @@ export function Step(step: StepProps): JSX.Element {
   const isTask = solutionOf(section).length > 0;
   const text = useRef<HTMLElement>(null);
   const seenHints = useRef(0);
-  useEffect(() => text.current?.scrollTo({ top: 0 }), [position.step, position.whatIf, view.name, view.seed]);
+  // Both effects scroll before the text is painted, so that no button moves away under a click.
+  useLayoutEffect(
+    () => text.current?.scrollTo({ top: 0 }),
+    [position.step, position.whatIf, view.name, view.seed],
+  );
   // Scroll to the newest part: the result, what is missing, a hint, the next commands, or else the top.
-  useEffect(() => {
+  useLayoutEffect(() => {
     const box = text.current;
     const find = (selector: string) => [...(box?.querySelectorAll(selector) ?? [])].at(-1);
     // On a phone, scroll to the choices of a question, because the last of them would be out of sight.
