@@ -111,6 +111,7 @@ export default {
     lab.service.create('agent', { image: 'monitor:3', mode: 'global' });
     lab.untilConverged();
 
+    lab.say('Random faults and commands follow each other.');
     const blank = new Set<string>();
     for (let round = 1; round * pace < minutes * 60; round++) {
       lab.wait(`${pace / 2 + lab.random('pause', pace)}s`);

@@ -34,7 +34,7 @@ export default [
     script(lab) {
       begin(lab);
       lab.say(
-        'The service is scaled to five. That adds two tasks of the new version and restarts the update.',
+        'The service is scaled to five. That adds two tasks of the new version and restarts the update. When a task of that update fails, the rollback starts.',
       );
       lab.service.scale('app', 5);
       lab.expectEqual('the service spec', asked(lab), '5 of app:2');
@@ -45,10 +45,10 @@ export default [
       );
 
       lab.untilUpdate('app', 'rollback_started');
-      lab.say('The first counted failure triggers the rollback.');
+      lab.say('The rollback undoes only the scaling, so it completes with the bad version.');
       lab.expectEqual('the service spec', asked(lab), '3 of app:2');
       lab.untilUpdate('app', 'rollback_completed');
-      lab.say('Docker reports the rollback as completed.');
+      lab.say('No rollback leads back to app:1, because the previous spec is used up.');
       lab.expect(
         'another rollback is rejected',
         lab.rejection(() => lab.service.rollback('app'))?.endsWith('does not have a previous spec') === true,
@@ -62,7 +62,9 @@ export default [
     script(lab) {
       begin(lab);
       lab.expectEqual('the state of the update', lab.updateStatus('app')?.state, 'updating');
-      lab.say('The same update is sent again. The updater is already working on this spec and continues.');
+      lab.say(
+        'The same update is sent again. That clears its status, so the failure of the new task starts no rollback.',
+      );
       lab.service.update('app', { image: 'app:2' });
       lab.expect('app has no update status', lab.updateStatus('app') === undefined);
       lab.until('the task to fail', () => lab.tasks('app').some(({ state }) => state === 'failed'));

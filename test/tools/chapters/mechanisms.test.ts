@@ -168,3 +168,18 @@ test('a typed write to a volume is listed', () => {
   });
   expect(last).toContain('$ lab volume manager1 data rows 7');
 });
+
+test('a pre-vote is named, and a repair without effect is left out', () => {
+  const { last } = storyOf({
+    title: '',
+    cluster: { managers: 3, preVote: true },
+    script(lab) {
+      lab.say('Look');
+      lab.restart('manager1');
+      lab.resume('manager1');
+      lab.isolate('manager2');
+      lab.wait('30s');
+    },
+  });
+  expect(last).toMatch(/Look\s+\+0.0s manager2 is cut off.*manager2 holds a pre-vote/s);
+});

@@ -112,7 +112,7 @@ export type SwarmEvent = { readonly at: number } & (
   | { readonly what: 'fault'; readonly text: string; readonly fault: Fault }
   /** The managers' view of a node has changed. */
   | { readonly what: 'believed'; readonly machine: string; readonly belief: 'ready' | 'down' | 'unknown' }
-  | { readonly what: 'asks'; readonly machine: string; readonly term: number }
+  | { readonly what: 'asks'; readonly machine: string; readonly term: number; readonly isPreVote?: true }
   | {
       readonly what: 'leads';
       readonly machine: string;

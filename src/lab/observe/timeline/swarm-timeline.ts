@@ -191,6 +191,12 @@ export class SwarmTimeline<Extra extends { readonly what: 'property'; readonly a
   }
 
   #fault(body: Fault): void {
+    const { world } = this.#swarm;
+    // A repair of a machine that needs none changes nothing.
+    if (
+      body.kind === 'restart' ? world.isUp(body.host) : body.kind === 'resume' && !world.isPaused(body.host)
+    )
+      return;
     if (body.kind === 'crash') this.#crash(body.host);
     else if (body.kind === 'stop' && body.exited)
       this.#record({ what: 'daemon-stopped', machine: body.host });
@@ -249,7 +255,7 @@ export class SwarmTimeline<Extra extends { readonly what: 'property'; readonly a
         return;
       }
       case 'raft.campaign':
-        this.#campaign(host, note.term);
+        this.#campaign(host, note.term, note.preVote);
         return;
       case 'answer':
         if ('joined' in note)
@@ -288,7 +294,7 @@ export class SwarmTimeline<Extra extends { readonly what: 'property'; readonly a
     if (isMadeUp(this.#swarm.world, image)) this.#record({ what: 'unknown-image', image });
   }
 
-  #campaign(host: string, term: number): void {
+  #campaign(host: string, term: number, isPreVote: boolean): void {
     const manager = this.#swarm.managerOf(host);
     if (this.#isStranded(host)) {
       if (this.#sawHopelessCampaign) return;
@@ -297,7 +303,7 @@ export class SwarmTimeline<Extra extends { readonly what: 'property'; readonly a
     // A manager that is alone in its swarm holds no election worth watching.
     if (manager !== undefined && manager.members.size <= 1) return;
     this.campaigns += 1;
-    this.#record({ what: 'asks', machine: host, term });
+    this.#record({ what: 'asks', machine: host, term, ...(isPreVote && { isPreVote }) });
   }
 
   /** Records that `host` has become a leader. */

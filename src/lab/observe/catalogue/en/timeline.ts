@@ -82,6 +82,8 @@ export function eventSentence(event: SwarmEvent): Sentence {
     case 'believed':
       return say`The managers mark ${b(event.machine)} as ${event.belief}.`;
     case 'asks':
+      if (event.isPreVote)
+        return say`${b(event.machine)} holds a pre-vote for term ${event.term}, and keeps its own term.`;
       return say`${b(event.machine)} asks for votes in term ${event.term}.`;
     case 'leads':
       return say`${b(event.machine)} leads in term ${event.term}.${event.votes ? ` It has ${event.votes.voters.length} of ${event.votes.of} votes: ${event.votes.voters.join(', ')}.` : ''}`;

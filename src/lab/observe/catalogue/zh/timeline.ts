@@ -90,6 +90,7 @@ export function eventSentence(event: SwarmEvent): Sentence {
     case 'believed':
       return say`管理节点认为 ${b(event.machine)} ${beliefs[event.belief]}。`;
     case 'asks':
+      if (event.isPreVote) return say`${b(event.machine)} 为任期 ${event.term} 发起预投票，自己的任期不变。`;
       return say`${b(event.machine)} 在任期 ${event.term} 请求投票。`;
     case 'leads':
       return say`${b(event.machine)} 在任期 ${event.term} 成为领导者。${event.votes ? `它得到 ${event.votes.of} 票中的 ${event.votes.voters.length} 票：${event.votes.voters.join('、')}。` : ''}`;
