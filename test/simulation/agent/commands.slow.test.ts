@@ -23,7 +23,7 @@ test("an image's profile wins for the aspect that it names, and only for that", 
     lab image alpine:1 --exit 0 --after 1s
     create --name a exits sh -c 'echo own; exit 1'
     create --name b logs sh -c 'echo own; sleep 1; exit 1'
-    create --name c $checked 'exit 1' well
+    create --name c $checked 'curl -f http://absent' well
     create --name d alpine:1 migrate
     sleep 20
     for s in a b c d; do state $s; docker service logs --raw $s 2> /dev/null; done`);
