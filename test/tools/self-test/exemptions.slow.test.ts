@@ -63,6 +63,10 @@ const nearMisses: Record<string, readonly [commands: string, difference: RegExp]
     `${web} --mode global nginx; sleep 5; docker service update --env-add A=1 web; docker service rollback -d web`,
     /its update is rollback_started/,
   ],
+  'leftover-tasks': [
+    `lab race leftover-tasks always; lab image slow --pull 1m; ${web} nginx; sleep 5; docker service update -d --update-order start-first --image slow web; sleep 2; docker service update -d --image redis web`,
+    /it has 2 tasks in 1 slots/,
+  ],
   'updated-task-lost': [
     `${web} nginx; sleep 5; docker service update -d --image redis web`,
     /its update is updating/,
