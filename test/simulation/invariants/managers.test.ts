@@ -109,6 +109,8 @@ const cases: readonly Tampering[] = [
     invariant: matchIndexDurability,
     by: 'a match index that is too high',
     tamper(swarm) {
+      // The first response of a member that has just joined would overwrite its progress.
+      swarm.advance(2 * second);
       progressOf(swarm).match = 99;
     },
   },
@@ -116,6 +118,7 @@ const cases: readonly Tampering[] = [
     invariant: progressBounds,
     by: 'a next index that is not above the match index',
     tamper(swarm) {
+      swarm.advance(2 * second);
       const progress = progressOf(swarm);
       progress.next = progress.match;
     },

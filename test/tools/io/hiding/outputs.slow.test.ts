@@ -1,9 +1,10 @@
 // Plants a value through each way into a run, and searches each kind of output for it.
 
+import { execFileSync } from 'node:child_process';
 import { chmodSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { inflateSync } from 'node:zlib';
+import { gunzipSync, inflateSync } from 'node:zlib';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { OutputOption } from '../../../../src/apps/cli/output-option.ts';
 import { assertScenario, holds, type Lab, plans } from '../../../../src/testing.ts';
@@ -11,6 +12,7 @@ import { forgetValues } from '../../../../src/tools/io/hiding/masks.ts';
 import { inProcess } from '../../../apps/cli/in-process.ts';
 import { filesOf } from '../../../released/files.ts';
 import { cliDefinition } from '../../../released/names.ts';
+import { cli } from '../../../support/built.ts';
 import { needs } from '../../../support/installed.ts';
 import { folderWith } from '../../project/folders.ts';
 
@@ -89,8 +91,8 @@ const argumentsOf: Record<string, string[][]> = {
   tolerance: withWorkloads(...sweep, '--up-to', '1'),
   check: [['stack.yml', '--property', 'db.running >= 1 within 1s']],
 };
-/** The first two run no file of the user's. `serve` writes only a session, and `shell` has its own test below. */
-const otherCommands = ['self-test', 'learn', 'serve', 'shell'];
+/** The first two run no file of the user's. `serve` writes only a session, and `shell` and `play` have their own tests below. */
+const otherCommands = ['self-test', 'learn', 'serve', 'shell', 'play'];
 
 const definitions = (await cliDefinition()).commands
   .map((command) => ({
@@ -140,6 +142,20 @@ describe.each(definitions.filter(({ name }) => name in argumentsOf))(
     });
   },
 );
+
+test.each(workloads)('the playground file of %s has no planted value', (...args) => {
+  // It is packed from the build of 'vite.web.config.ts'.
+  const folder = folderWith(files);
+  execFileSync(process.execPath, [cli, 'play', ...args, '--html', 'page.html'], {
+    cwd: folder,
+    stdio: 'pipe',
+  });
+  const [, data = ''] = /id="file-start">([^<]+)/.exec(readFileSync(join(folder, 'page.html'), 'utf8')) ?? [];
+  const recording = String(gunzipSync(Buffer.from(data, 'base64')));
+  expect(recording).toContain('service create');
+  // A replay needs its join tokens, which follow from the seed.
+  expect(leaksIn(recording).filter((leak) => leak.includes(mark))).toEqual([]);
+});
 
 test('a child process passes on the values that only its runs have used', () => {
   const script = `lab cluster --managers 1 --workers 1
