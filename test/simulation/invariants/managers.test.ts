@@ -50,6 +50,12 @@ function progressOf(swarm: Swarm): Progress {
   return defined(findProgress(managerOf(swarm, 'manager1').raft.progress, id));
 }
 
+/** Sends a message that changes nothing. Progress is not checked after the ticks and heartbeats of an idle leader. */
+function wakeLeader(swarm: Swarm): void {
+  const { id: to, term } = managerOf(swarm, 'manager1').raft;
+  forge(swarm, 'manager1', { kind: 'timeout-now', from: managerOf(swarm, 'manager2').raft.id, to, term });
+}
+
 /** Inserts an entry that the leader never proposed into its log. */
 function insertEntry(swarm: Swarm, by: ManagerState, actions: readonly StoreEvent[]): void {
   const { log, term } = managerOf(swarm, 'manager1').raft;
@@ -109,18 +115,17 @@ const cases: readonly Tampering[] = [
     invariant: matchIndexDurability,
     by: 'a match index that is too high',
     tamper(swarm) {
-      // The first response of a member that has just joined would overwrite its progress.
-      swarm.advance(2 * second);
       progressOf(swarm).match = 99;
+      wakeLeader(swarm);
     },
   },
   {
     invariant: progressBounds,
     by: 'a next index that is not above the match index',
     tamper(swarm) {
-      swarm.advance(2 * second);
       const progress = progressOf(swarm);
       progress.next = progress.match;
+      wakeLeader(swarm);
     },
   },
   {
