@@ -287,7 +287,7 @@ export class ChapterRecorder implements Narrator {
         this.#addCommand(kind === 'fault' && 'host' in body ? body.host : to, sender.words);
       command.hasActed = true;
       this.#beginAction({ text: `$ ${command.entry.line}` }, command.entry);
-    } else if (body.kind === 'node.write') {
+    } else if (body.kind === 'node.write' && body.value !== undefined) {
       this.#addCommand(to, ['lab', 'volume', to, body.volume, body.key, body.value]);
     } else if (kind === 'fault' && isFault(body)) {
       const isSecondHalf = isReverse(body, this.#lastFault);

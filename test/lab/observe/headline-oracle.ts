@@ -28,7 +28,10 @@ function factsOf(swarm: Swarm) {
     .filter(({ host, nodeId }) => swarm.managerOf(host)?.self.nodeId === nodeId && !world.isPaused(host))
     .map(({ host }) => host);
   const needed = Math.floor(newest.members.size / 2) + 1;
-  const reach = (host: string) => voters.filter((other) => linked(host, other)).length;
+  // Raft sends a response over a connection of its own, so both managers must accept one.
+  const listen = (a: string, b: string) =>
+    a === b || [a, b].every((host) => !world.isClosed(host, '2377/tcp'));
+  const reach = (host: string) => voters.filter((other) => linked(host, other) && listen(host, other)).length;
   const able = voters.filter((host) => reach(host) >= needed);
   const isCutOff = (name: string) => !able.some((host) => linked(name, host));
   const containers = machines.flatMap((machine) => {
