@@ -36,7 +36,7 @@ for i in {0..11}; do
 done > bomb.yml
 printf '[%.0s' {1..20000} > nested.yml
 { printf 'services:\\n  w:\\n    image: nginx\\n    environment:\\n'; seq 100000 | sed 's/.*/      V&: "&"/'; } > large.yml
-for file in bomb nested large; do docker stack config -c $file.yml | grep -c 'V[0-9]' >&2; done
+for file in bomb nested large; do docker stack config -c $file.yml | grep -c 'V[0-9]' >&2 || true; done
 `;
 
 test('stack files with nested aliases, 20,000 nested lists, or 100,000 variables', () => {
