@@ -6,7 +6,6 @@ import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { build } from 'vitepress';
-import { writeApiReference } from './api-reference.ts';
 import { coursePath, pagePaths, sitePath } from './contents.ts';
 import { coursePage } from './course-page.ts';
 import { oneFilePath, sitePage, withSource } from './page.ts';
@@ -25,7 +24,6 @@ for (const path of [...paths, coursePath]) {
   writeFileSync(file, markdown);
   for (const [source, copy] of files) cpSync(source, join(copy.endsWith('.txt') ? published : pages, copy));
 }
-await writeApiReference(pages);
 await build('site');
 cpSync('dist/web', 'site/dist/playground', { recursive: true });
 execFileSync(process.execPath, ['dist/cli.js', 'play', '--html', join('site/dist', oneFilePath)]);

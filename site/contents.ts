@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
-import manifest from '../package.json' with { type: 'json' };
 
 export interface Section {
   readonly title: string;
@@ -26,12 +25,12 @@ export const entryPoints: ReadonlyMap<string, string> = new Map([
   ['src/simulation/raft/index.ts', 'swarmlab/raft'],
 ]);
 
-/** The source of the entry point that has this file of declarations in the package, such as `dist/testing.d.ts`. */
-export function entryPointOf(declarations: string): string | undefined {
-  const types = new Map(
-    Object.entries(manifest.exports).map(([path, { types }]) => [posix.join('swarmlab', path), types]),
-  );
-  return [...entryPoints].find(([, name]) => types.get(name) === `./${declarations}`)?.[0];
+/** The folder of the API reference, which `npm run docs:api` writes. */
+export const apiFolder = 'docs/reference/api/';
+
+/** @param name under which the entry point is imported */
+export function apiPagePath(name: string): string {
+  return `${apiFolder}${posix.basename(name)}.md`;
 }
 
 export function sections(): Section[] {
@@ -58,9 +57,7 @@ export function pagePaths(): string[] {
   ];
 }
 
-/** Where a page, or the reference of an entry point, is on the site. A README is the index of its folder. */
+/** Where a page is on the site. A README is the index of its folder. */
 export function sitePath(path: string): string {
-  const entryPoint = entryPoints.get(path);
-  if (entryPoint !== undefined) return `docs/reference/api/${posix.basename(entryPoint)}.md`;
   return path === 'README.zh.md' ? 'zh.md' : path.replace(/README\.md$/, 'index.md');
 }

@@ -75,3 +75,14 @@ export function anchorOf(heading: string): string {
     .replace(/[^\p{L}\p{N}_ -]/gu, '')
     .replaceAll(' ', '-');
 }
+
+/** The headings of a page. As on GitHub, an anchor that an earlier heading has taken gets a number. */
+export function headingsOf(prose: string): { level: number; text: string; anchor: string }[] {
+  const uses = new Map<string, number>();
+  return Array.from(prose.matchAll(/^(#+) (.*)$/gm), ([, marks = '', text = '']) => {
+    const plain = anchorOf(text);
+    const earlier = uses.get(plain) ?? 0;
+    uses.set(plain, earlier + 1);
+    return { level: marks.length, text, anchor: earlier === 0 ? plain : `${plain}-${earlier}` };
+  });
+}

@@ -1,7 +1,7 @@
 // Adapts a Markdown file of the repository to the site: it redirects links, and adds those to the playground.
 
 import { posix } from 'node:path';
-import { entryPointOf, entryPoints, sitePath } from './contents.ts';
+import { apiFolder, sitePath } from './contents.ts';
 import { changeProse, codeBlocks, exchanges, isScript, isSwarmSession } from './markdown.ts';
 import { playgroundLink } from './playground-link.ts';
 
@@ -47,18 +47,13 @@ export async function sitePage(path: string, text: string, pages: readonly strin
     address: string,
     anchor = '',
   ): string => {
-    if (backticks !== undefined) {
-      // The declarations of an entry point lead to the reference that is generated from them.
-      const entryPoint = entryPointOf(link.slice(1, -1));
-      return entryPoint === undefined ? link : `[${link}](${from(sitePath(entryPoint))})`;
-    }
+    if (backticks !== undefined) return link;
     const target = posix.join(posix.dirname(path), address);
     if (link.startsWith('!')) {
       files.set(target, target);
       return link;
     }
-    if (pages.includes(target) || entryPoints.has(target))
-      return `[${label}](${from(sitePath(target))}${anchor})`;
+    if (pages.includes(target)) return `[${label}](${from(sitePath(target))}${anchor})`;
     const lesson = /^docs\/lessons(?:\/(e?)0*(\d+)-|\/?$)/.exec(target);
     if (lesson !== null) return outside(`${playground}#lesson=${lesson.slice(1).join('')}`, label);
     // Browsers show a .txt file, and would download a .sh or .ts file.
@@ -71,6 +66,7 @@ export async function sitePage(path: string, text: string, pages: readonly strin
     (link) => `<p class="try">${outside(`${playground}#${link}`, open)}</p>`,
   );
   markdown = changeProse(markdown, (prose) => prose.replace(codeOrLink, redirect));
+  if (path.startsWith(apiFolder)) markdown = `---\noutline: [2, 3]\n---\n\n${markdown}`;
   if (!path.startsWith('README')) return { markdown, files };
 
   const [course, play, manual, download] = actions;

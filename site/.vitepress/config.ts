@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { type DefaultTheme, defineConfig } from 'vitepress';
-import { coursePath, entryPoints, sections, sitePath } from '../contents.ts';
+import { coursePath, sections, sitePath } from '../contents.ts';
 import { anchorOf } from '../markdown.ts';
 import { searchRoles } from './search-roles.ts';
 
@@ -15,7 +15,6 @@ const sidebar = sections().map(({ title, pages }) => ({
   items: pages.flatMap(({ title, path }) => [
     item(title, path),
     ...(path === 'docs/guides/course.md' ? [item('Lessons and exercises', coursePath)] : []),
-    ...(path === 'docs/reference/api.md' ? [...entryPoints].map(([source, name]) => item(name, source)) : []),
   ]),
 }));
 

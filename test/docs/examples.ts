@@ -1,7 +1,7 @@
 // Runs the code blocks of a page, as docs/dev/site.md describes.
 
 import { readFileSync } from 'node:fs';
-import { pagePaths } from '../../site/contents.ts';
+import { apiFolder, pagePaths } from '../../site/contents.ts';
 import { type CodeBlock, codeBlocks, exchanges, isScript, isSwarmSession } from '../../site/markdown.ts';
 import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
@@ -15,13 +15,13 @@ interface PageRun {
   readonly outputs: string[];
 }
 
-const generated = ['docs/reference/cli.md', 'docs/reference/commands.md'];
+const generated = ['docs/reference/cli.md', 'docs/reference/commands.md', apiFolder];
 
 /** The pages for users that are written by hand, and the tour of the core. */
 export const examplePages = pagePaths().filter(
   (path) =>
     /^(?:README\.md|docs\/dev\/core\.md|docs\/(?:getting-started|guides|reference|concepts)\/)/.test(path) &&
-    !generated.includes(path),
+    !generated.some((start) => path.startsWith(start)),
 );
 
 /**

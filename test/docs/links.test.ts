@@ -5,8 +5,7 @@ import { dirname, join, posix } from 'node:path';
 import { expect, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 import { pagePaths, startPages } from '../../site/contents.ts';
-import { anchorOf, changeProse } from '../../site/markdown.ts';
-import { sitePage } from '../../site/page.ts';
+import { changeProse, headingsOf } from '../../site/markdown.ts';
 import { release } from '../../src/lab/base/release.ts';
 
 const inDocs = readdirSync('docs', { recursive: true, encoding: 'utf8' })
@@ -20,8 +19,9 @@ function proseOf(page: string): string {
 }
 
 function anchorsOf(page: string): string[] {
-  const found = proseOf(page).matchAll(/^#+ (.*)$|<a (?:id|name)="(.*?)"/gm);
-  return [...found].map(([, heading = '', id]) => id ?? anchorOf(heading));
+  const prose = proseOf(page);
+  const named = prose.match(/(?<=<a (?:id|name)=")[^"]*/g) ?? [];
+  return [...headingsOf(prose).map(({ anchor }) => anchor), ...named];
 }
 
 function linksOf(prose: string): RegExpExecArray[] {
@@ -61,13 +61,6 @@ test('the pages of the package name no file that only a checkout has', () => {
     ].map(([path]) => `${page}: ${path}`),
   );
   expect(named).toEqual([]);
-});
-
-test('the site links the declarations of an entry point', async () => {
-  const text = '`dist/testing.d.ts`, `dist/raft/index.d.ts` and `dist/cli.js`';
-  expect((await sitePage('docs/fidelity.md', text, pagePaths())).markdown).toBe(
-    '[`dist/testing.d.ts`](./reference/api/testing.md), [`dist/raft/index.d.ts`](./reference/api/raft.md) and `dist/cli.js`',
-  );
 });
 
 test('the contents pages list every page', () => {

@@ -29,7 +29,7 @@ export async function exportsOf(file: string): Promise<string[]> {
   return [...declaredExports(file), ...Object.keys(await import(file)).map((name) => `value ${name}`)];
 }
 
-function declaredExports(file: string): string[] {
+export function declaredExports(file: string): string[] {
   const entries = parseSync(file, readFileSync(file, 'utf8')).module.staticExports.flatMap(
     ({ entries }) => entries,
   );
