@@ -28,7 +28,7 @@ import { inEnglish, list, msg } from './catalogue/message.ts';
 import { byCause, type Locate } from './causes.ts';
 import { stackCaveats, upperBoundCaveats } from './caveats.ts';
 import type { Finding } from './finding.ts';
-import { note } from './judge/facts.ts';
+import { note, placeholderNote } from './judge/facts.ts';
 import { needsSeveralMachines, withOneMachine } from './one-machine.ts';
 import { candidatesFor, withFixesApplied } from './remedies/apply.ts';
 import { largerSwarm, needsLargerSwarm, withMissingCells, withRepaired, workingImages } from './repairs.ts';
@@ -176,6 +176,7 @@ function resultOf(all: Trials, project: CheckedProject): Omit<StackResult, 'stac
       machineSize: { cpus: setup.machineSize.cpus, memory: setup.machineSize.memory },
     }),
     services,
+    facts: [...trials.facts, ...placeholderNote(stacks)],
     ...judged,
     findings: byCause(judged.findings, services, locate),
     assumptions: assumptions.map(assumptionInEnglish),

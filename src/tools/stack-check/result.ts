@@ -66,6 +66,7 @@ export interface Fact {
     | 'one-machine-swarm'
     | 'one-manager'
     | 'repaired'
+    | 'unset-variables'
     | 'bad-release';
   /** The services it concerns, by their names in the stack file. */
   readonly services: readonly string[];

@@ -66,9 +66,25 @@ function withoutBackends(routes: readonly ProxyRoute[]): readonly ProxyRoute[] {
 function lookUpOnce(context: AgentContext, state: AgentState, container: Container): void {
   const proxy = proxyStateOf(container);
   const routes = resolveUpstreams(state, container, fixedRoutes(container));
-  proxy.polledAt = context.now();
   if (routes === undefined) setTimer(context, container, restartDelay);
-  else proxy.routes = routes;
+  else {
+    proxy.routes = routes;
+    proxy.polledAt = context.now();
+  }
+}
+
+/**
+ * The longest time until a proxy has retried the backends that it could not resolve, or found unhealthy.
+ * Zero if it has no such backend, or if the container is not a proxy.
+ */
+export function backendRetryTime({ behaviour, proxy }: Container): number {
+  if (behaviour.proxy?.resolvesOnce !== undefined && proxy?.polledAt === undefined) return restartDelay;
+  const times = (proxy?.routes ?? [])
+    .flatMap(({ backends = [] }) => backends)
+    .flatMap(({ to, check }) =>
+      check && proxy?.health?.get(to) === false ? check.interval + check.timeout : [],
+    );
+  return Math.max(0, ...times);
 }
 
 /** Handles the proxy's only timer: for its next poll, its next check for events, or a poll's timeout. */

@@ -19,7 +19,7 @@ export interface ProxyState {
   checkTimers?: Map<string, number>;
   /** Until when the proxy avoids each address at which a request has failed, by this host's clock. */
   failedUntil?: Map<string, number>;
-  /** When the last poll ended, by this host's clock. */
+  /** When the last poll ended, or the lookup at startup succeeded, by this host's clock. */
   polledAt: number | undefined;
   /** How many polls in a row have failed. */
   failures: number;

@@ -7,6 +7,7 @@ import { Quiescence } from '../../../lab/observe/quiescence.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import type { Terminals } from '../../../lab/shell/terminals.ts';
+import { backendRetryTime } from '../../../simulation/agent/proxy/poll.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -72,9 +73,13 @@ export function settle(
     if (quiescence.isReached() || (unfinished.length > 0 && unfinished.every(isLooping))) break;
   }
   const upAt = world.now;
-  const haveProxiesPolled = (): boolean =>
-    awaited.every(({ fullName }) => hasPolledSince(swarm, fullName, upAt - settleTime));
-  while (!haveProxiesPolled() && world.now < upAt + startupTimeout)
+  // A proxy that started before its backends serves them only after its next poll, lookup or health check.
+  const hasCaughtUp = ({ fullName }: StackService): boolean =>
+    hasPolledSince(swarm, fullName, upAt - settleTime) &&
+    ContainerTracker.of(swarm)
+      .list(fullName)
+      .every(({ container }) => world.now >= upAt + backendRetryTime(container));
+  while (!awaited.every(hasCaughtUp) && world.now < upAt + startupTimeout)
     terminals.advanceSync(world.now + sampleInterval, () => true);
   const finalServices = services();
   const hasFailed = (service: StackService): boolean =>

@@ -1,8 +1,17 @@
 // Decides which of the stacks that were found belong on one swarm, and in which order.
 
-import { mappingsAt, numberAt, stringAt } from '../../../simulation/docker/compose/read.ts';
+import {
+  booleanAt,
+  mappingAt,
+  mappingsAt,
+  numberAt,
+  pairsAt,
+  stringAt,
+  stringsAt,
+} from '../../../simulation/docker/compose/read.ts';
 import { list, msg } from '../catalogue/message.ts';
 import { neededFrom } from '../cluster/externals.ts';
+import { untagged } from '../services/images.ts';
 import type { Opened, Rejected } from './open-stacks.ts';
 import type { SkippedStack } from './skipped.ts';
 import type { OpenStack } from './stack-file.ts';
@@ -29,7 +38,7 @@ function needs(user: Stack, creator: Stack): boolean {
 /**
  * Scripts that deploy most files show what the swarm has. Of the others, it can only have those that these need:
  * one that creates their network, or the only one on the ports of the web. Any deploy command rules out the
- * files that are only for Compose.
+ * files that are only for Compose, and the variants of the files that it deploys.
  */
 export function undeployedStacks(stacks: readonly Stack[]): readonly Stack[] {
   const others = stacks.filter(
@@ -44,23 +53,52 @@ export function undeployedStacks(stacks: readonly Stack[]): readonly Stack[] {
   const isWanted = (stack: Stack): boolean =>
     deployed.some((user) => needs(user, stack)) ||
     (!stack.candidate.isOnlyForCompose && isEntrance(stack) && !deployed.some(isEntrance));
-  return others.filter((stack) => (areMostDeployed || stack.candidate.isOnlyForCompose) && !isWanted(stack));
+  const claimed = new Set(deployed.flatMap(claimsOf));
+  const isRuledOut = (stack: Stack): boolean =>
+    areMostDeployed || stack.candidate.isOnlyForCompose || claimsOf(stack).some((each) => claimed.has(each));
+  return others.filter((stack) => isRuledOut(stack) && !isWanted(stack));
+}
+
+/** What only a variant of a stack would repeat: its Traefik routers, and the writable host paths of each service. */
+function claimsOf(stack: Stack): readonly string[] {
+  if (!('open' in stack)) return [];
+  return [...stack.open.config.services].flatMap(([key, service]) => [
+    ...pairsAt(mappingAt(service, 'deploy') ?? new Map(), 'labels').flatMap(([label, rule]) =>
+      /^traefik\.http\.routers\..*\.rule$/.test(label) ? [label, rule] : [],
+    ),
+    ...mappingsAt(service, 'volumes')
+      .filter((mount) => stringAt(mount, 'type') === 'bind' && !booleanAt(mount, 'read_only'))
+      .map((mount) => `${key} ${untagged(stringAt(service, 'image'))} ${stringAt(mount, 'source')}`),
+  ]);
 }
 
 const webPorts = ['80/tcp', '443/tcp'];
 
-type Port = { readonly port: string; readonly isOnHost: boolean };
+interface Port {
+  readonly port: string;
+  readonly isOnHost: boolean;
+  /** The key and the constraints of the service that publishes it. */
+  readonly publisher: string;
+}
+
+interface StackPorts {
+  readonly stack: Opened;
+  readonly ports: readonly Port[];
+}
 
 /** Without the stand-ins, which differ once the stacks have their order. */
 function portsOf({ config, unset }: OpenStack): readonly Port[] {
   const standIns = unset.map(({ standIn }) => Number(standIn));
-  return [...config.services.values()]
-    .flatMap((service) => mappingsAt(service, 'ports'))
-    .filter((port) => ![0, ...standIns].includes(numberAt(port, 'published') ?? 0))
-    .map((port) => ({
-      port: `${numberAt(port, 'published')}/${stringAt(port, 'protocol') || 'tcp'}`,
-      isOnHost: stringAt(port, 'mode') === 'host',
-    }));
+  return [...config.services].flatMap(([key, service]) => {
+    const placement = mappingAt(mappingAt(service, 'deploy') ?? new Map(), 'placement') ?? new Map();
+    return mappingsAt(service, 'ports')
+      .filter((port) => ![0, ...standIns].includes(numberAt(port, 'published') ?? 0))
+      .map((port) => ({
+        port: `${numberAt(port, 'published')}/${stringAt(port, 'protocol') || 'tcp'}`,
+        isOnHost: stringAt(port, 'mode') === 'host',
+        publisher: [key, ...stringsAt(placement, 'constraints')].join(' '),
+      }));
+  });
 }
 
 /**
@@ -71,7 +109,7 @@ function portsOf({ config, unset }: OpenStack): readonly Port[] {
 export function alternatives(stacks: readonly Opened[], unfit: readonly string[]): readonly SkippedStack[] {
   const withPorts = stacks.map((stack) => ({ stack, ports: portsOf(stack.open) }));
   const contested = withPorts
-    .filter((one) => withPorts.some((other) => other !== one && commonPort(one.ports, other.ports)))
+    .filter((one) => withPorts.some((other) => other !== one && commonPort(one, other)))
     .map((each) => ({ ...each, rank: rankOf(each.stack, stacks, unfit) }))
     .sort((a, b) => b.rank - a.rank);
   const taken: typeof contested = [];
@@ -79,16 +117,11 @@ export function alternatives(stacks: readonly Opened[], unfit: readonly string[]
   for (const each of contested) {
     const { name, paths, rivals } = each.stack.candidate;
     const rival = taken.find(
-      (other) => commonPort(each.ports, other.ports) && !areDeployedTogether(each.stack, other.stack),
+      (other) => commonPort(each, other) && !areDeployedTogether(each.stack, other.stack),
     );
     if (rival === undefined) taken.push(each);
     else {
-      const reason = msg(
-        'samePort',
-        list(paths),
-        rival.stack.file.stack,
-        commonPort(each.ports, rival.ports) ?? '',
-      );
+      const reason = msg('samePort', list(paths), rival.stack.file.stack, commonPort(each, rival) ?? '');
       const own = [paths, ...rivals].map((files) => ({
         name,
         paths: files,
@@ -119,9 +152,20 @@ function rankOf(stack: Opened, all: readonly Opened[], unfit: readonly string[])
   return (isUnfit ? -1 : users.length) + (isScripted(stack) ? all.length : 0);
 }
 
-/** Ports of the host can be on different machines, but those of the web mean a second proxy. */
-function commonPort(ours: readonly Port[], theirs: readonly Port[]): string | undefined {
-  return ours.find(({ port, isOnHost }) =>
-    theirs.some((each) => each.port === port && (!(isOnHost && each.isOnHost) || webPorts.includes(port))),
+/**
+ * Two stacks can publish one host port on different machines. It still makes them alternatives if it is a port of the
+ * web, which means a second proxy, if commands name only one stack, or if they name neither and the service is the same.
+ */
+function commonPort(one: StackPorts, other: StackPorts): string | undefined {
+  const named = [one, other]
+    .map(({ stack }) => stack.candidate.run)
+    .filter((run) => run && !run.isGeneric).length;
+  const canCoexist = (ours: Port, theirs: Port): boolean =>
+    ours.isOnHost &&
+    theirs.isOnHost &&
+    !webPorts.includes(ours.port) &&
+    (named === 2 || (named === 0 && ours.publisher !== theirs.publisher));
+  return one.ports.find((ours) =>
+    other.ports.some((each) => each.port === ours.port && !canCoexist(ours, each)),
   )?.port;
 }

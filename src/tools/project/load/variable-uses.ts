@@ -90,3 +90,20 @@ export function isPrivateUse(use: Use): boolean {
   const isDriverOption = /\.(?:driver_opts\.(?!(?:type|device)$)|credential_spec\.)/.test(use.path.join('.'));
   return isDriverOption || isContainerOnly(use);
 }
+
+/** Whether a value there decides an address, or how a service fares in a failure. An image's tag does not. */
+export function decidesResult(use: Use): boolean {
+  if (use.path[0] === 'volumes') return /^(?:name|driver|type)$/.test(use.path.at(-1) ?? '');
+  if (use.path[0] !== 'services' || isContainerOnly(use)) return false;
+  const key = use.path.slice(2).join('.');
+  if (key === 'image') return !use.before.includes(':') && !use.after.includes('/');
+  if (/^volumes(?:\.source)?$/.test(key)) return !use.before.includes(':');
+  return isInSite(use) || /^(?:ports|deploy\.(?!labels)|healthcheck|stop_)/.test(key);
+}
+
+/** Whether the variable is in the host name or the rule of a site. */
+export function isInSite(use: Use): boolean {
+  return /^(?:traefik\..*\.rule|caddy(?:_\d+)?|VIRTUAL_HOST|com\.df\.serviceDomain)=/.test(
+    settingBefore(use),
+  );
+}

@@ -127,17 +127,12 @@ function mountOption(word: string, uses: readonly Use[], contents: readonly Mapp
 }
 
 function standInFor(name: string, uses: readonly Use[], freePort: () => string, place: StackPlace): string {
-  const { position = 0 } = place;
   const word = wordOf(name, place);
   for (const use of uses) {
     const value = typedStandIn(name, word, use, freePort);
     if (value !== undefined) return value;
   }
-  // Routers and backends of one name conflict, even in different stacks.
-  const namesRouter = uses.some((use) =>
-    /^traefik\.(?:http\.(?:routers|services)\.|backend=)$/i.test(settingBefore(use)),
-  );
-  return namesRouter && position > 0 ? `${word}-${position + 1}` : word;
+  return word;
 }
 
 /** @returns undefined where any word is valid */

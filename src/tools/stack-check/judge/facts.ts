@@ -1,6 +1,9 @@
 // Notes on deliberate choices, such as a single replica, and what they cost. They are not findings.
 
 import { canRunOutOfAttempts } from '../../../lab/properties/obligation-table.ts';
+import type { OpenStack } from '../../project/load/stack-file.ts';
+import { decidesResult, usesIn } from '../../project/load/variable-uses.ts';
+import { serviceNamesIn } from '../../project/services/names.ts';
 import {
   canOverlap,
   hasHealthCheck,
@@ -123,4 +126,25 @@ function pinned(services: readonly StackService[]): readonly Fact[] {
       msg('pinned', machine ?? ''),
     ),
   );
+}
+
+/** Names the unset variables whose placeholders decide the results. Replicas and ports come first. */
+export function placeholderNote(stacks: readonly OpenStack[]): readonly Fact[] {
+  const services = serviceNamesIn(stacks);
+  const deciding = stacks.flatMap((stack) => {
+    const { uses } = usesIn(stack.contents);
+    return stack.unset.flatMap(({ name }) =>
+      (uses.get(name) ?? []).filter(decidesResult).map(({ path }) => ({
+        name,
+        service: services.find(
+          (each) => each.stack === stack && path[0] === 'services' && each.key === path[1],
+        )?.name,
+        rank: path.includes('replicas') || path.includes('ports') ? 0 : 1,
+      })),
+    );
+  });
+  if (deciding.length === 0) return [];
+  const names = new Set(deciding.toSorted((a, b) => a.rank - b.rank).map(({ name }) => name));
+  const affected = new Set(deciding.flatMap(({ service }) => service ?? []));
+  return [fact('unset-variables', [...affected], msg('inventedValues', list([...names], 6)))];
 }

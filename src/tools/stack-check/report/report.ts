@@ -230,6 +230,7 @@ function noteRows(
     ),
     ...truncated(t.label('not tested'), untested),
     ...listRows(t.label('note'), [
+      ...facts.flatMap(({ name, text }) => (name === 'unset-variables' ? t.about(text, t.giveValues()) : [])),
       ...(assumedProxy ? [assumedProxy.text] : []),
       ...(result.alsoOnOneMachine ? [t.downOnOneMachine()] : []),
       ...atMost(maxNotes, tableNotes, t.andMore),

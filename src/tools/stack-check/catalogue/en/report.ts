@@ -189,6 +189,8 @@ export const report = {
   checking: (file: string) => `Checking ${file} ...`,
   oneOrSeveral: (several: string) => `How many machines are there? Tested: one, and ${several}.`,
   ifSize: (isOne: boolean): string => (isOne ? 'if one' : 'if more'),
+  inventedValues: (names: string) => `the results rest on placeholders for ${names}`,
+  giveValues: () => 'give the real values with --env-file FILE',
   downOnOneMachine: () => 'on a single machine, everything is down with that machine',
   searchStopped: () => 'the search for fixes has stopped at its limit: --diff searches on',
 };

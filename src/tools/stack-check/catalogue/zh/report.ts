@@ -191,6 +191,8 @@ export const report: typeof english = {
   checking: (file) => zh`正在检查 ${file}……`,
   oneOrSeveral: (several) => zh`一共有多少台机器？已测试：一台，以及 ${several}。`,
   ifSize: (isOne) => (isOne ? '若一台' : '若多台'),
+  inventedValues: (names) => zh`结果基于 ${names} 的占位值`,
+  giveValues: () => '请用 --env-file FILE 提供真实的值',
   downOnOneMachine: () => '如果只有一台机器，它下线时一切都会中断',
   searchStopped: () => '修复的搜索已达到上限：--diff 会继续搜索',
 };
