@@ -2,7 +2,7 @@
 
 import { exitCodes } from '../../lab/base/exit-codes.ts';
 import { ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
-import { printError } from '../../tools/io/output.ts';
+import { inert, printError } from '../../tools/io/output.ts';
 
 /**
  * @param onFailure gets the message too
@@ -16,7 +16,7 @@ export async function reportingFailure(
     return await command();
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
-    printError(error.message);
+    printError(inert(error.message));
     await onFailure?.(error.message);
     return error instanceof UsageError ? exitCodes.usage : exitCodes.failed;
   }

@@ -33,3 +33,10 @@ export function encodeLike(original: Uint8Array, text: string): Uint8Array {
 export function decodeFile(content: string): string {
   return fileText(bytesOfText(content));
 }
+
+/** Names the first line of a `fileText` that is in another encoding. UTF-16 without its mark has NUL bytes. */
+export function encodingProblem(file: string, text: string): string | undefined {
+  const at = text.search(/[\p{Surrogate}\0]/u);
+  if (at < 0) return undefined;
+  return `${file}:${text.slice(0, at).split('\n').length}: the text is not UTF-8; save the file as UTF-8`;
+}

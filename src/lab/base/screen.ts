@@ -31,3 +31,12 @@ export interface Screen extends Translated {
   /** Adds colours unless the user has disabled them. */
   readonly paint: Paint;
 }
+
+/** Writes control characters as `\x1b`, so that a user's text cannot drive the terminal. Keeps lines and tabs. */
+export function escapeControls(text: string): string {
+  return text.replaceAll('\r\n', '\n').replace(/[^\P{Cc}\n\t]/gu, hexEscape);
+}
+
+export function hexEscape(character: string): string {
+  return `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`;
+}

@@ -73,6 +73,11 @@ function kind(type: 'string' | 'number' | 'boolean' | 'function', words: string)
   };
 }
 
+export const nonNegativeNumber: Check = (what, value) => {
+  number(what, value);
+  if (Number(value) < 0) throw invalid(what, 'at least 0', value);
+};
+
 /** A seed of the API: a string, or a number that stands for its digits. */
 export type Seed = string | number;
 

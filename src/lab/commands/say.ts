@@ -2,6 +2,7 @@
 
 import { atLeast } from '../../simulation/docker/command-line/command.ts';
 import { list, string } from '../../simulation/docker/command-line/flag.ts';
+import { escapeControls } from '../base/screen.ts';
 import type { LabCommand } from './command.ts';
 
 export const say = {
@@ -15,6 +16,6 @@ export const say = {
   ],
   run({ args, flags, session, terminal }) {
     session.say(args.join(' '), { subject: flags.list('subject'), zh: flags.text('zh') });
-    terminal.out(`${args.join(' ')}\n`);
+    terminal.out(`${escapeControls(args.join(' '))}\n`);
   },
 } as const satisfies LabCommand;

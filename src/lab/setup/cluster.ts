@@ -162,7 +162,7 @@ export function clusterShape(request: ClusterRequest): ClusterShape {
   ] as const) {
     if (!Number.isSafeInteger(count) || count < 0 || count > sizeLimits[what]) {
       throw new ScenarioFailure(
-        `cluster.${what} must be a whole number from 0 to ${sizeLimits[what]}, not ${count}`,
+        `cluster.${what} must be a whole number from ${what === 'managers' ? 1 : 0} to ${sizeLimits[what]}, not ${count}`,
       );
     }
   }

@@ -14,6 +14,7 @@ import {
 } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import process from 'node:process';
+import { fileText } from '../../lab/base/file-text.ts';
 import { scriptFolder } from '../../lab/base/script-folder.ts';
 import {
   FileNode,
@@ -25,6 +26,7 @@ import {
   maxFileLength,
   type Node,
 } from '../../lab/bash/files.ts';
+import { warnOfEncoding } from './output.ts';
 
 /**
  * Returns a function that puts the folder's content at `/lab`. Each later call updates what has been listed
@@ -112,7 +114,10 @@ function fileOf(path: string, { size, mode, mtime }: Stats): FileNode {
       throw new FileSystemError(`File too large: scripts can read files of up to ${maxFileLength} bytes`);
     }
     try {
-      return readFileSync(path);
+      const bytes = readFileSync(path);
+      // Other files may be binary.
+      if (/\.(?:ba)?sh$/.test(path)) warnOfEncoding(relative('.', path), fileText(bytes));
+      return bytes;
     } catch {
       throw new FileSystemError(
         statsOf(path) === undefined ? 'No such file or directory' : 'Permission denied',

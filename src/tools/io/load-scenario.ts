@@ -3,6 +3,7 @@
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire, Module } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
+import process from 'node:process';
 import type { Scenario } from '../../lab/api/scenario.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { isObject } from '../../simulation/model/is-record.ts';
@@ -61,9 +62,48 @@ function load(path: string): unknown {
       if (!isLoaderError(error)) throw error;
     }
   }
-  const tsx: typeof import('tsx/cjs/api') = requireHere('tsx/cjs/api');
-  // import() would lose the line numbers of a file outside a `"type": "module"` package.
-  return tsx.require(path, import.meta.url);
+  const tsx: Tsx = requireHere('tsx/cjs/api');
+  // By itself, tsx takes the tsconfig.json of the current folder. That one remains the fallback.
+  const tsconfig = process.env.TSX_TSCONFIG_PATH ? undefined : nearestTsconfig(dirname(path));
+  const own = tsconfig && tsconfig !== nearestTsconfig(resolve('.')) ? loaderWith(tsx, tsconfig) : undefined;
+  let notFound: Error | undefined;
+  for (const loader of own ? [own, tsx] : [tsx]) {
+    try {
+      // import() would lose the line numbers of a file outside a `"type": "module"` package.
+      return loader.require(path, import.meta.url);
+    } catch (error) {
+      if (!(error instanceof Error && 'code' in error && error.code === 'MODULE_NOT_FOUND')) throw error;
+      notFound ??= error;
+    }
+  }
+  throw notFound;
+}
+
+type Tsx = typeof import('tsx/cjs/api');
+type Loader = { require(path: string, from: string): unknown };
+
+/** By the path of their tsconfig.json. */
+const loaders = new Map<string, Loader>();
+
+/** Undefined if the tsconfig.json is invalid, which tsx also ignores in the current folder. */
+function loaderWith(tsx: Tsx, tsconfig: string): Loader | undefined {
+  // The CommonJS API of tsx has no option for this.
+  process.env.TSX_TSCONFIG_PATH = tsconfig;
+  try {
+    const loader = loaders.get(tsconfig) ?? tsx.register({ namespace: `swarmlab${loaders.size}` });
+    loaders.set(tsconfig, loader);
+    return loader;
+  } catch {
+    return undefined;
+  } finally {
+    delete process.env.TSX_TSCONFIG_PATH;
+  }
+}
+
+function nearestTsconfig(folder: string): string | undefined {
+  const path = join(folder, 'tsconfig.json');
+  if (existsSync(path)) return path;
+  return dirname(folder) === folder ? undefined : nearestTsconfig(dirname(folder));
 }
 
 /** Treats a file with `export` as an ES module, even if `npm init` has set `"type": "commonjs"`. */

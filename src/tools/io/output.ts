@@ -2,7 +2,8 @@
 // never if NO_COLOR is set. `process` is not imported, because `createLab` also prints its warnings in a browser.
 
 import type { Outcome } from '../../lab/api/scenario.ts';
-import { colourCodes, type Paint } from '../../lab/base/screen.ts';
+import { encodingProblem } from '../../lab/base/file-text.ts';
+import { colourCodes, escapeControls, type Paint } from '../../lab/base/screen.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
 import { masked } from './hiding/masks.ts';
@@ -98,6 +99,17 @@ const printed = new Set<string>();
 export function printErrorOnce(text: string): void {
   if (text !== '' && !printed.has(text)) printError(text);
   printed.add(text);
+}
+
+/** @param text the file's `fileText` */
+export function warnOfEncoding(file: string, text: string): void {
+  const problem = encodingProblem(file, text);
+  if (problem !== undefined) printErrorOnce(`warning: ${inert(problem)}`);
+}
+
+/** Masks hidden values in a user's text, and then escapes its terminal codes. */
+export function inert(text: string): string {
+  return escapeControls(masked(text));
 }
 
 /** A pipe has no width, and some terminals do not report theirs. `COLUMNS` then sets it. */

@@ -4,8 +4,9 @@
 
 import { isAbsolute, relative, sep } from 'node:path';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { isFile } from '../io/scenario-modules.ts';
 import type { Project } from '../project/project.ts';
-import { isFile, scenarioHash, type WorkloadSpec } from '../run/workload-file.ts';
+import { scenarioHash, type WorkloadSpec } from '../run/workload-file.ts';
 import { type FilesData, WorkloadFiles } from '../run/workload-files.ts';
 import type { Case } from '../search/case.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';

@@ -1,6 +1,6 @@
 // The last events of a failed run and their explanation, as preformatted text.
 
-import { noColour } from '../../lab/base/screen.ts';
+import { escapeControls, noColour } from '../../lab/base/screen.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { explain } from '../../lab/explain/explain.ts';
 import { explanationText } from '../../lab/explain/text.ts';
@@ -30,7 +30,7 @@ export function section(heading: string, text: string): string {
 
 function explained(world: SwarmWorld, subject: string): string | undefined {
   try {
-    return explanationText(explain(world, subject));
+    return escapeControls(explanationText(explain(world, subject)));
   } catch (error) {
     // A world that violated an invariant cannot be replayed to its end, and an unknown subject has no
     // explanation.

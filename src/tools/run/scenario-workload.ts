@@ -6,7 +6,13 @@ import type { TestScenario } from '../../lab/api/scenario.ts';
 import { Rejection, ScenarioFailure } from '../../lab/base/failure.ts';
 import { isError } from '../../lab/base/is-error.ts';
 import { formatTime } from '../../lab/base/time.ts';
-import { discardIfPromise, number, options, rejectMisspelt, time } from '../../lab/base/validate.ts';
+import {
+  discardIfPromise,
+  nonNegativeDuration,
+  nonNegativeNumber,
+  options,
+  rejectMisspelt,
+} from '../../lab/base/validate.ts';
 import { FailedExpectations } from '../../lab/session/plan/failed-expectations.ts';
 import { defaultCluster } from '../../lab/session/plan/read.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -106,7 +112,10 @@ function checkResult(result: unknown): void {
     throw new ScenarioFailure('the script returned a command line: run it with lab.docker');
 }
 
-export const checkLimits = options<NonNullable<TestScenario['limits']>>({ time, events: number });
+export const checkLimits = options<NonNullable<TestScenario['limits']>>({
+  time: nonNegativeDuration,
+  events: nonNegativeNumber,
+});
 
 /** Allows unknown keys as the author's own data, except `properties` and misspellings of known keys. */
 export function checkScenario(what: string, value: unknown): void {

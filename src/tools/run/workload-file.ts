@@ -1,7 +1,7 @@
 // Reads a user's file as a workload. In between, the workload is plain data, which a job can carry.
 
 import { createHash } from 'node:crypto';
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname, relative, resolve, sep } from 'node:path';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { fileText } from '../../lab/base/file-text.ts';
@@ -11,6 +11,8 @@ import { isPlan, readPlan } from '../../lab/session/plan/read.ts';
 import { openSession } from '../../lab/session/saved-session.ts';
 import { fileKindOf } from '../io/file-kind.ts';
 import { readFolder } from '../io/folder.ts';
+import { warnOfEncoding } from '../io/output.ts';
+import { isFile, modulesOf, warnOfModuleEncodings } from '../io/scenario-modules.ts';
 import { messageOf, readSessionFile } from '../io/session-file.ts';
 import { planWorkload, sessionWorkload } from './plan-workload.ts';
 import { scenariosIn } from './scenario-file.ts';
@@ -34,8 +36,12 @@ export type WorkloadSpec = { readonly file: string } & (
 export function readWorkload(file: string, kind = fileKindOf(file)): WorkloadSpec {
   try {
     if (!isFile(file)) throw new ScenarioFailure('there is no such file');
-    if (kind === 'scenario') return { file, kind, hash: scenarioHash(file) };
+    if (kind === 'scenario') {
+      warnOfModuleEncodings(file);
+      return { file, kind, hash: scenarioHash(file) };
+    }
     const text = kind === 'script' ? fileText(readFileSync(file)) : readSessionFile(file);
+    warnOfEncoding(relative('.', file), text);
     const plan = kind === 'script' ? embeddedPlan(text) : isPlan(text) ? text : undefined;
     if (plan !== undefined) return { file, kind: 'plan', plan: readPlan(plan) };
     if (kind === 'script') return { file, kind, text };
@@ -93,29 +99,12 @@ function loadScenario(file: string, watchdog: boolean): Workload {
   );
 }
 
-const relativeImport = /\b(?:from|import|require)\s*\(?\s*['"](\.\.?\/[^'"]+)['"]/g;
-
 /** A hash of a module and of those that it imports by relative paths. Line endings do not count. */
 export function scenarioHash(file: string): string {
   const hash = createHash('sha256');
-  const paths = new Set([resolve(file)]);
-  for (const path of paths) {
+  for (const path of modulesOf(file)) {
     const text = readFileSync(path, 'latin1').replaceAll('\r\n', '\n');
     hash.update(`${text.length}:${text}`);
-    for (const [, specifier = ''] of text.matchAll(relativeImport)) {
-      const base = resolve(dirname(path), specifier);
-      const others = ['.ts', '.js', '/index.ts', '/index.js'].map((ending) => base + ending);
-      const found = [base, base.replace(/js$/, 'ts'), ...others].find(isFile);
-      if (found !== undefined) paths.add(found);
-    }
   }
   return hash.digest('hex');
-}
-
-export function isFile(path: string): boolean {
-  try {
-    return statSync(path).isFile();
-  } catch {
-    return false;
-  }
 }

@@ -12,8 +12,8 @@ function failure(scenario: Partial<Scenario>): string | undefined {
 
 test.each<[cluster: ClusterRequest, failure: string]>([
   [{ managers: 0 }, 'cluster.managers is 0, but a swarm needs at least one manager: set it to 1 or more'],
-  [{ managers: -1 }, 'cluster.managers must be a whole number from 0 to 250, not -1'],
-  [{ managers: 1.5 }, 'cluster.managers must be a whole number from 0 to 250, not 1.5'],
+  [{ managers: -1 }, 'cluster.managers must be a whole number from 1 to 250, not -1'],
+  [{ managers: 1.5 }, 'cluster.managers must be a whole number from 1 to 250, not 1.5'],
   [{ managers: 1, workers: 100_000 }, 'cluster.workers must be a whole number from 0 to 10000, not 100000'],
   [
     { managers: 1, workers: 1, nodes: { worker2: { labels: { a: '1' } } } },

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { loadScenarios } from '../../../src/tools/io/load-scenario.ts';
+import { folderWith } from '../project/folders.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab load '));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -65,4 +66,18 @@ test('a syntax error in an imported file is reported in that file', () => {
 test.each(['awaits.ts', 'awaits.mjs'])('a top-level await in %s is refused with a remedy', (name) => {
   writeFileSync(join(folder, name), '\nexport default await 1;\n');
   expect(() => loadScenarios(join(folder, name))).toThrow(/:2:\d+: .*readFileSync/);
+});
+
+test.each(['main.ts', 'below/main.mjs'])('%s gets the paths of its nearest tsconfig.json', (name) => {
+  const root = folderWith({
+    'tsconfig.json': '{ "compilerOptions": { "paths": { "@lib/*": ["./lib/*"] } } }',
+    'lib/title.ts': `export const title = '${name}';`,
+    [name]: "import { title } from '@lib/title';\nexport default { title, cluster: {}, script() {} };",
+  });
+  expect(loadScenarios(join(root, name))).toMatchObject([{ title: name }]);
+});
+
+test('an invalid tsconfig.json does not stop a scenario that needs none', () => {
+  const root = folderWith({ 'tsconfig.json': '{ "extends": "./absent" }', 'main.ts': files['module.js'] });
+  expect(loadScenarios(join(root, 'main.ts'))).toMatchObject([{ title: 'Loaded' }]);
 });

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { fileText } from '../../../lab/base/file-text.ts';
+import { encodingProblem, fileText } from '../../../lab/base/file-text.ts';
 import { type CourseName, courseName, inCourseOrder, isNamedBy } from '../../../tools/lessons/course.ts';
 import type { Language, Lesson } from '../../../tools/lessons/lesson.ts';
 import { LessonError, parseLesson } from '../../../tools/lessons/parse.ts';
@@ -51,8 +51,7 @@ export function readLesson(file: string): Lesson {
     throw new LessonError(`${file}: there is no such lesson or file; \`swarmlab learn\` lists the lessons`);
   }
   const text = fileText(bytes);
-  const invalid = text.split('\n').findIndex((line) => /\p{Surrogate}/u.test(line));
-  if (invalid >= 0)
-    throw new LessonError(`${file}:${invalid + 1}: the text is not UTF-8; save the file as UTF-8`);
+  const problem = encodingProblem(file, text);
+  if (problem !== undefined) throw new LessonError(problem);
   return parseLesson(file, text);
 }

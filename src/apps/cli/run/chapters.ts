@@ -8,7 +8,7 @@ import { type ChapterTexts, chapterTexts as en } from '../../../tools/chapters/c
 import { chapterTexts as zh } from '../../../tools/chapters/catalogue/zh/chapters.ts';
 import type { RecordedChapter } from '../../../tools/chapters/record.ts';
 import { terminalChapters } from '../../../tools/chapters/text.ts';
-import { columnsOf, painter, print } from '../../../tools/io/output.ts';
+import { columnsOf, inert, painter, print } from '../../../tools/io/output.ts';
 import type { RunFlags } from './flags.ts';
 import type { Runnable } from './programs.ts';
 
@@ -32,7 +32,7 @@ export async function printChapters(
   const [paint, columns] = [painter(process.stdout), Math.min(columnsOf() ?? maxColumns, maxColumns)];
   print(
     wrapped(
-      `${paint('bold', titleOf(program, flags))}${chapters.every(({ logs }) => logs) ? '' : `\n${t.legend}`}`,
+      `${paint('bold', inert(titleOf(program, flags)))}${chapters.every(({ logs }) => logs) ? '' : `\n${t.legend}`}`,
       columns,
     ),
   );

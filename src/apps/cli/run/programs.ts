@@ -7,6 +7,7 @@ import { isCluster } from '../../../lab/session/plan/read.ts';
 import { clusterShape } from '../../../lab/setup/cluster.ts';
 import type { Exportable } from '../../../tools/export/workloads.ts';
 import { fileKindOf } from '../../../tools/io/file-kind.ts';
+import { warnOfModuleEncodings } from '../../../tools/io/scenario-modules.ts';
 import type { Assumption } from '../../../tools/project/assumptions.ts';
 import type { SourceSpec } from '../../../tools/project/source.ts';
 import { scenariosIn } from '../../../tools/run/scenario-file.ts';
@@ -54,6 +55,7 @@ export async function programsIn(file: string | undefined, flags: RunFlags): Pro
   if (!isFileAlone || fileKindOf(file) !== 'scenario' || !/\.[cm]?[jt]sx?$/.test(name))
     return [await programOf(file, name, flags)];
   if (cluster !== undefined) throw new UsageError(onlyScripts);
+  warnOfModuleEncodings(file);
   return scenariosIn(file, /* watchdog */ true).map(({ title, zh, workload }, i, { length }) => ({
     name: length === 1 ? name : `${name} ${i + 1}/${length}`,
     title,

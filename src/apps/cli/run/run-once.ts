@@ -21,7 +21,7 @@ import { narratedPlan } from '../../../tools/chapters/narrated-plan.ts';
 import { ChapterRecorder, type RecordedChapter } from '../../../tools/chapters/record.ts';
 import { limitHeapGrowth } from '../../../tools/io/heap-growth.ts';
 import { masked } from '../../../tools/io/hiding/masks.ts';
-import { outcomeText, painter, print, printError, StreamWriter } from '../../../tools/io/output.ts';
+import { inert, outcomeText, painter, print, printError, StreamWriter } from '../../../tools/io/output.ts';
 import { startProgress } from '../../../tools/io/run-progress.ts';
 import { messageOf } from '../../../tools/io/session-file.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
@@ -73,7 +73,7 @@ export async function runOnce(
   const { file, program, name } = request;
   const isForReader = !flags.json && !flags.quiet;
   const hasStory = isScenario(program) && isForReader && !flags.chapters;
-  if (hasStory) print(painter(process.stdout)('bold', program.title));
+  if (hasStory) print(painter(process.stdout)('bold', inert(program.title)));
 
   const writer = new StreamWriter();
   const start = performance.now();
@@ -188,7 +188,8 @@ function handledText({ handledFailures }: ScriptOutcome): string {
 
 function printRemarks({ request: { program }, outcome, review, report }: FinishedRun, flags: RunFlags): void {
   const paint = painter(process.stderr);
-  for (const line of outcome.problems) printError(paint(isScenario(program) ? 'red' : undefined, line));
+  for (const line of outcome.problems)
+    printError(paint(isScenario(program) ? 'red' : undefined, inert(line)));
   if (report !== undefined) printError(`\n${report}\n`);
 
   // Below a failure, the reader needs only the caveats that may be its cause.
@@ -197,7 +198,7 @@ function printRemarks({ request: { program }, outcome, review, report }: Finishe
   const lines = outcome.result.passed
     ? [...failedCommandNote(program, outcome), ...outageNotes(outcome), ...caveats, ...remarksOn(review)]
     : caveats;
-  for (const line of lines) printError(line);
+  for (const line of lines) printError(inert(line));
   if (caveats.length < caveatLines(review.caveats).length) printError('For all caveats, add --verbose.');
 
   if (flags.seed !== undefined && flags.seed !== outcome.result.seed)
@@ -260,7 +261,11 @@ function outputOf(
   const columns = process.stdout.columns || Number.POSITIVE_INFINITY;
   return {
     onLine: (line: StoryLine) =>
-      print(json ? JSON.stringify(line) : wrapped(masked(lineText(line)), columns)),
+      print(
+        json
+          ? JSON.stringify(line)
+          : wrapped(masked(lineText({ ...line, text: masked(String(line.text)) })), columns),
+      ),
   };
 }
 
@@ -269,7 +274,7 @@ function printExplanation(session: Session, { explain: subject, json }: RunFlags
   if (subject === undefined) return true;
   try {
     const explanation = explainSession(session, subject);
-    print(json ? JSON.stringify({ explanation }) : `\n${explanationText(explanation)}`);
+    print(json ? JSON.stringify({ explanation }) : `\n${inert(explanationText(explanation))}`);
     return true;
   } catch (error) {
     printError(`--explain ${subject}: ${messageOf(error)}`);

@@ -1,6 +1,6 @@
 // Formats story lines as text, with or without colours.
 
-import { type Colour, noColour, type Paint } from '../../base/screen.ts';
+import { type Colour, escapeControls, noColour, type Paint } from '../../base/screen.ts';
 import { formatTime } from '../../base/time.ts';
 import type { StoryKind, StoryLine } from './story.ts';
 
@@ -24,10 +24,12 @@ const textIndent = ' '.repeat(whoWidth + 12);
 /** Formats one line: time, actor, text. */
 export function storyText(line: StoryLine, paint: Paint): string {
   const time = paint('dim', formatTime(line.at).padStart(9));
-  if (line.kind === 'say') return `\n${time}  ${paint('yellow', line.text)}`;
-  if (line.kind === 'kept') return `${time}  ${paint('green', '\u2713')} ${line.text}`;
+  // A scenario in JavaScript may narrate a number.
+  const text = escapeControls(String(line.text));
+  if (line.kind === 'say') return `\n${time}  ${paint('yellow', text)}`;
+  if (line.kind === 'kept') return `${time}  ${paint('green', '\u2713')} ${text}`;
   const who = line.who.padEnd(whoWidth);
-  return `${time}  ${paint(colourOf[line.kind], `${who} ${line.text}`)}`;
+  return `${time}  ${paint(colourOf[line.kind], `${who} ${text}`)}`;
 }
 
 /** Descriptions of the leader components that appear as actors. */

@@ -4,7 +4,7 @@ import { relative, resolve, sep } from 'node:path';
 import { inFile, ScenarioFailure } from '../../../lab/base/failure.ts';
 import { withEngine } from '../../../lab/setup/cluster.ts';
 import { inspectedIn } from '../../../lab/setup/real-swarm/cluster.ts';
-import { printErrorOnce } from '../../io/output.ts';
+import { printErrorOnce, warnOfEncoding } from '../../io/output.ts';
 import { swarmFromFile } from '../../io/swarm-file.ts';
 import { hideValuesOf } from '../hide-values.ts';
 import type { Project } from '../project.ts';
@@ -25,6 +25,8 @@ export function readProject(paths: readonly string[], given: StackOptions, how: 
     onChoice: (lines) => printErrorOnce(lines.join('\n')),
   });
   hideValuesOf(project);
+  const [settings, settingsPath] = project.settings;
+  warnOfEncoding(settingsPath, settings);
   return saved?.proxyFiles?.length ? { ...project, proxyFiles: saved.proxyFiles } : project;
 }
 
