@@ -44,10 +44,10 @@ test('a name that nginx can never resolve is still a finding', async () => {
 
 test('a deployment waits for the next health check of a proxy', async () => {
   const edge = {
-    image: 'traefik:v3.6',
+    image: 'traefik:v2.11',
     command: [
-      '--providers.swarm',
-      '--providers.swarm.exposedbydefault=false',
+      '--providers.docker.swarmmode',
+      '--providers.docker.exposedbydefault=false',
       '--entrypoints.web.address=:80',
     ],
     ports: ['80:80'],

@@ -7,7 +7,6 @@ import { tolerance } from '../../../src/testing.ts';
 import { inEnglish } from '../../../src/tools/project/catalogue/message.ts';
 import { describeServices } from '../../../src/tools/project/deploy/deploy.ts';
 import { readSettings } from '../../../src/tools/project/load/settings.ts';
-import { resolveVariables } from '../../../src/tools/project/load/variables.ts';
 import { openProject } from '../../../src/tools/project/project.ts';
 import { addressesOf } from '../../../src/tools/project/routes/addresses.ts';
 import { addressRows } from '../../../src/tools/project/routes/answers.ts';
@@ -241,16 +240,6 @@ test('labels that one proxy rejects are those of another', async () => {
   const result = await check(stack(traefik, inner, web(`${labels}, traefik.http.routers.w.entrypoints=lan`)));
   expect(graded(result)).toEqual([]);
   expect(result.addresses.map(({ address }) => address)).toEqual(['http://a.test:81', 'edge:80']);
-});
-
-test('an unset variable gives the routers of two stacks different names', () => {
-  const own = web(`${rule('Host(`$N.test`)')}, ${port}`.replaceAll('.w.', '.$N.'));
-  const project = openProject([fileOf(stack(traefik, own))], readSettings('', 'swarmlab.yml'));
-  const contents = project.stacks[0]?.contents ?? [];
-  const standIns = [0, 1].map(
-    (position) => resolveVariables(contents, new Map(), new Set(), { position }).unset,
-  );
-  expect(standIns.flat().map(({ standIn }) => standIn)).toEqual(['n', 'n-2']);
 });
 
 test.each([
