@@ -5,7 +5,7 @@ import { closeSync, openSync, readSync } from 'node:fs';
 /** Decides by the extension or the first bytes: a shell's shebang, or JSON (a plan, session or docker output). */
 export function fileKindOf(file: string): 'script' | 'plan' | 'scenario' {
   const head = firstBytes(file);
-  if (/\.(?:sh|bash)$/.test(file) || /^#!.*\b(?:ba|da|k|z)?sh\b/.test(head)) return 'script';
+  if (/\.(?:sh|bash)$/i.test(file) || /^#!.*\b(?:ba|da|k|z)?sh\b/.test(head)) return 'script';
   return /\.json$/.test(file) || /^\s*(?:\[\s*)*\{\s*"/.test(head) ? 'plan' : 'scenario';
 }
 

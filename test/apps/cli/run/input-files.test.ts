@@ -67,3 +67,7 @@ test('a generic stack file is named after its own folder, because users’ tests
   const folder = folderWith({ [path]: 'services: { web: { image: a } }' });
   expect(readProject([join(folder, path)], {}).stacks).toMatchObject([{ stack: 'deploy' }]);
 });
+
+test('the extension of a script may be in upper case', async () => {
+  expect(await run({ 'A.SH': 'echo a' }, 'utf8')).toMatchObject({ code: 0, out: 'a\n' });
+});
