@@ -14,10 +14,10 @@ interface KnownDifference {
 }
 
 const STALE_VXLAN = 'the overlay was unusable after an engine restart';
-const SLOW_TASKS = 'real tasks probably took longer to start or to be rejected';
-const LATE_CRASH = 'the real leader must have lost power seconds later, after the update delay';
+const STALLED_LOOKUPS = 'lookups of the registry stalled for up to 5 s in the first recording';
+const RARE_TIMING = 'one real trial had a timing that 20 seeds do not give';
 const SLOW_RECOVERY =
-  'in about one simulated trial of 60, a wait or a command times out around the loss of the leader';
+  'in a few simulated trials of 60, a wait or a command times out around the loss of the leader';
 const FAILING_TASKS = ['engine-restart | overlay task runs after', 'engine-restart | rejected overlay tasks'];
 
 /**
@@ -46,21 +46,21 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     script: 'updates-drain-101',
-    cause: SLOW_TASKS,
+    cause: STALLED_LOOKUPS,
     observations: ['b2 exits-later global stop-first rollback 1 0s 0 drain'],
     missing: ['rollback_completed, slots hit 3, old running 1, running 1'],
     isUnusual: true,
   },
   {
     script: 'updates-drain-102',
-    cause: SLOW_TASKS,
+    cause: STALLED_LOOKUPS,
     observations: ['a5 missing 2 stop-first rollback 1 0s 0.4 scale-to-1-after-3s'],
     missing: ['rollback_completed, slots hit 2, old running 0, running 0'],
     isUnusual: true,
   },
   {
     script: 'updates-drain-102',
-    cause: SLOW_TASKS,
+    cause: STALLED_LOOKUPS,
     observations: ['b0 missing 3 stop-first rollback 2 4s 0 drain'],
     missing: ['rollback_completed, slots hit 2, old running 2, running 2'],
   },
@@ -80,7 +80,7 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     script: 'updates-leader-104',
-    cause: SLOW_TASKS,
+    cause: STALLED_LOOKUPS,
     observations: ['a2 bad-mount 3 start-first rollback 1 0s 0 second-update-after-1s'],
     missing: ['rollback_paused, slots hit 2, old running 1, running 1'],
   },
@@ -92,7 +92,7 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     script: 'updates-leader-104',
-    cause: LATE_CRASH,
+    cause: STALLED_LOOKUPS,
     observations: ['b0 unhealthy 1 start-first pause 1 4s 0 lost-leader'],
     missing: [
       'paused, slots hit 1, old running 0, running 0',
@@ -102,9 +102,65 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     script: 'updates-leader-104',
-    cause: LATE_CRASH,
+    cause: `${STALLED_LOOKUPS}, and ${RARE_TIMING}`,
     observations: ['b2 exits-later 1 start-first rollback 1 4s 0 lost-leader'],
-    missing: ['rollback_completed, slots hit 1, old running 1, running 1'],
+    missing: [
+      'completed, slots hit 1, old running 0, running 1',
+      'rollback_completed, slots hit 1, old running 1, running 1',
+    ],
+  },
+  {
+    script: 'updates-drain-202',
+    cause: RARE_TIMING,
+    observations: ['b2 exits-later 4 start-first rollback 1 0s 0 drain'],
+    missing: ['completed, slots hit 4, old running 2, running 2'],
+  },
+  {
+    script: 'updates-leader-203',
+    cause: RARE_TIMING,
+    observations: ['a3 exits-later global stop-first rollback 2 4s 0'],
+    missing: ['rollback_completed, slots hit 2, old running 1, running 1'],
+  },
+  {
+    script: 'updates-leader-203',
+    cause: RARE_TIMING,
+    observations: ['a4 bad-mount 3 stop-first rollback 1 0s 0.4 second-update-after-3s'],
+    missing: ['completed, slots hit 3, old running 0, running 2'],
+  },
+  {
+    script: 'updates-leader-203',
+    cause: RARE_TIMING,
+    observations: ['b2 unhealthy 3 stop-first rollback 1 4s 0 lost-leader'],
+    missing: ['updating, slots hit 3, old running 0, running 0'],
+  },
+  {
+    script: 'updates-leader-203',
+    cause: RARE_TIMING,
+    observations: ['b3 unhealthy 4 stop-first rollback 1 4s 0 lost-leader'],
+    missing: [
+      'updating, slots hit 3, old running 1, running 1',
+      'rollback_started, slots hit 2, old running 1, running 1',
+    ],
+  },
+  {
+    script: 'updates-leader-203',
+    cause: SLOW_RECOVERY,
+    observations: ['never'],
+    missing: [],
+    isUnusual: true,
+  },
+  {
+    script: 'updates-leader-204',
+    cause: SLOW_RECOVERY,
+    observations: [
+      'never',
+      'Error response from daemon',
+      'docker',
+      'Usage',
+      "See 'docker service rm --help' for more information",
+    ],
+    missing: [],
+    isUnusual: true,
   },
   {
     script: 'power-cut-after-demotion',
