@@ -11,7 +11,7 @@ const limit = 'db.running >= 1 within 5s';
 const workload = 'the workload succeeds';
 
 describe('for generated tests, the verdicts equal those of the original run', () => {
-  const numbers = cases([1, 12], [3, 4, 10, ...caseSeeds(0, 8)]);
+  const numbers = cases([12], [1, 3, 4, 10, ...caseSeeds(0, 8)]);
   test.each(numbers.map(generateTest))('$name: $faults', async ({ script, faults }) => {
     const folder = new Folder();
     const { code } = await folder.export('a.sh', script, { faults });

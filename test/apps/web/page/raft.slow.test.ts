@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
-import { isFullRun } from '../../../support/cases.ts';
+import { cases, isFullRun } from '../../../support/cases.ts';
 import { barriers, describePage, phone } from './in-browser.ts';
 
 const laptop = { viewport: { width: 1366, height: 768 } };
@@ -112,24 +112,24 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     expect(await page.locator('.hands').textContent()).not.toMatch(/stopped|systemctl/);
   });
 
-  test.each([
-    ['a laptop', laptop],
-    ['a phone', phone],
-  ])('on %s, lesson 15 shows why a late crash is not rolled back', async (_, options) => {
-    const page = await open('/#lesson=15&step=5&what-if=1', { ...options, reducedMotion: 'reduce' });
-    await page
-      .getByRole('button', { name: /^Run the commands/ })
-      .first()
-      .click();
-    await press(page, 'Show all');
-    const view = page.getByRole('region', { name: 'Update of app' });
-    await view.getByText(/^app\.\d ended after 40 s, outside its monitor period/).waitFor();
-    expect(await view.locator('.states .present').textContent()).toBe('completed');
-    expect(await view.locator('.lane').count()).toBe(5);
-    expect(await barriers(page)).toEqual([]);
-    await press(page, 'Close the update view');
-    await view.waitFor({ state: 'detached' });
-    await choose(page, /^app /, /^Show its last update/);
-    await view.waitFor();
-  });
+  test.each([['a laptop', laptop], ...cases([], [['a phone', phone] as const])])(
+    'on %s, lesson 15 shows why a late crash is not rolled back',
+    async (_, options) => {
+      const page = await open('/#lesson=15&step=5&what-if=1', { ...options, reducedMotion: 'reduce' });
+      await page
+        .getByRole('button', { name: /^Run the commands/ })
+        .first()
+        .click();
+      await press(page, 'Show all');
+      const view = page.getByRole('region', { name: 'Update of app' });
+      await view.getByText(/^app\.\d ended after 40 s, outside its monitor period/).waitFor();
+      expect(await view.locator('.states .present').textContent()).toBe('completed');
+      expect(await view.locator('.lane').count()).toBe(5);
+      expect(await barriers(page)).toEqual([]);
+      await press(page, 'Close the update view');
+      await view.waitFor({ state: 'detached' });
+      await choose(page, /^app /, /^Show its last update/);
+      await view.waitFor();
+    },
+  );
 });

@@ -34,7 +34,10 @@ export function unescaped(text: string): string {
   let result = '';
   while (!scanner.isAtEnd) {
     if (scanner.take(/\\\n/y)) continue;
-    result += (scanner.take(/\\(?=.)/y) && takeCharacterEscape(scanner, 'awk')) ?? scanner.next();
+    result +=
+      scanner.take(/[^\\]+/y) ??
+      (scanner.take(/\\(?=.)/y) && takeCharacterEscape(scanner, 'awk')) ??
+      scanner.next();
   }
   return result;
 }
