@@ -80,7 +80,7 @@ const later = {
   },
 };
 
-describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13])('format %i', (format) => {
+describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14])('format %i', (format) => {
   test.each(Object.entries(later))('%s', (name, expected) => {
     const session = open(releasedSession(format, name));
     session.swarm.advance(10 * minute);
@@ -90,6 +90,20 @@ describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13])('format %i', (format)
   test('can be explained', () => {
     expect(type(open(releasedSession(format, 'cut')), 'lab explain cache')).toMatch(/^cache\b.*\.$/m);
   });
+});
+
+test('updates of format 12 continue from each phase, and keep their monitoring periods', () => {
+  const session = open(releasedSession(12, 'updater-phases'));
+  const statesAfter = (time: string) => {
+    type(session, `lab wait ${time}`);
+    const services = 'delaying starting stopping monitored unmonitored';
+    return type(session, `docker service inspect -f '{{.UpdateStatus.State}}' ${services}`)
+      .trim()
+      .split('\n');
+  };
+  // Release 0.9.0 continues in this way.
+  expect(statesAfter('35s')).toEqual(['updating', 'updating', 'completed', 'rollback_completed', 'updating']);
+  expect(statesAfter('2m')).toEqual(['completed', 'completed', 'completed', 'rollback_completed', 'paused']);
 });
 
 test('a machine of format 1 has its images, by all that they are known by', () => {

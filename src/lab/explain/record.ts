@@ -267,8 +267,8 @@ export class RunRecord implements Watcher<SwarmTypes> {
           this.#updates.set(update, seen);
           this.updates.push(seen);
         }
-        if (seen.countedFailures.size === update.failed.size) continue;
-        for (const taskId of update.failed)
+        if (seen.countedFailures.size === update.failedTasks.size) continue;
+        for (const taskId of update.failedTasks)
           if (!seen.countedFailures.has(taskId)) seen.countedFailures.set(taskId, seq);
       }
     }

@@ -34,7 +34,60 @@ export const migrations: readonly Migration[] = [
   // Format 12 only adds: changed addresses, and whether a task's service had an endpoint spec.
   () => {},
   moveSlowJoins,
+  renameUpdaterState,
 ];
+
+/** Format 14 renames the fields and phases of the updater, so that a saved update continues under the new names. */
+function renameUpdaterState(session: Fields): void {
+  const { memory } = fieldsOf(fieldsOf(session, 'swarm'), 'world');
+  for (const updates of objectsIn(memory)) {
+    if (!(updates.stirred instanceof Set)) continue;
+    rename(updates, { stirred: 'pending' });
+    for (const update of valuesOf(updates, 'active')) {
+      for (const task of valuesOf(update, 'made')) rename(task, { upAt: 'startedAt' });
+      for (const part of [update, ...valuesOf(update, 'lanes')]) {
+        rename(part, updaterFields);
+        part.phase = updaterPhases[textOf(part, 'phase')] ?? part.phase;
+      }
+    }
+  }
+}
+
+type NewNames = Readonly<Record<string, string>>;
+
+const updaterFields: NewNames = {
+  made: 'createdTasks',
+  gates: 'awaitingStart',
+  acting: 'isFailureActionQueued',
+  window: 'monitoringPeriod',
+  next: 'nextSlot',
+  idle: 'idleWorkers',
+  ended: 'endedTasks',
+  failed: 'failedTasks',
+  watchTimer: 'monitorTimer',
+  restTimer: 'delayTimer',
+  seen: 'firstState',
+};
+
+const updaterPhases: NewNames = {
+  feeding: 'assigning',
+  draining: 'awaiting workers',
+  watching: 'monitoring',
+  parked: 'awaiting start',
+  'coming up': 'starting',
+  resting: 'delaying',
+};
+
+function rename(fields: Fields, names: NewNames): void {
+  for (const [from, to] of Object.entries(names)) {
+    if (from in fields) fields[to] = fields[from];
+    Reflect.deleteProperty(fields, from);
+  }
+}
+
+function valuesOf(fields: Fields, name: string): Fields[] {
+  return [...mapOf(fields, name).values()].filter(isRecord);
+}
 
 /** Format 13 stores the sides of races in the world. Before, `lab slow-joins` set a flag of each machine. */
 function moveSlowJoins(session: Fields): void {

@@ -42,11 +42,13 @@ export interface SavedSwarm {
   readonly lastCommand: number;
 }
 
-/** Maps a `memoryForm` hash to the earlier schemas that it only adds to, whose saved state still loads. */
+/** Maps a `memoryForm` hash to the earlier schemas whose saved state still loads, as it is or after its migration. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    '632c38917566',
+    'b26fc5761ab8',
     [
+      '632c38917566',
+      '67a46f9fc08b',
       '9cb966f3ac4c',
       'a25367e2f170',
       '87938e5fe1ab',

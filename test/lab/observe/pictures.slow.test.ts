@@ -162,9 +162,9 @@ function checkLanes({ swarm, now }: Run, update: UpdateViewModel | undefined, se
   const updater = leader.leadership?.reactors?.replicated.updates.active.get(update.serviceId);
   if (updater === undefined || updater.slots.length === 0) return;
   const pass = update.passes.at(-1);
-  deepStrictEqual([pass?.failed, pass?.slots], [updater.failed.size, updater.slots.length]);
+  deepStrictEqual([pass?.failed, pass?.slots], [updater.failedTasks.size, updater.slots.length]);
   for (const { id, verdict } of bars)
-    if (updater.made.has(id)) strictEqual(verdict === 'counted', updater.failed.has(id));
+    if (updater.createdTasks.has(id)) strictEqual(verdict === 'counted', updater.failedTasks.has(id));
 }
 
 const images =

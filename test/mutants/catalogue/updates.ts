@@ -14,21 +14,21 @@ export const updates: readonly Mutant[] = [
     id: 'S-47',
     title: 'one slot more than the parallelism is updated at once',
     file: 'src/simulation/manager/orchestrator/update.ts',
-    anchor: 'idle: config.parallelism === 0 ? dirty.length : config.parallelism,',
-    replacement: 'idle: config.parallelism === 0 ? dirty.length : config.parallelism + 1,',
+    anchor: 'idleWorkers: config.parallelism === 0 ? dirty.length : config.parallelism,',
+    replacement: 'idleWorkers: config.parallelism === 0 ? dirty.length : config.parallelism + 1,',
   },
   {
     id: 'S-48',
     title: 'a task counts as healthy before the monitor period is over',
     file: 'src/simulation/manager/orchestrator/update.ts',
-    anchor: 'return upAt === undefined || now - upAt <= update.window;',
-    replacement: 'return upAt === undefined;',
+    anchor: 'return startedAt === undefined || now - startedAt <= update.monitoringPeriod;',
+    replacement: 'return startedAt === undefined;',
   },
   {
     id: 'S-49',
     title: 'a task failure counts even after the monitor period',
     file: 'src/simulation/manager/orchestrator/update.ts',
-    anchor: 'return upAt === undefined || now - upAt <= update.window;',
+    anchor: 'return startedAt === undefined || now - startedAt <= update.monitoringPeriod;',
     replacement: 'return true;',
   },
   {
@@ -36,9 +36,9 @@ export const updates: readonly Mutant[] = [
     title: 'a rejected task does not count as a failure',
     file: 'src/simulation/manager/orchestrator/update.ts',
     anchor:
-      "if (isTerminal(status.state) && update.config.failureAction !== 'continue') update.ended.push(id);",
+      "if (isTerminal(status.state) && update.config.failureAction !== 'continue') update.endedTasks.push(id);",
     replacement:
-      "if (status.state === TaskState.Failed && update.config.failureAction !== 'continue') update.ended.push(id);",
+      "if (status.state === TaskState.Failed && update.config.failureAction !== 'continue') update.endedTasks.push(id);",
   },
   {
     id: 'S-51',
@@ -51,12 +51,12 @@ export const updates: readonly Mutant[] = [
     id: 'S-52',
     title: 'old tasks that end count as failures of the update',
     file: 'src/simulation/manager/orchestrator/update.ts',
-    anchor: 'if (update === undefined || made === undefined) return;',
-    replacement: `if (update !== undefined && made === undefined && isTerminal(status.state)) {
-    update.ended.push(id);
-    updates.stirred.add(serviceId);
+    anchor: 'if (update === undefined || created === undefined) return;',
+    replacement: `if (update !== undefined && created === undefined && isTerminal(status.state)) {
+    update.endedTasks.push(id);
+    updates.pending.add(serviceId);
   }
-  if (update === undefined || made === undefined) return;`,
+  if (update === undefined || created === undefined) return;`,
   },
   {
     id: 'S-53',
@@ -112,20 +112,20 @@ export const updates: readonly Mutant[] = [
     title: 'a paused update starts another slot',
     file: 'src/simulation/manager/orchestrator/update.ts',
     anchor: "update.stopped = true;\n    context.request({ kind: 'pause'",
-    replacement: "update.phase = 'feeding';\n    context.request({ kind: 'pause'",
+    replacement: "update.phase = 'assigning';\n    context.request({ kind: 'pause'",
   },
   {
     id: 'S-61',
     title: 'an update completes without the monitor period',
     file: 'src/simulation/manager/orchestrator/update.ts',
-    anchor: 'update.watchTimer = context.later(update.window, {',
-    replacement: 'update.watchTimer = context.later(0, {',
+    anchor: 'update.monitorTimer = context.later(update.monitoringPeriod, {',
+    replacement: 'update.monitorTimer = context.later(0, {',
   },
   {
     id: 'S-62',
     title: 'the monitor period is not extended to cover the update delay',
     file: 'src/simulation/manager/orchestrator/update.ts',
-    anchor: 'if (delay >= update.window) update.window = delay + second;',
+    anchor: 'if (delay >= update.monitoringPeriod) update.monitoringPeriod = delay + second;',
     replacement: '',
   },
   {

@@ -114,7 +114,9 @@ export function lastOutageOf(record: RunRecord, { id }: Service): Outage | undef
   const isUpdateGap = ({ start, end }: Outage) =>
     record.updates.some(
       ({ at, update }) =>
-        at <= start.event.at && update.made.has(end.task.id) && !update.made.has(start.task.id),
+        at <= start.event.at &&
+        update.createdTasks.has(end.task.id) &&
+        !update.createdTasks.has(start.task.id),
     );
   return record.outages.ended.findLast(
     (outage) => outage.start.task.serviceId === id && !isUpdateGap(outage),

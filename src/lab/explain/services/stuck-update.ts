@@ -84,7 +84,7 @@ function explainDeadlock(
   const leader = record.leader();
   const view = leader && schedulerViewOf(record.world, leader[0]);
   if (update.config.order !== 'start-first' || state === undefined || view === undefined) return undefined;
-  const waiting = [...update.made.keys()]
+  const waiting = [...update.createdTasks.keys()]
     .map((id) => state.get('task', id))
     .find(
       (task): task is Task =>

@@ -84,8 +84,10 @@ function sharedMount(record: RunRecord, { id, spec }: Service): Surprise | undef
   const tasks = record.state()?.tasksOfService(id) ?? [];
   const doubled = tasks.filter(
     (task) =>
-      update.made.has(task.id) &&
-      tasks.some((old) => !update.made.has(old.id) && isSameSlot(old, task) && old.nodeId === task.nodeId),
+      update.createdTasks.has(task.id) &&
+      tasks.some(
+        (old) => !update.createdTasks.has(old.id) && isSameSlot(old, task) && old.nodeId === task.nodeId,
+      ),
   );
   const started = lastReaching(record, doubled, TaskState.Running);
   const task = doubled.find((each) => each.id === started?.event.id);

@@ -1,6 +1,5 @@
 // Explains a rolling update: which failures the updater counts, what it compares them with, and what it is
-// waiting for. In the updater's state, `made` holds the tasks that it created, `lanes` the slots in progress,
-// `next` the number of slots that it has begun, and `window` the monitor period.
+// waiting for.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { formatDuration, second } from '../../../simulation/model/duration.ts';
@@ -45,7 +44,7 @@ function updaterOf(record: RunRecord, service: Service): RecordedUpdate | undefi
   const all = record.updates.filter(({ update }) => update.service.id === service.id);
   // A rollback is explained by the update that failed.
   const isRollback = state === 'rollback_started' || state === 'rollback_completed';
-  const failed = ({ update }: RecordedUpdate) => !update.rollingBack && update.failed.size > 0;
+  const failed = ({ update }: RecordedUpdate) => !update.rollingBack && update.failedTasks.size > 0;
   return (isRollback ? all.findLast(failed) : undefined) ?? all.at(-1);
 }
 
@@ -112,20 +111,20 @@ function progressOf(record: RunRecord, updater: RecordedUpdate): UpdateProgress 
     .changesOf('task')
     .filter(
       ({ event }) =>
-        update.made.has(event.id) &&
+        update.createdTasks.has(event.id) &&
         event.action === 'update' &&
         hasEndedByItself(event.after) &&
-        (event.after.status.state !== TaskState.Complete || update.failed.has(event.id)) &&
+        (event.after.status.state !== TaskState.Complete || update.failedTasks.has(event.id)) &&
         event.before.status.state !== event.after.status.state,
     )
     .filter(
       (crash) =>
-        update.failed.has(crash.event.id) ||
+        update.failedTasks.has(crash.event.id) ||
         !causesOf(record, crash).some(
           ({ root, at }) => (root === 'fault' || root === 'command') && at > updater.at,
         ),
     );
-  const counted = update.failed.size;
+  const counted = update.failedTasks.size;
   const slots = update.slots.length;
   const ratio = slots === 0 ? 0 : counted / slots;
   return {
@@ -144,7 +143,7 @@ function comparison({ counted, slots, ratio, limit }: UpdateProgress): Message {
 }
 
 function factsOf({ counted, slots, ratio, limit, crashes, updater }: UpdateProgress): ChainLink['facts'] {
-  return { counted, slots, ratio, limit, crashes: crashes.length, monitor: updater.update.window };
+  return { counted, slots, ratio, limit, crashes: crashes.length, monitor: updater.update.monitoringPeriod };
 }
 
 /** The causes of the spec change that started the update. */
@@ -203,9 +202,10 @@ function updaterLink(at: number, event: number, sentence: Message, facts: ChainL
 }
 
 /** The time for which the update has left its service without a task. */
-function gapLinks(record: RunRecord, { at, update: { made } }: RecordedUpdate): readonly ChainLink[] {
+function gapLinks(record: RunRecord, { at, update: { createdTasks } }: RecordedUpdate): readonly ChainLink[] {
   const gap = record.outages.ended.findLast(
-    ({ start, end }) => at <= start.event.at && made.has(end.task.id) && !made.has(start.task.id),
+    ({ start, end }) =>
+      at <= start.event.at && createdTasks.has(end.task.id) && !createdTasks.has(start.task.id),
   );
   if (gap === undefined) return [];
   const { start, end } = gap;
@@ -232,11 +232,11 @@ function explainCompleted(
 ): Diagnosis {
   const { name } = service.spec;
   const { crashes, counted, slots, updater } = progress;
-  const { window, config } = updater.update;
+  const { monitoringPeriod, config } = updater.update;
   const written = statusChange(record, service);
   const at = written?.at ?? updater.at;
   const event = written?.seq ?? updater.seq;
-  const monitor = duration(window);
+  const monitor = duration(monitoringPeriod);
   const facts = factsOf(progress);
   const uncountedCrashes = crashes.length - counted;
   const settings = reasonsForReplacement(updater);
@@ -291,10 +291,10 @@ function withLongerMonitor(
 ): Message | undefined {
   const { update } = updater;
   const [first] = crashes;
-  const upAt = first && update.made.get(first.event.id)?.upAt;
-  if (first === undefined || upAt === undefined || update.config.failureAction === 'continue')
+  const startedAt = first && update.createdTasks.get(first.event.id)?.startedAt;
+  if (first === undefined || startedAt === undefined || update.config.failureAction === 'continue')
     return undefined;
-  const monitor = Math.ceil((2 * (first.at - upAt)) / (5 * second)) * 5 * second;
+  const monitor = Math.ceil((2 * (first.at - startedAt)) / (5 * second)) * 5 * second;
   let changed = false;
   const other = record.worldIf(
     (input) => {
@@ -330,11 +330,13 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
   const { name } = service.spec;
   const { counted, slots, updater, ratio, limit, crashes } = progress;
   const { update } = updater;
-  const finishedSlots = update.next - update.lanes.size;
+  const finishedSlots = update.nextSlot - update.lanes.size;
   const isDelayed =
     update.config.delay > 0 &&
     update.lanes.size > 0 &&
-    [...update.lanes.values()].every(({ taskId }) => update.made.get(taskId)?.upAt !== undefined);
+    [...update.lanes.values()].every(
+      ({ taskId }) => update.createdTasks.get(taskId)?.startedAt !== undefined,
+    );
   const facts = { ...factsOf(progress), dealt: finishedSlots };
   if (counted > 0) {
     const { at, event } = lastCountedFailure(record, progress);
@@ -346,9 +348,9 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
         ...startLinks(record, progress).slice(0, 1),
         ...crashLinks(
           record,
-          crashes.filter(({ event: { id } }) => update.failed.has(id)),
+          crashes.filter(({ event: { id } }) => update.failedTasks.has(id)),
         ),
-        updaterLink(at, event, msg('failureCounted', duration(update.window)), facts),
+        updaterLink(at, event, msg('failureCounted', duration(update.monitoringPeriod)), facts),
         updaterLink(at, event, msg('updaterContinues', comparison(progress)), facts),
       ]),
       rule: {
@@ -366,14 +368,14 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
   return {
     subject: name,
     line: isDelayed
-      ? msg('updateAwaitsDelay', name, update.next, slots, formatDuration(update.config.delay))
+      ? msg('updateAwaitsDelay', name, update.nextSlot, slots, formatDuration(update.config.delay))
       : msg('updateProgress', name, finishedSlots, slots, update.lanes.size),
     chain: chainOf([
       ...startLinks(record, progress),
       updaterLink(
         record.last.at,
         record.last.seq,
-        msg('updaterProgress', update.lanes.size, slots - update.next),
+        msg('updaterProgress', update.lanes.size, slots - update.nextSlot),
         facts,
       ),
     ]),
@@ -395,7 +397,7 @@ function explainStopped(
   const { update } = updater;
   const written = statusChange(record, service);
   const facts = factsOf(progress);
-  const deciding = crashes.filter(({ event }) => update.failed.has(event.id)).at(-1);
+  const deciding = crashes.filter(({ event }) => update.failedTasks.has(event.id)).at(-1);
   const { at, event } = lastCountedFailure(record, progress);
   const { name } = service.spec;
   const paused =
@@ -439,7 +441,7 @@ function headStartLinks(
     .changesOf('task')
     .filter(
       ({ event, index }) =>
-        event.action === 'create' && update.made.has(event.id) && index < (crashes[0]?.index ?? 0),
+        event.action === 'create' && update.createdTasks.has(event.id) && index < (crashes[0]?.index ?? 0),
     );
   const last = created.at(-1);
   return last === undefined || created.length <= (update.config.parallelism || slots)

@@ -87,7 +87,7 @@ export class UpdateRecord {
   get failures(): { readonly failed: number; readonly slots: number; readonly maxFailureRatio: number } {
     const update = this.#passes.at(-1)?.update;
     return {
-      failed: update?.failed.size ?? 0,
+      failed: update?.failedTasks.size ?? 0,
       slots: update?.slots.length ?? 0,
       maxFailureRatio: update?.config.maxFailureRatio ?? 0,
     };
@@ -129,21 +129,22 @@ export class UpdateRecord {
   #recordPass(state: Reader, pass: Pass, now: number): void {
     const { update, windows, failures, indexes } = pass;
     const { parallelism, delay } = update.config;
-    if (windows.at(-1)?.window !== update.window) windows.push({ at: now, window: update.window });
-    if (failures.size < update.failed.size)
-      for (const id of update.failed) if (!failures.has(id)) failures.set(id, now);
+    if (windows.at(-1)?.window !== update.monitoringPeriod)
+      windows.push({ at: now, window: update.monitoringPeriod });
+    if (failures.size < update.failedTasks.size)
+      for (const id of update.failedTasks) if (!failures.has(id)) failures.set(id, now);
     for (const index of update.lanes.keys()) {
       if (this.#lanes.size >= maxLanes) break;
       const task = update.slots[index]?.[0];
       if (task !== undefined) this.#laneOf(state, task);
     }
     for (const [key, { batches, delays, bars }] of this.#lanes) {
-      for (const bar of bars) if (update.made.has(bar.id)) bar.pass = pass;
+      for (const bar of bars) if (update.createdTasks.has(bar.id)) bar.pass = pass;
       const index = indexes.get(key) ?? -1;
       const phase = update.lanes.get(index)?.phase;
       if (phase !== undefined && batches.at(-1)?.pass !== pass)
         batches.push({ at: now, number: parallelism === 0 ? 1 : Math.floor(index / parallelism) + 1, pass });
-      if (phase === 'resting' && delays.at(-1)?.pass !== pass)
+      if (phase === 'delaying' && delays.at(-1)?.pass !== pass)
         delays.push({ from: now, to: now + delay, pass });
     }
   }
@@ -239,7 +240,7 @@ function endOf({ to }: Pass, now: number): number {
 
 function settingsOf({ update, windows }: Pass, now: number): Settings {
   const { parallelism, delay, failureAction, maxFailureRatio } = update.config;
-  const monitor = windows.findLast(({ at }) => at <= now)?.window ?? update.window;
+  const monitor = windows.findLast(({ at }) => at <= now)?.window ?? update.monitoringPeriod;
   const { rollingBack: isRollback, slots } = update;
   return { isRollback, parallelism, delay, monitor, failureAction, maxFailureRatio, slots: slots.length };
 }
@@ -276,7 +277,7 @@ function verdictOf(
   const { failureAction, monitor } = settingsOf(pass, now);
   if (failureAction === 'continue') return 'ignored';
   // A failure that is counted later waits in the queue, even if the monitor period has yet to be lengthened for it.
-  const isQueued = pass.failures.has(id) || (pass.to === undefined && pass.update.ended.includes(id));
+  const isQueued = pass.failures.has(id) || (pass.to === undefined && pass.update.endedTasks.includes(id));
   if (isQueued) return 'queued';
   return running !== undefined && ended - running > monitor ? 'late' : 'missed';
 }

@@ -191,7 +191,7 @@ export const exemptions: readonly Exemption[] = [
           task === undefined ||
           task.status.state <= TaskState.Pending ||
           it.state.get('node', task.nodeId)?.status.state !== 'ready';
-        return phase === 'coming up' && isLost;
+        return phase === 'starting' && isLost;
       }),
   },
 ];

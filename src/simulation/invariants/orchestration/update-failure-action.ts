@@ -63,7 +63,7 @@ export const updateFailureAction: Invariant = {
             // A pause is not written if the same update was submitted again, which resets the status (R-O93).
             if (leader.state.get('service', id)?.updateStatus === undefined) continue;
             // An updater ignores failures while it waits for its last slots (R-O89).
-            if (rollout.updater.phase === 'draining') continue;
+            if (rollout.updater.phase === 'awaiting workers') continue;
             const { isFailureLate, service } = rollout.updater;
             if (isFailureLate && leader.wasHarmed('extra-slot', service.spec.name, rollout.began)) continue;
             assert(

@@ -127,13 +127,14 @@ export function restartUnlessOvertaken(
   task: Task,
 ): void {
   const update = updates.active.get(service.id);
-  const isRollbackQueued = update?.acting && update.stopped && update.config.failureAction === 'rollback';
+  const isRollbackQueued =
+    update?.isFailureActionQueued && update.stopped && update.config.failureAction === 'rollback';
   const instance = instanceOf(supervisor.history, task);
   const sharesSlot = (other: Task): boolean =>
     other.id !== task.id && instanceOf(supervisor.history, other) === instance;
   const isOrderVisible =
     isRollbackQueued &&
-    update.made.has(task.id) &&
+    update.createdTasks.has(task.id) &&
     task.spec.restart?.delay !== 0 &&
     !supervisor.starts.parked.has(task.id) &&
     mayRestart(supervisor.history, task) &&

@@ -39,16 +39,16 @@ export function writeLaneJob(
   const kept =
     clean.find((task) => task.desiredState === TaskState.Running) ??
     clean.findLast((task) => task.desiredState < TaskState.Running);
-  const parked =
+  const delayed =
     kept === undefined
       ? replace(context, update, starts, job.lane, slot, tx)
       : keep(context, starts, kept, slot, tx);
-  if (parked === undefined) {
+  if (delayed === undefined) {
     lane.phase = 'done';
   } else {
-    lane.phase = 'parked';
-    lane.taskId = parked.id;
-    update.gates.set(parked.id, job.lane);
+    lane.phase = 'awaiting start';
+    lane.taskId = delayed.id;
+    update.awaitingStart.set(delayed.id, job.lane);
   }
 }
 
@@ -60,8 +60,8 @@ export function laneJobWritten(context: UpdateContext, updates: Updates, job: La
 }
 
 /**
- * Reduces the slot to the task that is up to date, and lets that one start if it is parked.
- * @returns the parked task to wait for
+ * Reduces the slot to the task that is up to date, and lets that one start if its start is delayed.
+ * @returns the delayed task to wait for
  */
 function keep(
   context: UpdateContext,
@@ -82,7 +82,7 @@ function keep(
 /**
  * Creates a task from the new spec. Stop-first shuts the old tasks down in the same transaction. If something
  * else has shut them down already, it has also replaced them, and the slot is skipped (R-O116).
- * @returns the parked task to wait for
+ * @returns the delayed task to wait for
  */
 function replace(
   context: UpdateContext,
@@ -101,7 +101,7 @@ function replace(
   const nodeId = service.spec.mode.kind === 'global' ? first.nodeId : '';
   const place = { slot: first.slot, nodeId };
   const task = createTask(tx, context.newId(), service, place, TaskState.Ready);
-  update.made.set(task.id, { lane });
+  update.createdTasks.set(task.id, { lane });
   for (const { id } of old) raiseDesired(tx, id, TaskState.Shutdown);
   // Of several old tasks, the new one waits for the last (R-O83).
   delayStart(context, starts, task, 0, old.at(-1));

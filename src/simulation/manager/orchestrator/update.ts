@@ -24,16 +24,16 @@ import { writeCompleted, writePaused, writeRollback, writeUpdating } from './sta
 export interface Lane {
   phase:
     | 'queued' // waiting for the writer
-    | 'parked' // the new task is in its delayed start
-    | 'coming up' // the new task is starting
+    | 'awaiting start' // the new task is in its delayed start
+    | 'starting' // the new task is starting
     | 'stopping old' // start-first: the new task runs; waiting for the writer again
     | 'done' // the slot is finished
-    | 'resting'; // waiting out the update delay
-  /** The task that the lane starts: one it has created, or one it has found parked in the slot. */
+    | 'delaying'; // waiting out the update delay
+  /** The task that the lane starts: one it has created, or one it has found waiting in the slot. */
   taskId: string;
   /** The first state in which the task was seen running or ended. */
-  seen?: TaskState;
-  restTimer?: number;
+  firstState?: TaskState;
+  delayTimer?: number;
 }
 
 /** A running updater. Plain data. */
@@ -48,35 +48,35 @@ export interface Update {
   readonly slots: readonly Slot[];
   phase:
     | 'beginning' // waiting for the writer
-    | 'feeding' // assigns slots to workers and evaluates failures
-    | 'draining' // no more slots are assigned; failures are queued (R-O89)
-    | 'watching' // the monitor period, for late failures
+    | 'assigning' // assigns slots to workers and evaluates failures
+    | 'awaiting workers' // no more slots are assigned; failures are queued (R-O89)
+    | 'monitoring' // the monitor period, for late failures
     | 'ending'; // waiting for the writer
   /** Index of the next slot to assign to a worker. */
-  next: number;
+  nextSlot: number;
   /** The number of workers without a slot. */
-  idle: number;
+  idleWorkers: number;
   /** Slots in progress, by index in `slots`. */
   readonly lanes: Map<number, Lane>;
-  /** By parked task, the lane that waits for its start. */
-  readonly gates: Map<string, number>;
+  /** The index of the lane that waits for a task's delayed start, by the ID of the task. */
+  readonly awaitingStart: Map<string, number>;
   /**
    * Tasks that this updater has created, and when each was first seen running or ended. Only these can make
    * the update fail (R-O86).
    */
-  readonly made: Map<string, { readonly lane: number; upAt?: number }>;
+  readonly createdTasks: Map<string, { readonly lane: number; startedAt?: number }>;
   /** Tasks that have ended and have not been evaluated yet, in order. */
-  ended: string[];
-  readonly failed: Set<string>;
+  endedTasks: string[];
+  readonly failedTasks: Set<string>;
   /** If a task ends within this time after it was first seen, that counts as a failure. */
-  window: number;
+  monitoringPeriod: number;
   /** Whether the updater sees its next failure only after it has assigned one more slot. */
   isFailureLate?: boolean;
   /** Whether the failure action is queued. */
-  acting: boolean;
+  isFailureActionQueued: boolean;
   /** Whether the failure action ends this update, so that no more slots are assigned. */
   stopped: boolean;
-  watchTimer?: number;
+  monitorTimer?: number;
 }
 
 /** The updaters of one orchestrator. Plain data. */
@@ -84,7 +84,7 @@ export interface Updates {
   /** By service. */
   readonly active: Map<string, Update>;
   /** Services whose updater has pending work. */
-  readonly stirred: Set<string>;
+  readonly pending: Set<string>;
   /** Services whose updater has written its last status, and that have not been reconciled since. */
   exiting?: Set<string>;
   nextId: number;
@@ -95,6 +95,7 @@ interface UpdateRef {
   readonly update: number;
 }
 
+/** `rest` ends the update delay, and `watch` the monitoring period. Traces contain these names. */
 export type UpdateTimer =
   | (UpdateRef & { readonly kind: 'rest'; readonly lane: number })
   | (UpdateRef & { readonly kind: 'watch' });
@@ -109,7 +110,7 @@ export type StatusJob = UpdateRef &
 export type UpdateContext = ReactorContext<UpdateTimer | StartTimer, LaneJob | StatusJob | StartJob>;
 
 export function createUpdates(): Updates {
-  return { active: new Map(), stirred: new Set(), nextId: 0 };
+  return { active: new Map(), pending: new Set(), nextId: 0 };
 }
 
 /**
@@ -151,15 +152,15 @@ export function startUpdate(
     rollingBack,
     slots: dirty,
     phase: 'beginning',
-    next: 0,
-    idle: config.parallelism === 0 ? dirty.length : config.parallelism,
+    nextSlot: 0,
+    idleWorkers: config.parallelism === 0 ? dirty.length : config.parallelism,
     lanes: new Map(),
-    gates: new Map(),
-    made: new Map(),
-    ended: [],
-    failed: new Set(),
-    window: config.monitor ?? defaultUpdateMonitor,
-    acting: false,
+    awaitingStart: new Map(),
+    createdTasks: new Map(),
+    endedTasks: [],
+    failedTasks: new Set(),
+    monitoringPeriod: config.monitor ?? defaultUpdateMonitor,
+    isFailureActionQueued: false,
     stopped: false,
   };
   updates.active.set(service.id, update);
@@ -168,8 +169,8 @@ export function startUpdate(
   } else if (state === undefined) {
     context.request({ kind: 'begin', ...refOf(update) });
   } else {
-    update.phase = 'feeding';
-    updates.stirred.add(service.id);
+    update.phase = 'assigning';
+    updates.pending.add(service.id);
   }
 }
 
@@ -185,15 +186,16 @@ export function watchUpdates(context: UpdateContext, updates: Updates, event: St
   const { id, serviceId, status } = event.after;
   if (status.state < TaskState.Running) return;
   const update = updates.active.get(serviceId);
-  const made = update?.made.get(id);
-  if (update === undefined || made === undefined) return;
-  updates.stirred.add(serviceId);
+  const created = update?.createdTasks.get(id);
+  if (update === undefined || created === undefined) return;
+  updates.pending.add(serviceId);
   // A task that completes has ended too (R-O84, R-O87).
-  if (isTerminal(status.state) && update.config.failureAction !== 'continue') update.ended.push(id);
-  const lane = update.lanes.get(made.lane);
-  if (lane === undefined || lane.seen !== undefined) return;
-  lane.seen = status.state;
-  if (lane.phase === 'coming up') handleTaskStarted(context, updates, update, made.lane, lane, status.state);
+  if (isTerminal(status.state) && update.config.failureAction !== 'continue') update.endedTasks.push(id);
+  const lane = update.lanes.get(created.lane);
+  if (lane === undefined || lane.firstState !== undefined) return;
+  lane.firstState = status.state;
+  if (lane.phase === 'starting')
+    handleTaskStarted(context, updates, update, created.lane, lane, status.state);
 }
 
 /** Continues the lane that waited for a delayed start, which has happened or whose task is gone. */
@@ -204,18 +206,18 @@ export function resumeLane(
   taskId: string,
 ): void {
   const update = updates.active.get(serviceId);
-  const index = update?.gates.get(taskId);
+  const index = update?.awaitingStart.get(taskId);
   if (update === undefined || index === undefined) return;
-  update.gates.delete(taskId);
+  update.awaitingStart.delete(taskId);
   const lane = update.lanes.get(index);
-  assert(lane?.phase === 'parked', 'a gate belongs to a lane that waits for it');
-  if (!update.made.has(taskId)) {
+  assert(lane?.phase === 'awaiting start', 'a lane waits for the start of its task');
+  if (!update.createdTasks.has(taskId)) {
     finishLane(context, updates, update, index, lane);
-  } else if (lane.seen !== undefined) {
-    // The task ended while it was parked; SwarmKit notices that only now (O-E92).
-    handleTaskStarted(context, updates, update, index, lane, lane.seen);
+  } else if (lane.firstState !== undefined) {
+    // The task ended before its delayed start; SwarmKit notices that only now (O-E92).
+    handleTaskStarted(context, updates, update, index, lane, lane.firstState);
   } else {
-    lane.phase = 'coming up';
+    lane.phase = 'starting';
   }
 }
 
@@ -223,18 +225,18 @@ export function resumeLane(
  * Runs the next steps of every updater with pending work. Call it after all events have been recorded.
  */
 export function advanceUpdates(context: UpdateContext, updates: Updates): void {
-  for (const serviceId of updates.stirred) {
+  for (const serviceId of updates.pending) {
     const update = updates.active.get(serviceId);
     if (update !== undefined) advanceUpdate(context, updates, update);
   }
-  if (updates.stirred.size > 0) updates.stirred.clear();
+  if (updates.pending.size > 0) updates.pending.clear();
 }
 
 export function fireUpdateTimer(context: UpdateContext, updates: Updates, timer: UpdateTimer): void {
   const update = updateOf(updates, timer);
   if (update === undefined) return;
   if (timer.kind === 'watch') {
-    if (update.phase === 'watching') end(context, update);
+    if (update.phase === 'monitoring') end(context, update);
   } else {
     freeLane(updates, update, timer.lane);
   }
@@ -246,8 +248,8 @@ export function writeStatusJob(updates: Updates, job: StatusJob, tx: Transaction
   switch (job.kind) {
     case 'begin':
       writeUpdating(tx, job.serviceId);
-      update.phase = 'feeding';
-      updates.stirred.add(job.serviceId);
+      update.phase = 'assigning';
+      updates.pending.add(job.serviceId);
       return;
     case 'pause':
       writePaused(tx, job.serviceId, job.message);
@@ -283,14 +285,14 @@ export function finishLane(
     freeLane(updates, update, index);
     return;
   }
-  lane.phase = 'resting';
-  lane.restTimer = context.later(update.config.delay, { kind: 'rest', ...refOf(update), lane: index });
+  lane.phase = 'delaying';
+  lane.delayTimer = context.later(update.config.delay, { kind: 'rest', ...refOf(update), lane: index });
 }
 
 function freeLane(updates: Updates, update: Update, index: number): void {
   update.lanes.delete(index);
-  update.idle += 1;
-  updates.stirred.add(update.service.id);
+  update.idleWorkers += 1;
+  updates.pending.add(update.service.id);
 }
 
 /**
@@ -305,8 +307,8 @@ function handleTaskStarted(
   lane: Lane,
   state: TaskState,
 ): void {
-  const made = update.made.get(lane.taskId);
-  if (made !== undefined) made.upAt = context.now();
+  const created = update.createdTasks.get(lane.taskId);
+  if (created !== undefined) created.startedAt = context.now();
   if (update.config.order === 'start-first' && state === TaskState.Running) {
     lane.phase = 'stopping old';
     context.request({ kind: 'stop old', ...refOf(update), lane: index });
@@ -316,8 +318,8 @@ function handleTaskStarted(
 }
 
 function advanceUpdate(context: UpdateContext, updates: Updates, update: Update): void {
-  if (update.phase === 'feeding') feed(context, update);
-  if (update.phase === 'draining' && update.lanes.size === 0 && !update.acting) {
+  if (update.phase === 'assigning') assignSlots(context, update);
+  if (update.phase === 'awaiting workers' && update.lanes.size === 0 && !update.isFailureActionQueued) {
     if (update.stopped) {
       cancelUpdate(context, updates, update);
       return;
@@ -325,19 +327,19 @@ function advanceUpdate(context: UpdateContext, updates: Updates, update: Update)
     const { delay } = update.config;
     // Within the monitor period alone, a task that was created before such a long delay could never count as
     // failed (R-O85, R-O94).
-    if (delay >= update.window) update.window = delay + second;
-    update.phase = 'watching';
-    update.watchTimer = context.later(update.window, { kind: 'watch', ...refOf(update) });
+    if (delay >= update.monitoringPeriod) update.monitoringPeriod = delay + second;
+    update.phase = 'monitoring';
+    update.monitorTimer = context.later(update.monitoringPeriod, { kind: 'watch', ...refOf(update) });
   }
-  if (update.phase === 'watching' && evaluateFailures(context, update)) {
-    if (update.stopped) update.phase = 'draining';
+  if (update.phase === 'monitoring' && evaluateFailures(context, update)) {
+    if (update.stopped) update.phase = 'awaiting workers';
     else end(context, update);
   }
 }
 
 /** Hands slots to the free workers, until the updater sees a failure that triggers the failure action. */
-function feed(context: UpdateContext, update: Update): void {
-  const hasFreeWorker = (): boolean => update.phase === 'feeding' && update.idle > 0;
+function assignSlots(context: UpdateContext, update: Update): void {
+  const hasFreeWorker = (): boolean => update.phase === 'assigning' && update.idleWorkers > 0;
   if (!isFailureDue(update, context.now())) {
     evaluateFailures(context, update);
     update.isFailureLate &&= false;
@@ -346,13 +348,13 @@ function feed(context: UpdateContext, update: Update): void {
   }
   // A task that ends before it runs frees its worker and reports a failure. The updater may take either first
   // (R-O129).
-  while (update.phase === 'feeding') {
+  while (update.phase === 'assigning') {
     update.isFailureLate ||=
       (hasFreeWorker() || isWorkerNearlyFree(update)) &&
       context.race(races['extra-slot'], update.service.spec.name);
     if (!update.isFailureLate) {
       evaluateFailures(context, update);
-      update.phase = 'draining';
+      update.phase = 'awaiting workers';
     } else if (hasFreeWorker()) {
       update.isFailureLate = false;
       assignSlot(context, update);
@@ -364,17 +366,17 @@ function feed(context: UpdateContext, update: Update): void {
  * Whether the first failure is a task that was rejected while its old task stops. A simulated registry refuses
  * an image at once. A real one can take as long as that stop, unless the old task has to drain its networks.
  */
-function isWorkerNearlyFree({ config, ended, gates, slots }: Update): boolean {
-  const old = slots[gates.get(ended[0] ?? '') ?? -1];
+function isWorkerNearlyFree({ config, endedTasks, awaitingStart, slots }: Update): boolean {
+  const old = slots[awaitingStart.get(endedTasks[0] ?? '') ?? -1];
   return config.delay === 0 && old?.every(({ networks }) => networks.length === 0) === true;
 }
 
 function assignSlot(context: UpdateContext, update: Update): void {
-  const index = update.next++;
-  update.idle -= 1;
+  const index = update.nextSlot++;
+  update.idleWorkers -= 1;
   update.lanes.set(index, { phase: 'queued', taskId: '' });
   context.request({ kind: 'update slot', ...refOf(update), lane: index });
-  if (update.next === update.slots.length) update.phase = 'draining';
+  if (update.nextSlot === update.slots.length) update.phase = 'awaiting workers';
 }
 
 /**
@@ -382,11 +384,11 @@ function assignSlot(context: UpdateContext, update: Update): void {
  * @returns true when the failure action was triggered
  */
 function evaluateFailures(context: UpdateContext, update: Update): boolean {
-  while (update.ended.length > 0 && !update.stopped) {
-    const taskId = update.ended.shift();
+  while (update.endedTasks.length > 0 && !update.stopped) {
+    const taskId = update.endedTasks.shift();
     if (taskId !== undefined && countsAsFailure(update, taskId, context.now())) {
-      update.failed.add(taskId);
-      if (exceedsFailureRatio(update, update.failed.size)) {
+      update.failedTasks.add(taskId);
+      if (exceedsFailureRatio(update, update.failedTasks.size)) {
         triggerFailureAction(context, update, taskId);
         return true;
       }
@@ -397,8 +399,8 @@ function evaluateFailures(context: UpdateContext, update: Update): boolean {
 
 /** Whether `evaluateFailures` would trigger the failure action. */
 function isFailureDue(update: Update, now: number): boolean {
-  const { size } = new Set(update.ended.filter((taskId) => countsAsFailure(update, taskId, now)));
-  return size > 0 && exceedsFailureRatio(update, update.failed.size + size);
+  const { size } = new Set(update.endedTasks.filter((taskId) => countsAsFailure(update, taskId, now)));
+  return size > 0 && exceedsFailureRatio(update, update.failedTasks.size + size);
 }
 
 /** SwarmKit compares 32-bit floats (R-O88). */
@@ -407,14 +409,14 @@ function exceedsFailureRatio({ slots, config }: Update, failures: number): boole
 }
 
 function countsAsFailure(update: Update, taskId: string, now: number): boolean {
-  if (update.failed.has(taskId)) return false;
-  const upAt = update.made.get(taskId)?.upAt;
-  return upAt === undefined || now - upAt <= update.window;
+  if (update.failedTasks.has(taskId)) return false;
+  const startedAt = update.createdTasks.get(taskId)?.startedAt;
+  return startedAt === undefined || now - startedAt <= update.monitoringPeriod;
 }
 
 /** Triggers the failure action of an update or of a rollback (R-O90). */
 function triggerFailureAction(context: UpdateContext, update: Update, taskId: string): void {
-  update.acting = true;
+  update.isFailureActionQueued = true;
   const reason = `due to failure or early termination of task ${taskId}`;
   if (update.config.failureAction === 'pause') {
     update.stopped = true;
@@ -431,21 +433,21 @@ function triggerFailureAction(context: UpdateContext, update: Update, taskId: st
 
 /** Continues after the failure action has been written: a stopped updater ends once its lanes are empty. */
 function afterFailureAction(updates: Updates, update: Update): void {
-  update.acting = false;
-  updates.stirred.add(update.service.id);
+  update.isFailureActionQueued = false;
+  updates.pending.add(update.service.id);
 }
 
 /** Ends the updater and queues the write of its final status. */
 function end(context: UpdateContext, update: Update): void {
-  if (update.watchTimer !== undefined) context.cancel(update.watchTimer);
+  if (update.monitorTimer !== undefined) context.cancel(update.monitorTimer);
   update.phase = 'ending';
   context.request({ kind: 'complete', ...refOf(update) });
 }
 
 function cancelUpdate(context: UpdateContext, updates: Updates, update: Update): void {
-  if (update.watchTimer !== undefined) context.cancel(update.watchTimer);
-  for (const { restTimer } of update.lanes.values()) {
-    if (restTimer !== undefined) context.cancel(restTimer);
+  if (update.monitorTimer !== undefined) context.cancel(update.monitorTimer);
+  for (const { delayTimer } of update.lanes.values()) {
+    if (delayTimer !== undefined) context.cancel(delayTimer);
   }
   updates.active.delete(update.service.id);
 }
