@@ -7,7 +7,6 @@ scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 mkdir "$scratch/results"
 checkout=$PWD
-own_path=$PATH
 started=()
 # If set, the folder with a file for each step that has passed before. Those steps are not run again.
 passed_steps=
@@ -55,18 +54,6 @@ step_programs() {
   "${as_root[@]}" apt-get update -qq
   "${as_root[@]}" apt-get install -qq -y --no-install-recommends "${missing[@]}" >/dev/null
 }
-
-# The simulation needs a third less CPU time on Node.js 24 than on 20. Steps run on it unless they call `own_node`.
-step_fast_node() {
-  (($(node -p 'parseInt(process.versions.node)') < 24)) || return 0
-  micromamba create --quiet --yes --prefix "$scratch/node" --override-channels --channel conda-forge nodejs=24 ||
-    skip 'micromamba has not installed Node.js 24, so the other steps will take longer'
-  mkdir "$scratch/bin"
-  ln -s "$scratch/node/bin/node" "$scratch/bin"
-}
-
-# own_node COMMAND...: runs the command with the version of Node.js that this script was started with.
-own_node() { PATH=$own_path "$@"; }
 
 # Builds `dist`, which `npm ci` does too, and packs it. Chosen steps use the packages that are installed.
 step_install() {
@@ -142,8 +129,7 @@ main() {
       exit 2
     fi
   done
-  passed_steps='' together install programs fast-node
-  PATH=$scratch/bin:$PATH
+  passed_steps='' together programs install
   if (($# > 0)); then stages=("$*"); fi
   for stage in "${stages[@]}"; do together $stage; done
   summary passed

@@ -21,7 +21,7 @@ import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { runAndPrint } from '../../../src/tools/run/session-run.ts';
 import { filesBeside, readWorkload, workloadOf } from '../../../src/tools/run/workload-file.ts';
 import { runUnderFaults } from '../../../src/tools/search/random/run.ts';
-import { caseCount, cases } from '../../support/cases.ts';
+import { caseCount } from '../../support/cases.ts';
 import { runScript } from '../../support/run-script.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'swarmlab-runner-'));
@@ -150,14 +150,14 @@ test('every shrunk counterexample replays as the same violation, and needs each 
       }
     }),
     {
-      numRuns: caseCount(5, 15),
+      numRuns: 15,
       examples: [
         [fragile, '1'],
         [fragile, '2'],
       ],
     },
   );
-  expect(shrunk).toBeGreaterThanOrEqual(cases(2, 3));
+  expect(shrunk).toBeGreaterThan(2);
 });
 
 async function shrink(text: string, schedule: string) {

@@ -112,7 +112,7 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     expect(await page.locator('.hands').textContent()).not.toMatch(/stopped|systemctl/);
   });
 
-  test.each([['a laptop', laptop], ...cases([], [['a phone', phone] as const])])(
+  test.each<readonly [string, object]>([['a laptop', laptop], ...cases([], [['a phone', phone] as const])])(
     'on %s, lesson 15 shows why a late crash is not rolled back',
     async (_, options) => {
       const page = await open('/#lesson=15&step=5&what-if=1', { ...options, reducedMotion: 'reduce' });
