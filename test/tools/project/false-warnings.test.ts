@@ -117,6 +117,13 @@ test('routers still conflict if the user gives both stacks one value', async () 
   expect(found(await deployed(files, { X: 'same' })).join()).toContain('address-fails');
 });
 
+test('a variable in the name of a router makes two files variants only if they have the same rule', () => {
+  const stacksOf = (host: string) =>
+    loaded({ 'a.yml': routed('$X', 'a'), 'b.yml': routed('$X', host) }).stacks;
+  expect(stacksOf('b')).toHaveLength(2);
+  expect(stacksOf('a')).toHaveLength(1);
+});
+
 test('the short report names the unset variables that decide its rows', async () => {
   const files = { 'stack.yml': stackOf({ ports: ['$PORT:80'], deploy: { replicas: '$COUNT' } }) };
   const report = async (exported: Files) =>

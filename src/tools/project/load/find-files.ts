@@ -16,7 +16,7 @@ export interface FoundFile {
   readonly needsBuild: boolean;
   /** Whether a service has `deploy:`. */
   readonly isForSwarm: boolean;
-  /** The names of its Traefik routers. */
+  /** The names of its Traefik routers. A name with a variable can differ between stacks, so its rule follows it. */
   readonly routers: readonly string[];
   /** Whether it has a Traefik of another generation than the labels of most other files. */
   readonly missesLabels: boolean;
@@ -95,7 +95,7 @@ function summaryOf(path: string, text: string, unfitProxy: RegExp | undefined): 
       isForSwarm: isRecord(content)
         ? services.some((name) => has(name, 'deploy'))
         : /\b(?:deploy|replicas):/.test(text),
-      routers: text.match(/(?<=traefik\.http\.routers\.)[^.\s]+/g) ?? [],
+      routers: text.match(/(?<=traefik\.http\.routers\.)(?:[^.\s$]+(?=\.)|[^.\s]+\.rule\b.*)/g) ?? [],
       missesLabels: unfitProxy?.test(text) ?? false,
       namesContainers: /^\s+container_name:/m.test(text),
       networks: networksOf(sectionOf(content, 'networks')),
