@@ -131,15 +131,18 @@ function isLoaderError(error: unknown): boolean {
 /** A one-line message with the location. Further lines of a loader's message are dropped. */
 function loadFailure(file: string, path: string, error: unknown): string {
   const [first = '', ...others] = (error instanceof Error ? error.message : String(error)).split('\n');
-  // esbuild reports a syntax error as PATH:LINE:COLUMN: ERROR: TEXT.
-  const [, source, position, syntax] = /^(.*?):(\d+:\d+): ERROR: (.*)$/.exec(others[0] ?? '') ?? [];
-  if (source !== undefined && syntax !== undefined) {
+  // esbuild reports a syntax error as PATH:LINE:COLUMN: ERROR: TEXT, and counts columns from 0.
+  const [, reported, line, column, syntax] = /^(.*?):(\d+):(\d+): ERROR: (.*)$/.exec(others[0] ?? '') ?? [];
+  if (reported !== undefined && syntax !== undefined) {
+    // tsx passes a.mjs to esbuild as a.js.
+    const candidates = ['', 'm', 'c'].map((letter) => reported.replace(/(?=[jt]s$)/, letter));
+    const source = candidates.find((each) => existsSync(each)) ?? reported;
     const real = realpathSync(path);
     const name = source === real ? file : join(dirname(file), relative(dirname(real), source));
     const reason = syntax.startsWith('Top-level await')
       ? 'a scenario cannot use `await` at the top level: use a synchronous call, such as readFileSync'
       : syntax;
-    return `${name}:${position}: cannot be loaded: ${reason}`;
+    return `${name}:${line}:${Number(column) + 1}: cannot be loaded: ${reason}`;
   }
   const location = error instanceof Error ? locationIn(path, error.stack) : undefined;
   return `${file}${location === undefined ? '' : `:${location}`}: cannot be loaded: ${first}`;

@@ -57,11 +57,16 @@ test.each(['scenario.js', 'scenario.mjs', 'scenario.ts'])(
   },
 );
 
-test('a syntax error in an imported file is reported in that file', () => {
-  writeFileSync(join(folder, 'sizes.ts'), '\n\nexport const workers = ;\n');
-  writeFileSync(join(folder, 'importer.ts'), "export { workers } from './sizes.ts';\n");
-  expect(() => loadScenarios(join(folder, 'importer.ts'))).toThrow(`${join(folder, 'sizes.ts')}:3:23: `);
-});
+test.each(['ts', 'mts', 'cts', 'mjs'])(
+  'a syntax error in an imported .%s file is reported there',
+  (ending) => {
+    const root = folderWith({
+      [`sizes.${ending}`]: '\n\nexport const workers = ;\n',
+      'main.ts': `export { workers } from './sizes.${ending}';\n`,
+    });
+    expect(() => loadScenarios(join(root, 'main.ts'))).toThrow(`${join(root, `sizes.${ending}`)}:3:24: `);
+  },
+);
 
 test.each(['awaits.ts', 'awaits.mjs'])('a top-level await in %s is refused with a remedy', (name) => {
   writeFileSync(join(folder, name), '\nexport default await 1;\n');

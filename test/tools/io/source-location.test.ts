@@ -62,7 +62,7 @@ const failures: readonly (readonly [name: string, text: string, message: string]
   [
     'syntax.ts',
     "export default {\n  title: 'x' 'y',\n};\n",
-    ':2:13: cannot be loaded: Expected "}" but found "\'y\'"',
+    ':2:14: cannot be loaded: Expected "}" but found "\'y\'"',
   ],
   [
     'early.ts',
