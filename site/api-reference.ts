@@ -13,6 +13,7 @@ const layout: Partial<PluginOptions> = {
   hidePageHeader: true,
   hideBreadcrumbs: true,
   useCodeBlocks: true,
+  expandParameters: true,
   sanitizeComments: true,
   useHTMLEncodedBrackets: true,
   parametersFormat: 'table',

@@ -200,12 +200,12 @@ export class Operator {
 
   #files(kind: 'config' | 'secret') {
     return {
-      /** `docker config create NAME -`, with the content on its standard input. Returns the ID. */
+      /** `docker config create NAME -` or `docker secret create NAME -`. Returns the ID. */
       create: (name: string, content: string): string =>
         this.docker([kind, 'create', name, '-'], { stdin: content }),
-      /** `docker config ls`: the names, sorted. */
+      /** `docker config ls` or `docker secret ls`: the names, sorted. */
       ls: (): readonly string[] => this.#read([kind, 'ls'], (client) => listings.fileNames(client, kind)),
-      /** `docker config rm NAME`. */
+      /** `docker config rm NAME` or `docker secret rm NAME`. */
       remove: (name: string): void => void this.#run([kind, 'rm', name]),
     };
   }
