@@ -35,7 +35,7 @@ export function unescaped(text: string): string {
   while (!scanner.isAtEnd) {
     if (scanner.take(/\\\n/y)) continue;
     result +=
-      scanner.take(/[^\\]+/y) ??
+      scanner.take(/[^\\]{1,4096}/y) ??
       (scanner.take(/\\(?=.)/y) && takeCharacterEscape(scanner, 'awk')) ??
       scanner.next();
   }
