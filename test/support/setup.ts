@@ -17,6 +17,9 @@ afterEach(forgetValues);
 // With this variable, Node.js parses all root certificates when it starts, which triples its start time. No test uses TLS.
 Reflect.deleteProperty(process.env, 'NODE_EXTRA_CA_CERTS');
 
+// The commands that tests start need up to two fifths less CPU time with these flags.
+process.env.NODE_OPTIONS = `--import=${new URL('compiler-flags.js', import.meta.url)}`;
+
 fc.configureGlobal({ seed: firstSeed });
 
 // A report takes up to a million events to find a fix. The test files that are about fixes turn this on again.

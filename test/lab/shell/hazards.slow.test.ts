@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { cli } from '../../support/built.ts';
+import { cases } from '../../support/cases.ts';
 import { needs } from '../../support/installed.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -48,9 +49,9 @@ test('stack files with nested aliases, 20,000 nested lists, or 100,000 variables
 
 const withoutRest = 'stopped: the script is in a busy loop; a loop that waits needs `sleep 1` or `lab wait`';
 
-test.each([
+test.each<[string, string]>([
   ['while true; do :; done', `line 2: ${withoutRest}`],
-  ['for ((;;)); do\n  ((i++))\ndone', `line 3: ${withoutRest}`],
+  ...cases<[string, string][]>([], [['for ((;;)); do\n  ((i++))\ndone', `line 3: ${withoutRest}`]]),
   ['while sleep 0; do true; done', `line 2: ${withoutRest}`],
   [
     'until docker service ls | grep -q web; do sleep 1; done',

@@ -8,7 +8,7 @@ import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
 import type { Gaps } from '../../../src/tools/campaign/gaps.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { firstFailingRun, flaws, runBudget } from '../../bench/flaws.ts';
-import { isFullRun } from '../../support/cases.ts';
+import { isFullRun, sampled } from '../../support/cases.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 import { casesOf, script } from './harness.ts';
 
@@ -29,7 +29,7 @@ const property = ['web.running >= 1 within 2m'];
 
 describe('the search', () => {
   const quick = flaws.filter(({ needs }) => isFullRun || needs === 'one machine');
-  test.each(quick)('a default campaign finds $name', async (flaw) => {
+  test.each(sampled(quick, 3))('a default campaign finds $name', async (flaw) => {
     expect(await firstFailingRun(flaw, 100)).toBeLessThanOrEqual(runBudget(flaw));
   });
 

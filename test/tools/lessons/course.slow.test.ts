@@ -9,7 +9,7 @@ import { commandBlocks, isExercise, plainText, questionOf } from '../../../src/t
 import { shapeProblems, translationProblem } from '../../../src/tools/lessons/lint.ts';
 import { unmetText } from '../../../src/tools/lessons/unmet-text.ts';
 import { causesOf, hasVariants, variantOf } from '../../../src/tools/lessons/variant.ts';
-import { isFullRun } from '../../support/cases.ts';
+import { isFullRun, sampled } from '../../support/cases.ts';
 import { open } from './lessons.ts';
 
 const lessons = course().filter(({ isExercise }) => !isExercise);
@@ -104,7 +104,7 @@ const image = 'registry.example.com/app:latest';
 const appConfig = '--config src=app_v1,target=/etc/app.conf';
 const printConfig = "alpine sh -c 'cat /etc/app.conf; sleep infinity'";
 
-test.each([
+const otherCommands: readonly (readonly [lesson: number, step: number, commands: string])[] = [
   [8, 1, recreate('web', `${onWorker1} -p 8080:80 nginx`)],
   [8, 4, recreate('web', `${onWorker1} -p published=8080,target=80,mode=host nginx`)],
   [9, 2, recreate('client', '--network shop --constraint node.role==manager alpine sleep infinity')],
@@ -133,14 +133,19 @@ test.each([
     5,
     'sed -i s/site_v1/site_v2/ shop.yml; docker service rm shop_web; docker stack deploy -d -c shop.yml shop',
   ],
-])('lesson %i, step %i ends after other commands than the suggested ones', async (number, step, commands) => {
-  const folder = lessons.find((each) => each.number === number)?.folder ?? '';
-  const lesson = readLesson(join(folder, 'en.md'));
-  const { player, type } = await open(lesson, { step: step - 1 });
-  await type(commands);
-  expect(await player.wait(), player.unmet()?.expected.text).toBe(true);
-  expect(player.state.grade?.right.length ?? 1).toBe(1);
-});
+];
+
+test.each(sampled(otherCommands, 3))(
+  'lesson %i, step %i ends after other commands than the suggested ones',
+  async (number, step, commands) => {
+    const folder = lessons.find((each) => each.number === number)?.folder ?? '';
+    const lesson = readLesson(join(folder, 'en.md'));
+    const { player, type } = await open(lesson, { step: step - 1 });
+    await type(commands);
+    expect(await player.wait(), player.unmet()?.expected.text).toBe(true);
+    expect(player.state.grade?.right.length ?? 1).toBe(1);
+  },
+);
 
 const leader = "$(docker node ls --format '{{.Hostname}} {{.ManagerStatus}}' | awk '/Leader/ {print $1}')";
 

@@ -19,7 +19,7 @@ import { fromScratch } from './naive.ts';
 
 const { write } = temporaryFolder();
 
-test.each([1, 2, 3, 4, 5, ...(isFullRun ? [6, 7] : [])])(
+test.each([1, 2, 3, ...(isFullRun ? [4, 5, 6, 7] : [])])(
   '%i managers keep their quorum without any minority',
   async (managers) => {
     const file = write('quorum.sh', `lab cluster --managers ${managers} --workers 0`);
