@@ -152,11 +152,12 @@ describePage('the playground', 'vite.web.config.ts', (open, folder) => {
     await page.close();
 
     const other = await open(link, laptop);
-    await shows(other, /Creating service/);
+    await shows(other, /Creating service my-shop_web\nmanager1:~\$/);
     await button(other, t.files).click();
     expect(await content(other).inputValue()).toBe(shop);
     await other.keyboard.press('Escape');
-    await content(other).waitFor({ state: 'detached' });
+    // The dialog loses its role before the page hears that it has closed, which would close the next file too.
+    await other.locator('dialog').waitFor({ state: 'detached' });
     await paste(other, '#!/bin/bash\necho "from $0"\n');
     await button(other, t.runScript).click();
     await shows(other, /\nfrom script.sh\n/);
