@@ -1,6 +1,8 @@
 // Detects that a swarm will not change any more by itself, also while faults are in force.
 
 import type { Container } from '../../simulation/agent/container.ts';
+import { longestCheckTime } from '../../simulation/agent/proxy/health.ts';
+import type { ProxyState } from '../../simulation/agent/proxy/state.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { Program } from '../../simulation/container/state.ts';
 import { mainSession } from '../../simulation/container/system.ts';
@@ -114,12 +116,17 @@ export class Quiescence {
     return (
       quietFor >= quietPeriod + pause &&
       now > this.#wakeAt + second &&
-      containers.every(({ proxy }) => quietFor > (proxy?.settings?.interval ?? 0) + 2 * second) &&
+      containers.every(({ proxy }) => proxy === undefined || quietFor > catchUpTime(proxy)) &&
       containers.every(
         ({ healthCheck: check }) => check === undefined || quietFor >= check.interval + check.timeout,
       )
     );
   }
+}
+
+/** A proxy learns of a change at its next poll, and then checks the new backends. Requests need a moment to show that. */
+function catchUpTime(proxy: ProxyState): number {
+  return (proxy.settings?.interval ?? 0) + longestCheckTime(proxy) + 5 * second;
 }
 
 export function isUpdating({ updateStatus }: Service): boolean {

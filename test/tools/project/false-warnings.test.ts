@@ -42,7 +42,7 @@ test('a name that nginx can never resolve is still a finding', async () => {
   expect(found(await deployed(behindNginx('api', { networks: ['other'] })))).toEqual(['address-fails api']);
 });
 
-test('a deployment waits for the next health check of a proxy', async () => {
+test('a deployment and a trial wait for the next health check of a proxy', async () => {
   const edge = {
     image: 'traefik:v2.11',
     command: [
@@ -61,8 +61,14 @@ test('a deployment waits for the next health check of a proxy', async () => {
   );
   const file = fileOf(stringify({ services: { edge, web: { image: 'app:1', ...web } } }));
   const images = new Map([['app', { respondsAfter: '25s' }]]);
-  const result = await checkStack(file, { managers: 1, workers: 0, groups: new Set(), images });
-  expect(result.addresses).toMatchObject([{ address: 'http://a.test' }]);
+  const result = await checkStack(file, { managers: 1, workers: 0, images });
+  expect(result.addresses).toMatchObject([
+    { address: 'http://a.test', deploy: { state: 'up' }, faults: { state: 'down' } },
+  ]);
+  // The new task fails the proxy's first check, and gets no request until the second.
+  expect(result.addresses[0]?.deploy).toMatchObject({
+    failsFor: expect.toSatisfy((seconds) => seconds > 60),
+  });
   expect(found(result)).toEqual([]);
 });
 

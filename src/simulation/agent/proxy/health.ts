@@ -88,6 +88,14 @@ export function healthyBackends(
   return backends.filter(({ check, to }) => check === undefined || health.get(to) !== false);
 }
 
+/** The longest time until the proxy has checked each of its backends once more. */
+export function longestCheckTime(proxy: ProxyState): number {
+  return Math.max(
+    0,
+    ...checkedBackends(proxy).flatMap(({ check }) => (check ? check.interval + check.timeout : [])),
+  );
+}
+
 function checkedBackends({ routes }: ProxyState): readonly ProxyBackend[] {
   return routes.flatMap(({ backends = [] }) => backends.filter(({ check }) => check !== undefined));
 }
