@@ -134,7 +134,8 @@ test('a fix that meets a race says what its harmful side leaves', () => {
   ]);
 });
 
-test.each(Array.from({ length: cases(2, 20) }, (_, i) => i + 1))(
+// In system 141, the fix moves a crash loop away from its volume, and the trial ends between two restarts.
+test.each([141, ...Array.from({ length: cases(2, 20) }, (_, i) => i + 1)])(
   'the advice for generated system %i keeps its word',
   (number) => {
     const lab = brokenSystem(number);

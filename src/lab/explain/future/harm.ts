@@ -2,9 +2,17 @@
 
 import { backingAt } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { equalData } from '../../../simulation/model/equal.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import type { Mount } from '../../../simulation/model/spec.ts';
-import { containerOf, machineOf, runs, type ServiceScope } from '../../observe/cause/slots.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import {
+  containerOf,
+  hasEndedByItself,
+  machineOf,
+  runs,
+  type ServiceScope,
+} from '../../observe/cause/slots.ts';
 import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { tasksThatRan } from '../placement/home-nodes.ts';
@@ -38,6 +46,19 @@ function runningTasks(scope: ServiceScope): readonly Task[] {
   return scope.state.tasksOfService(scope.service.id).filter((task) => shouldRun(task) && runs(scope, task));
 }
 
+/** The running tasks, and those of a crash loop that are about to run. A copy may end between two restarts. */
+function activeTasks(scope: ServiceScope): readonly Task[] {
+  const tasks = scope.state.tasksOfService(scope.service.id);
+  const ended = tasks.filter(
+    (task) => hasEndedByItself(task) && (containerOf(scope, task)?.startedAt ?? 0) > 0,
+  );
+  const restarts = (task: Task): boolean =>
+    task.nodeId !== '' &&
+    task.status.state < TaskState.Running &&
+    ended.some((each) => isSameSlot(each, task) && equalData(each.spec, task.spec));
+  return tasks.filter((task) => shouldRun(task) && (runs(scope, task) || restarts(task)));
+}
+
 function dataLoss(
   record: RunRecord,
   before: ServiceScope,
@@ -48,8 +69,8 @@ function dataLoss(
     id,
     spec: { name },
   } = after.service;
-  const kept = runningTasks(before);
-  const started = runningTasks(after).filter((task) => kept.every((each) => each.id !== task.id));
+  const kept = activeTasks(before);
+  const started = activeTasks(after).filter((task) => kept.every((each) => each.id !== task.id));
   const past = started.length === 0 ? [] : tasksThatRan(record, id);
   for (const task of started) {
     const old = past.findLast((each) => isSameSlot(each, task));
