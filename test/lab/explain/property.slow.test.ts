@@ -85,3 +85,13 @@ test.each(sampled(scenarios, 16).map((scenario) => [scenario.title, scenario] as
     }
   },
 );
+
+test.each([
+  ['a manager that cannot receive is ignored', 'manager1', /to manager3/],
+  ['a manager that reconnects forces the leader to step down', 'last', /manager3/],
+  ['Clock drift on a manager', 'last', /clock of manager2/],
+])('an earlier fault at a manager is the origin in: %s', (name, subject, fault) => {
+  const scenario = scenarios.find(({ title }) => title.includes(name));
+  const [origin] = scenario ? explainIn(RunRecord.of(run(scenario, '1').world), subject).chain : [];
+  expect(origin).toMatchObject({ root: 'fault', sentence: expect.stringMatching(fault) });
+});

@@ -83,8 +83,12 @@ function chainViolations(record: RunRecord, { chain, nodes, subject }: Explanati
   return faults;
 }
 
+/** A list of machines counts as one word, because the user's fault decides its length. */
 function wordsIn(text: string): number {
-  return text.split(/\s+/).filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
+  return text
+    .replace(/(?<=(?:manager|worker)\d+), (?=(?:manager|worker)\d)/g, '')
+    .split(/\s+/)
+    .filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
 }
 
 /** Whether the swarm really printed the quotation, or an operator typed it, in this run. */

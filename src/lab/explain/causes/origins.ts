@@ -64,13 +64,19 @@ function faultBehindPeriodicTimer(record: RunRecord, event: Event): ChainLink | 
     .flatMap(({ event: { action, id } }) =>
       action === 'create' && record.nodeBefore(id, event.seq)?.role === 'manager' ? record.nodeName(id) : [],
     );
-  const peers =
-    event.body.kind === 'manager.tick' ? managers : [managerBefore(record, event.to, event.seq) ?? event.to];
-  // The fault may have been repaired just now, after it had lasted for long.
-  const hosts = [event.to, ...peers];
+  const lastWin = raftNotes(record, 'raft.elected').findLast(({ seq }) => record.isBefore(seq, event.seq));
+  const isTick = event.body.kind === 'manager.tick';
+  // An agent's manager forwards its heartbeats to the leader.
+  const peers = isTick ? managers : [managerBefore(record, event.to, event.seq), lastWin?.host];
+  const hosts = [event.to, ...peers].filter((host) => host !== undefined);
+  // Several elections may fail before one is won, so the trouble began when the last leader stepped down.
+  const deposed = raftNotes(record, 'raft.deposed').find(
+    ({ host, at }) => isTick && host === lastWin?.host && at > lastWin.at && at < event.at,
+  );
+  // The fault may have been repaired just then, after it had lasted for long.
   const repairs = hosts
     .flatMap((host) => lastRecovery(record, host, event.seq)?.event ?? [])
-    .filter(({ at }) => event.at - at <= faultWindow);
+    .filter(({ at }) => (deposed ?? event).at - at <= faultWindow);
   const moments = [event, ...repairs.map(({ seq }) => record.eventOf(record.previous(seq)))];
   const [fault] = moments.flatMap((moment) => faultAround(record, hosts, moment) ?? []);
   return fault?.link;
