@@ -123,9 +123,11 @@ export class ViewModelBuilder {
     );
     const [main = noSwarm, ...otherSwarms] = groups.map((group, i): SwarmView => {
       const { source, state, leader } = group;
+      const isLeaderStranded = leader !== undefined && !managersWithQuorum(swarm, group).includes(leader);
       const tokens = state.list('cluster')[0]?.joinTokens;
       return {
         leader,
+        ...(isLeaderStranded && { isLeaderStranded }),
         ...raftView(swarm, group, stopped, (entry) => this.#meaning(entry, state)),
         quorum: quorumOf(swarm, group),
         ...(contents[i] ?? { services: [], waiting: [] }),

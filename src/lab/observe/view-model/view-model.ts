@@ -43,6 +43,8 @@ export type ShortDigest = string;
 export interface SwarmView {
   /** The leader's machine; undefined while there is no leader. */
   readonly leader: string | undefined;
+  /** Set if the leader reaches no quorum, and has not noticed yet. */
+  readonly isLeaderStranded?: true;
   readonly managers: readonly ManagerViewModel[];
   /** `reachable`: the most running managers that can reach any one manager. `needed`: the quorum. */
   readonly quorum: { readonly reachable: number; readonly needed: number };

@@ -205,6 +205,8 @@ const examples: [seed: number, setup: string, steps: Step[]][] = [
       ['docker node update --availability drain worker2'],
     ],
   ],
+  // The leader's machine is connected, but the leader cannot commit.
+  [1, shop, [['lab close-port manager1 2377/tcp']]],
   // A task without networks stays new while the leader changes.
   [
     709,

@@ -150,13 +150,15 @@ function membersOf({ oldNodes = [] }: SwarmView, machines: readonly MachineViewM
 
 /** For a swarm that has a quorum. @param silent how long there has been no leader */
 function leaderHeadline(
-  { leader, managers, split }: SwarmView,
+  { leader, isLeaderStranded, managers, split }: SwarmView,
   machines: readonly MachineViewModel[],
   silent: number | undefined,
 ): Headline | undefined {
   const lost = machines.filter(({ truth }) => truth !== 'on');
   const workingManagers = managers.filter(({ name }) => !lost.some((machine) => machine.name === name));
   if (leader !== undefined && workingManagers.some(({ name }) => name === leader)) {
+    // A closed port cuts the leader off from Raft, although its machine is still connected.
+    if (isLeaderStranded) return { what: 'leader lost', outage: { state: 'cut', machines: [leader] } };
     const old = strandedLeader(managers, machines);
     return old === undefined ? undefined : { what: 'two leaders', machine: leader, old };
   }
