@@ -2,6 +2,7 @@
 
 import { parseDocument } from 'yaml';
 import { formatDuration, minute, parseDuration } from '../../../simulation/model/duration.ts';
+import { attempt } from '../../../simulation/model/failure.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import { isUpdateRace, updateRaces } from '../../../simulation/model/races.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
@@ -55,9 +56,14 @@ const shape: Shape<RawPlan> = {
 };
 const check = options<RawPlan>(shape);
 
-/** Whether a text starts like a plan. The rest may be invalid or truncated. */
+/** Whether a text names itself a plan. If it starts with that name, the rest may be invalid or truncated. */
 export function isPlan(text: string): boolean {
-  return /^\s*\{[^{}[\]]*"swarmlab"\s*:\s*"plan"/.test(text.slice(0, 4_096));
+  const [, format] = /^\s*\{[^{}[\]]*"swarmlab"\s*:\s*"(\w+)"/.exec(text.slice(0, 4_096)) ?? [];
+  if (format !== undefined) return format === 'plan';
+  // A formatter may have sorted the keys.
+  if (!/^\s*\{/.test(text) || !/"swarmlab"\s*:\s*"plan"/.test(text)) return false;
+  const data = attempt(ScenarioFailure, () => parse(text));
+  return isRecord(data) && data.swarmlab === 'plan';
 }
 
 /** @throws ScenarioFailure with the location of the error and a remedy */
@@ -65,7 +71,7 @@ export function readPlan(text: string): Plan {
   if (text.length > maxPlanLength) {
     throw new ScenarioFailure(`the plan is too large: the limit is ${maxPlanLength / 1024 / 1024} MiB`);
   }
-  if (isInspectOutput(text)) {
+  if (isInspectOutput(text) && !isPlan(text)) {
     throw new ScenarioFailure(
       'this is docker inspect output, not a plan: open it with `swarmlab shell --from FILE` or `swarmlab play FILE`',
     );

@@ -1,7 +1,7 @@
 // Parsing of hand-written plans, and the errors for invalid ones.
 
 import { describe, expect, test } from 'vitest';
-import { planText, readPlan, timedLines } from '../../../../src/lab/session/plan/read.ts';
+import { isPlan, planText, readPlan, timedLines } from '../../../../src/lab/session/plan/read.ts';
 
 const read = (lines: string, more = '') => readPlan(`{ "swarmlab": "plan", ${more} "lines": ${lines} }`);
 
@@ -13,6 +13,14 @@ test('omitted fields get defaults', () => {
     cluster: { managers: 3, workers: 3 },
     lines: [{ at: '10s', type: 'docker node ls' }],
   });
+});
+
+test.each([
+  ['{ "swarmlab": "plan", "lines": [', true],
+  ['{ "cluster": { "managers": 1 }, "lines": [], "swarmlab": "plan" }', true],
+  ['{ "plan": { "swarmlab": "plan" }, "swarmlab": "session" }', false],
+])('%s is a plan: %s', (text, expected) => {
+  expect(isPlan(text)).toBe(expected);
 });
 
 test('trailing commas and comments are accepted', () => {
