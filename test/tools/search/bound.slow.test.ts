@@ -91,9 +91,8 @@ lab property 'web.running >= ${Math.max(1, replicas - spare)} within ${within}'`
       ...seedsFrom(1, managers === 1 || spared === 'managers' ? 0 : managers).map((n) => `manager${n}`),
       ...seedsFrom(1, workers).map((n) => `worker${n}`),
     ].filter((name) => name !== spared);
-    const sets = [...setsOf(targets, 1), ...(concurrent > 1 ? setsOf(targets, 2) : [])].filter(
-      (set) => set.filter((name) => name.startsWith('manager')).length <= 1,
-    );
+    // An explicit `concurrent` may cost the quorum.
+    const sets = [...setsOf(targets, 1), ...(concurrent > 1 ? setsOf(targets, 2) : [])];
     const runner = new CaseRunner({ workload });
     let violation: string | undefined;
     for (const each of seeds.flatMap((seed) => sets.map((set) => caseOfSteps(seed, [`crash ${set} for 4m`]))))
