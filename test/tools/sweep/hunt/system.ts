@@ -146,6 +146,10 @@ export function filesOf(system: System): Readonly<Record<string, string>> {
       images: { 'shop/web': image, postgres: { responds_after: '3s' }, traefik: { responds_after: '1s' } },
       ...(!system.isBareFile && { needs }),
       properties,
+      // With the race extra-slot, a bad image reaches both replicas. That finding would hide a missed flaw.
+      accept: [
+        { finding: 'bad-image-spreads', service: 'web', reason: 'only faults of machines are planted' },
+      ],
     }),
     'deploy.sh': ['true', ...labels, ...script].join('\n'),
   };
