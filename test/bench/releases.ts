@@ -15,7 +15,7 @@ interface Comparison {
   readonly rounds?: number;
 }
 
-const [release030, release060, release080] = ['7aa0c83', '795f84e4', '8be397ae'];
+const [release030, release060, release090] = ['7aa0c83', '795f84e4', '76e8d5a5'];
 const swarmlab = [process.execPath, 'dist/cli.js'];
 const sites = resolve('test/bench/eight-sites.yml');
 
@@ -47,16 +47,16 @@ const comparisons: Readonly<Record<string, Comparison>> = {
   start: { commit: release060, command: () => ['npm', 'start'], rounds: 3 },
   check: { commit: release060, command: () => [...swarmlab, 'check', sites] },
   scenario: {
-    commit: release080,
+    commit: release090,
     command: () => [...swarmlab, 'run', 'sim-scenarios/random-faults.ts', '--seeds', '1..20'],
     rounds: 3,
   },
-  tour: { commit: release080, command: () => ['npm', 'start'], rounds: 5 },
+  tour: { commit: release090, command: () => ['npm', 'start'], rounds: 5 },
   'property-test': {
-    commit: release080,
+    commit: release090,
     command: () => [process.execPath, '--input-type=module', '-e', propertyTest],
   },
-  placements: { ...search('campaign', '--seeds 1..20 --json'), commit: release080 },
+  placements: { ...search('campaign', '--seeds 1..20 --json'), commit: release090 },
   large: { commit: release030, command: largeSwarm },
 };
 
