@@ -38,8 +38,9 @@ export interface CampaignSummary extends Judgement<SeedOutcome>, Pick<CampaignRu
   readonly cases: readonly SeedOutcome[];
   /** The number of seeds that passed. It is 0 if no fault tested any property. */
   readonly passed: number;
-  /** In a shard, this includes the seeds of failed cases, even if those seeds belong to another shard. */
   readonly failedSeeds: readonly string[];
+  /** How many of `failedSeeds` are not in `seeds`: those of another shard, and those that a near miss added. */
+  readonly furtherSeeds: number;
   /** Such as `98 passed, 2 failed`. */
   readonly counts: string;
   /** A sentence, without its full stop, on what the search tried. Set only if a whole campaign has passed. */
@@ -73,7 +74,6 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
   // A case that has taken the place of a seed has that seed as its `run`, and so counts among the seeds.
   const cases = outcomes.filter((each) => each.run === each.case);
   const seeds = outcomes.filter((each) => each.run !== each.case).sort(bySeed);
-  // A shard can run a case of another shard's seed. That seed fails without having a line in `seeds`.
   const failedWithLine = seeds.filter((each) => failed.includes(each)).map(({ seed }) => seed);
   const failedSeeds = [
     ...failedWithLine,
@@ -100,6 +100,7 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
     cases,
     passed,
     failedSeeds,
+    furtherSeeds: failedSeeds.length - failedWithLine.length,
     counts: [
       `${passed} passed, ${failedSeeds.length} failed`,
       ...(stale > 0 && !testedNothing ? [`${stale} stale`] : []),

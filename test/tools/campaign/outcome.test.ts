@@ -5,6 +5,7 @@ import { firstFailures, firstOfEachCause } from '../../../src/tools/campaign/fir
 import { outcomeLine, readOutcomes } from '../../../src/tools/campaign/json-lines.ts';
 import type { SeedOutcome } from '../../../src/tools/campaign/outcome.ts';
 import { junitText } from '../../../src/tools/campaign/report/junit.ts';
+import { campaignReport } from '../../../src/tools/campaign/report/report.ts';
 import { summaryOf } from '../../../src/tools/campaign/summary.ts';
 import { held } from '../../../src/tools/sweep/outcome.ts';
 
@@ -67,6 +68,15 @@ test('the report does not depend on which seed came back first', () => {
   const outcomes = [{ ...bad, seed: '10', run: '10' }, bad, good];
   expect(firstFailures(summaryOf({ outcomes, problems: [], run: undefined }).outcomes)).toEqual([bad]);
   expect(junit(outcomes)).toBe(junit([...outcomes].reverse()));
+});
+
+test('the counts add up when a case fails with a seed that has no random run', () => {
+  const cases = [{ ...bad, seed: '141', run: 'near miss', case: 'near miss' }];
+  const summary = summaryOf({ outcomes: [good], cases, problems: [], run: undefined });
+  const report = campaignReport(summary, [], { replayOf: () => undefined });
+  expect(report.headline).toContain('1 of 2 seeds');
+  expect(JSON.stringify(report)).toContain('1 seed and 1 more from the search: 1 passed, 1 failed');
+  expect(junitText(summary, () => undefined)).toContain('failures="1"');
 });
 
 test('JUnit XML escapes special characters', () => {

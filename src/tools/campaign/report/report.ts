@@ -75,7 +75,7 @@ export function campaignReport(
   const addresses = campaignAddresses(summary);
   const hasFailed = failed.length > 0;
   const result = hasFailed
-    ? `${failedSeeds.length} of ${count(Math.max(seeds.length, failedSeeds.length), 'seed')}, ${count(causes.length, 'cause')}`
+    ? `${failedSeeds.length} of ${count(seeds.length + summary.furtherSeeds, 'seed')}, ${count(causes.length, 'cause')}`
     : `${count(outcomes.length, 'run')} with faults`;
   const hasReplays = verdict === 'violated' || slowestRun(summary, replayOf).length > 0;
   return {
@@ -188,10 +188,13 @@ function ignoredCommandRows(outcomes: readonly SeedOutcome[]): readonly Row[] {
 }
 
 /** Such as `20 seeds and 1 saved counterexample: 19 passed, 2 failed (69 faults, 11.8 s)`. */
-function countsText({ seeds, counts }: CampaignSummary, figures: readonly string[]): string {
+function countsText({ seeds, furtherSeeds, counts }: CampaignSummary, figures: readonly string[]): string {
   const saved = seeds.filter(isSaved).length;
-  const runs =
-    count(seeds.length - saved, 'seed') + (saved > 0 ? ` and ${count(saved, 'saved counterexample')}` : '');
+  const runs = listOf([
+    count(seeds.length - saved, 'seed'),
+    ...(furtherSeeds > 0 ? [`${furtherSeeds} more from the search`] : []),
+    ...(saved > 0 ? [count(saved, 'saved counterexample')] : []),
+  ]);
   return `${runs}: ${counts}${figures.length === 0 ? '' : ` (${figures.join(', ')})`}`;
 }
 
