@@ -7,11 +7,12 @@ import type { BenchRow } from './budget.ts';
 import { measureCommand } from './cli-run.ts';
 import { heapOperationSeconds } from './hold.ts';
 
+/** A limit of one minute would fail when the leader is lost together with all tasks of web. */
 const shop = `set -e
 lab cluster --managers 3 --workers 4
 docker service create --name web --replicas 3 --publish 80:80 nginx
 docker service create --name cache --replicas 2 redis
-lab property 'web.running >= 1 within 1m'
+lab property 'web.running >= 1 within 2m'
 lab property 'eventually all converged'
 `;
 
@@ -59,7 +60,7 @@ function seedsPerSecond(script: string, seeds: number): number {
   try {
     return (
       seeds /
-      measureCommand('dist/cli.js', ['campaign', file, '--seeds', `1..${seeds}`, '--workers', '1']).cpu
+      measureCommand('dist/cli.js', ['campaign', file, '--seeds', `1..${seeds}`, '--processes', '1']).cpu
     );
   } finally {
     rmSync(folder, { recursive: true });

@@ -39,6 +39,7 @@ function updating(observe: (lab: Lab) => void): () => number {
     lab.untilConverged();
     lab.service.update('web', { image: 'web:2' });
     lab.wait('1m');
+    lab.finish();
   });
 }
 
