@@ -177,7 +177,7 @@ export class ClientSearch implements Strategy<ClientOutcome> {
     const checked = requireTestable(await checkDefinition(subject, { seed, faults }));
     // The run without faults has shown already that the setup works.
     if (request !== undefined) return await tryHarmfulSides(subject, checked);
-    const command = await firstUnexplained({ workload: subject.workload, seed, faults }, checked.failed);
+    const command = await firstUnexplained({ workload: subject.workload, seed, faults }, checked);
     if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
     if (checked.run.error instanceof ScenarioFailure) throw checked.run.error;
     return checked;

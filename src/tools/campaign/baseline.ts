@@ -27,10 +27,11 @@ export async function runBaseline(
   { properties, faults }: { readonly properties: readonly string[]; readonly faults: FaultOptions },
 ): Promise<Baseline> {
   const test = { workload, seed: '1', faults: fromSchedule(emptySchedule) };
-  const { run, broken, failed } = await checkTest(test, {
+  const checked = await checkTest(test, {
     sharesSometimes: true,
     needsProperty: properties.length === 0,
   });
+  const { run, broken } = checked;
   const { session, failure, location, error } = run;
   if (error instanceof ScenarioFailure) throw error;
   // A property or assertion that is violated even without faults is a finding. Anything else is an error in the file.
@@ -43,7 +44,7 @@ export async function runBaseline(
     );
   if (failure !== undefined && session.failedAssertions.length === 0)
     throw fixFirst([failure.message, ...(failure.advice ?? [])].join('\n'));
-  const command = await firstUnexplained(test, failed);
+  const command = await firstUnexplained(test, checked);
   if (command !== undefined) throw new ScenarioFailure(failedCommandText(command));
   const layout = layoutOf(session.swarm);
   // Check the fault targets only after a complete run. A stopped run may lack some machines and labels.

@@ -29,6 +29,8 @@ export interface CheckOptions extends TestOptions {
 export interface FailedCommand extends CommandError {
   /** The faults that had been injected by then. */
   readonly faults: FaultCounts;
+  /** An engine was in an orderly shutdown, which `faults` counts only at its end. */
+  readonly isEngineStopping: boolean;
   /** It is a `lab wait` whose condition did not become true. */
   readonly hasTimedOut: boolean;
 }
@@ -65,16 +67,24 @@ export interface TestDefinition
   extends Pick<Test, 'workload' | 'properties'>,
     Pick<
       CheckOptions,
-      'keepsGoing' | 'skipsRepair' | 'isOverdue' | 'invariants' | 'needsProperty' | 'excuses'
-    > {}
+      'keepsGoing' | 'skipsRepair' | 'isOverdue' | 'invariants' | 'needsProperty' | 'excuses' | 'maxEvents'
+    > {
+  /** Awaited after each run, also after a run that only helps to plan a search. It may throw to end the sweep. */
+  readonly afterRun?: (checked: CheckedRun) => Promise<void>;
+}
 
 /** Makes one run of a sweep. An unmet `sometimes` property is no failure, as another run may satisfy it. */
-export function checkDefinition(
-  { workload, properties, ...settings }: TestDefinition,
+export async function checkDefinition(
+  { workload, properties, afterRun, ...settings }: TestDefinition,
   run: Pick<Test, 'seed' | 'faults'>,
   options: CheckOptions = {},
 ): Promise<CheckedRun> {
-  return checkTest({ workload, properties, ...run }, { ...options, ...settings, sharesSometimes: true });
+  const checked = await checkTest(
+    { workload, properties, ...run },
+    { ...options, ...settings, sharesSometimes: true },
+  );
+  await afterRun?.(checked);
+  return checked;
 }
 
 /** The `property` of a failure that is the workload's own: an exit code, an exception or a limit. */
@@ -109,7 +119,8 @@ export async function checkTest(
     },
     onFailure: (failure) => {
       const hasTimedOut = startedSession !== undefined && isTimedOutWait(failure, startedSession);
-      failed.push({ ...failure, faults: counter.counts, hasTimedOut });
+      const isEngineStopping = startedSession !== undefined && hasStoppingEngine(startedSession);
+      failed.push({ ...failure, faults: counter.counts, isEngineStopping, hasTimedOut });
     },
     onErrorUnderFaults: (error) => errorsUnderFaults.push(error),
   });
@@ -156,6 +167,10 @@ async function confirmRefusals(
 function isTimedOutWait({ words }: CommandError, { openChecks, swarm }: Session): boolean {
   if (words[0] !== 'lab' || words[1] !== 'wait') return false;
   return [...openChecks].some(({ kind, at }) => kind === 'wait' && at === swarm.world.now);
+}
+
+function hasStoppingEngine({ swarm }: Session): boolean {
+  return swarm.machines.some(({ name }) => swarm.memoryOf(name)?.shutdown !== undefined);
 }
 
 function stopAfter(session: Session, events: number): void {

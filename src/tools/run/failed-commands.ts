@@ -5,15 +5,28 @@
 import type { LabCommand } from '../../lab/commands/command.ts';
 import { faults } from '../../lab/commands/faults.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
-import { emptySchedule } from '../../lab/session/faults/schedule.ts';
-import { checkTest, type FailedCommand } from './check-test.ts';
+import { emptySchedule, isEmptySchedule } from '../../lab/session/faults/schedule.ts';
+import { type CheckedRun, checkTest, type FailedCommand } from './check-test.ts';
 import type { Test } from './test.ts';
 
 /**
- * The first failure that no injected fault explains. If a command failed after a fault, the workload runs again
- * without faults.
+ * The first failure of a run that no fault explains. The workload runs again to find out: without the faults
+ * that the test has injected, and then also without its own.
  */
 export async function firstUnexplained(
+  test: Test,
+  { failed, run }: CheckedRun,
+): Promise<FailedCommand | undefined> {
+  if (failed.length === 0 || isEmptySchedule(run.session.faults.schedule))
+    return await firstUnexplainedByOwnFaults(test, failed);
+  const alone = await checkTest({ ...test, faults: fromSchedule(emptySchedule) }, { keepsGoing: true });
+  const places = new Set(failed.map(({ location, line }) => location ?? line));
+  const again = alone.failed.filter(({ location, line }) => places.has(location ?? line));
+  return await firstUnexplainedByOwnFaults(test, again);
+}
+
+/** @param failed the failures of a run in which only the workload causes faults */
+async function firstUnexplainedByOwnFaults(
   test: Test,
   failed: readonly FailedCommand[],
 ): Promise<FailedCommand | undefined> {
@@ -22,7 +35,8 @@ export async function firstUnexplained(
     const [program, command] = failure.words;
     // An assertion or a malformed property fails the run by itself.
     if (program === 'lab' && checks.has(command)) continue;
-    if (failure.faults.total === 0 || (program === 'lab' && faultCommands.has(command))) return failure;
+    const isUndisturbed = failure.faults.total === 0 && !failure.isEngineStopping;
+    if (isUndisturbed || (program === 'lab' && faultCommands.has(command))) return failure;
     if (failure.hasTimedOut) continue;
     baseline ??= await failuresWithoutFaults(test);
     if (baseline.some((other) => !followsOutage(other) && signature(other) === signature(failure)))
@@ -41,8 +55,8 @@ const checks: ReadonlySet<string | undefined> = new Set(['expect', 'property', '
  * The baseline run still has the faults that no `lab` command injects, such as `reboot`. A drain or a killed
  * container refuses no command.
  */
-function followsOutage({ faults: { total, byKind } }: FailedCommand): boolean {
-  return total > (byKind.drain ?? 0) + (byKind.container ?? 0);
+function followsOutage({ faults: { total, byKind }, isEngineStopping }: FailedCommand): boolean {
+  return isEngineStopping || total > (byKind.drain ?? 0) + (byKind.container ?? 0);
 }
 
 /** IDs and times differ between the two runs. */

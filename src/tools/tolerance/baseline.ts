@@ -62,7 +62,7 @@ export async function runBaseline(subject: TestDefinition, seed: string): Promis
         ...(failure?.advice ?? []),
       ].join('\n'),
     );
-  const failedCommand = await firstUnexplained({ ...subject, seed, faults }, checked.failed);
+  const failedCommand = await firstUnexplained({ ...subject, seed, faults }, checked);
   if (failedCommand !== undefined) throw new ScenarioFailure(failedCommandText(failedCommand));
   settled ??= snapshotOf(session);
   const repeats: RunOutcome[] = [];

@@ -21,7 +21,7 @@ export const script = (text: string) => scriptWorkload({ file: 'test.sh', text }
 /** Runs a plan without invariants, and returns its test and the commands that failed. */
 export async function failedCommandsOf(plan: Plan) {
   const test = { workload: planWorkload(plan), seed: plan.seed };
-  return { test, failed: (await checkTest(test)).failed };
+  return { test, ...(await checkTest(test)) };
 }
 
 /** The outcomes of a search, without any random run. */

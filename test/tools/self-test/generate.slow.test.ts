@@ -57,8 +57,8 @@ test.each([...workloads, ...featureWorkloads])(
   async (workload) => {
     const { until: _, ...plan } = generateWorkloadPlan('1', workload, () => {});
     const setup = { ...plan, lines: plan.lines.slice(0, workload.setup.length) };
-    const { test, failed } = await failedCommandsOf(setup);
-    expect(await firstUnexplained(test, failed)).toBeUndefined();
+    const { test, ...checked } = await failedCommandsOf(setup);
+    expect(await firstUnexplained(test, checked)).toBeUndefined();
   },
 );
 

@@ -56,6 +56,10 @@ export interface FaultSchedule {
 
 export const emptySchedule: FaultSchedule = { faults: [] };
 
+export function isEmptySchedule({ faults, requestFaults, leaders, races }: FaultSchedule): boolean {
+  return [faults, requestFaults, leaders, races].every((list = []) => list.length === 0);
+}
+
 /** When a fault is repaired; its start if it never is. */
 export function endOf({ start, duration = 0 }: ScheduledFault): number {
   return start + duration;
