@@ -74,7 +74,7 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
     );
     const { report } = reviewed;
     const isDiagnosed = stop.received() === undefined && (flags.json !== true || html !== undefined);
-    const failures = await failuresOf(report, isDiagnosed ? prepared : []);
+    const failures = await failuresOf(report, isDiagnosed ? prepared : [], options, required);
     const subjects = prepared.map(({ runner }) => runner.subject);
     const links = await causeLinks(flags.playground, report, subjects);
     const context = { required: flags.require, problems: reviewed.problems, failures, subjects, links };
@@ -142,11 +142,13 @@ async function runSearch(
 async function failuresOf(
   { files }: ToleranceReport,
   searches: readonly PreparedSearch[],
+  options: readonly CaveatOptions[],
+  require: number,
 ): Promise<NonNullable<SearchContext['failures']>> {
   const found = [];
   for (const [i, file] of files.entries()) {
     const search = searches[i];
-    if (search !== undefined) found.push(...(await diagnosed(file, search.runner)));
+    if (search !== undefined) found.push(...(await diagnosed(file, search, { ...options[i], require })));
   }
   return new Map(found);
 }

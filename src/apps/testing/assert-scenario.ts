@@ -11,6 +11,7 @@ import type { Seed } from '../../lab/base/validate.ts';
 import { boolean, checkedLater, seed as checkSeed, list, options } from '../../lab/base/validate.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { diagnose, type RunFailure } from '../../tools/diagnosis/diagnose.ts';
+import { givenRuns } from '../../tools/diagnosis/user-test.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
 import { type SystemOptions, systemChecks } from '../../tools/project/system.ts';
 import { eventLog } from '../../tools/report/event-log.ts';
@@ -110,7 +111,11 @@ async function assertSeeds<Result>(
     const [violation] = session.properties.failures.filter(({ verdict }) => verdict === 'violated');
     const failure = violation ?? checked.broken;
     if (failure !== undefined) {
-      const diagnosed = await diagnose({ ...test, ...settings }, checked, failure);
+      const subject = { ...test, ...settings };
+      const diagnosed = await diagnose(subject, checked, failure, {
+        ...givenRuns(subject, runs, schedule, caveatOptions),
+        mayContinue: () => progress.step('looking for a fix').then(() => true),
+      });
       throw errorOf(
         name,
         seed,

@@ -43,7 +43,7 @@ import type { AbortOptions } from './open-system.ts';
 import { hasGeneratedFaults, planToRun, systemPlanOf, withFaultsBeside } from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
 import { searchError } from './plan-report.ts';
-import { type AssertParameters, searchPlans } from './plan-search.ts';
+import { type AssertParameters, allPlans, searchPlans } from './plan-search.ts';
 import { type Expectations, hasClient, subjectOf } from './plan-subject.ts';
 import { type PlanVerdict, testEveryRequest, testPlan, verdictOf } from './plan-test.ts';
 import { TestProgress } from './progress.ts';
@@ -51,6 +51,7 @@ import { savedPlans } from './regressions.ts';
 import { printCaveats, problemsText } from './review-text.ts';
 import { SetupKeys } from './setup-key.ts';
 import { type SearchLimits, type System, SystemSearch, Systems } from './systems.ts';
+import { propertyTest } from './user-test.ts';
 
 /**
  * The predicate for `fc.asyncProperty`. It resolves if every property held, and rejects with a report
@@ -133,6 +134,8 @@ export function holds(...given: readonly (string | LabProperty | HoldsOptions)[]
   });
 }
 
+type Properties = Pick<Expectations, 'lines' | 'custom' | 'invariants'>;
+
 /** The state behind one predicate: runs its plans and searches, and collects their outcomes. */
 class PlanTests {
   /** How many plans have run. The cases of a system search do not count. */
@@ -140,7 +143,7 @@ class PlanTests {
   /** What the latest call of `assertEveryRequest` has not tested. */
   leftOut: Pick<Judgement, 'problems' | 'notes'> = { problems: [], notes: [] };
   readonly warnings = new Set<string>();
-  readonly #expectations: Omit<Expectations, 'progress'>;
+  readonly #properties: Properties;
   /** The progress of direct calls of the predicate. Created on the first call, which starts its clock. */
   #progress: TestProgress | undefined;
   readonly #userOptions: CaveatOptions;
@@ -167,17 +170,27 @@ class PlanTests {
   /** What was assumed about each project, by its options. Cached, because finding out takes a deployment. */
   readonly #guesses = new Map<string, readonly Assumption[]>();
 
-  constructor(expectations: Omit<Expectations, 'progress'>, userOptions: CaveatOptions) {
-    this.#expectations = expectations;
+  constructor(properties: Properties, userOptions: CaveatOptions) {
+    this.#properties = properties;
     this.#userOptions = userOptions;
     this.#caveatOptions = withSettings(userOptions, undefined);
+  }
+
+  /** @param generate returns all plans of the test, if they are known */
+  #expectations(progress: TestProgress, generate?: () => Promise<readonly TestPlan[]>): Expectations {
+    const expectations: Expectations = {
+      ...this.#properties,
+      progress,
+      userTest: (failed) => propertyTest(failed, expectations, this.#caveatOptions, generate),
+    };
+    return expectations;
   }
 
   /** Handles a direct call of the predicate. Only a failed plan has `describe`, which builds its error. */
   async assertOne(plan: TestPlan): Promise<void> {
     this.#progress ??= new TestProgress(undefined);
-    const progress = this.#progress;
-    const { outcome, checked, describe } = await this.#run(plan, progress);
+    const expectations = this.#expectations(this.#progress);
+    const { outcome, checked, describe } = await this.#run(plan, expectations);
     if (describe !== undefined) {
       this.#hasPlanFailed = true;
       const key = JSON.stringify([this.#setups.of(plan), checked.broken?.property]);
@@ -185,7 +198,7 @@ class PlanTests {
       this.#reports.set(key, report);
       throw report;
     }
-    const openGaps = await this.#searchOnce(plan, outcome, progress);
+    const openGaps = await this.#searchOnce(plan, outcome, expectations);
     const alone = judgeRuns([outcome], /* isUnderFaults */ false);
     const judgement = { ...alone, notes: [...alone.notes, ...openGaps] };
     const remedy = '\nEach plan must satisfy it, unless they run together: use holds(...).assert(plans).';
@@ -204,14 +217,14 @@ class PlanTests {
   async #searchOnce(
     plan: TestPlan,
     planOutcome: RunOutcome,
-    progress: TestProgress,
+    expectations: Expectations,
   ): Promise<readonly Gap[]> {
     if (systemPlanOf(plan) === undefined || this.#hasPlanFailed) return [];
     const system = this.#systems.add(plan);
     let result = this.#searches.get(system);
     if (result === undefined) {
       const cases: RunOutcome[] = [];
-      const describe = await this.#searchSystem(system, cases, progress);
+      const describe = await this.#searchSystem(system, cases, expectations);
       result = describe === undefined ? cases : await describe();
       this.#searches.set(system, result);
     }
@@ -228,29 +241,35 @@ class PlanTests {
   async #searchSystem(
     system: System,
     passed: RunOutcome[],
-    progress: TestProgress,
+    expectations: Expectations,
     limits: SearchLimits = {},
   ): Promise<PlanVerdict['describe']> {
-    const record = (plan: TestPlan, verdict: PlanVerdict): RunOutcome => {
-      const outcome = this.#record(plan, verdict);
-      if (verdict.describe === undefined) passed.push(outcome);
+    let describe: PlanVerdict['describe'];
+    const record = async (verdict: PlanVerdict): Promise<RunOutcome | undefined> => {
+      const outcome = this.#record(verdict.plan, verdict);
+      ({ describe } = verdict);
+      if (describe !== undefined) return undefined;
+      passed.push(outcome);
       return outcome;
     };
-    return (await this.search.run(system, { ...this.#expectations, progress }, record, limits))?.describe;
+    await this.search.run(system, expectations, record, limits);
+    return describe;
   }
 
   async assert(plans: Arbitrary<TestPlan>, parameters: AssertParameters = {}): Promise<void> {
     const passed: RunOutcome[] = [];
-    const progress = new TestProgress(parameters.signal);
+    const expectations = this.#expectations(new TestProgress(parameters.signal), () =>
+      allPlans(plans, parameters),
+    );
     let hasFaults = false;
     const run = async (plan: TestPlan): Promise<PlanVerdict> => {
       hasFaults ||= hasGeneratedFaults(plan);
-      const verdict = await this.#run(plan, progress);
+      const verdict = await this.#run(plan, expectations);
       if (verdict.describe === undefined) passed.push(verdict.outcome);
       return verdict;
     };
     const search = (system: System, limits: SearchLimits) =>
-      this.#searchSystem(system, passed, progress, limits);
+      this.#searchSystem(system, passed, expectations, limits);
     const warn = (text: string): void => {
       this.warnings.add(`warning: ${text}`);
       printErrorOnce(`swarmlab: warning: ${text}`);
@@ -269,7 +288,7 @@ class PlanTests {
         result: searchResult,
         replays,
         deployments,
-      } = await testEveryRequest(plan, { ...this.#expectations, progress: new TestProgress(signal) });
+      } = await testEveryRequest(plan, this.#expectations(new TestProgress(signal)));
       this.#addProject(plan, deployments);
       const result = this.#withCaveats(searchResult);
       for (const outcome of result.outcomes) this.#outcomes.push({ ...outcome, run: this.#nextName });
@@ -293,10 +312,9 @@ class PlanTests {
 
   async #run(
     plan: TestPlan,
-    progress: TestProgress,
+    expectations: Expectations,
   ): Promise<PlanVerdict & { readonly outcome: RunOutcome }> {
-    await progress.step(`${count(this.runs, 'run')} with random faults`);
-    const expectations = { ...this.#expectations, progress };
+    await expectations.progress.step(`${count(this.runs, 'run')} with random faults`);
     const verdict = (await this.#replaySaved(plan, expectations)) ?? (await testPlan(plan, expectations));
     this.#addProject(plan, verdict.deployments);
     this.runs += 1;

@@ -36,7 +36,7 @@ export async function planError(counterexample: PlanCounterexample): Promise<Err
   await subject.expectations.progress.step('looking for a fix');
   const diagnosed = isPaced(plan)
     ? { failure, checked }
-    : await diagnose(subject, checked, failure, plan.faults?.options);
+    : await diagnose(subject, checked, failure, subject.expectations.userTest(plan));
   const lines = hasOnlyLines ? plan.lines.flatMap(({ type }) => type.split('\n')) : [];
   const kept = await saveCounterexample(counterexample).then(
     (isSaved) => isSaved && `in ${plan.regressions}`,

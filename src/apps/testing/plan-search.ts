@@ -119,6 +119,21 @@ export async function searchPlans(
     : [];
 }
 
+/** The plans that `searchPlans` runs if none fails. Without a seed they differ each time, and seed 1 stands for them. */
+export async function allPlans(
+  given: Arbitrary<TestPlan>,
+  { seed, numRuns, examples }: AssertParameters,
+): Promise<readonly TestPlan[]> {
+  const property = fc.asyncProperty(withChainedValues(given), async () => {});
+  const parameters: Parameters<[TestPlan]> = {
+    seed: seed ?? fc.readConfigureGlobal().seed ?? 1,
+    ...(numRuns && { numRuns }),
+    ...(examples && { examples }),
+  };
+  // Version 5 of fast-check returns a promise.
+  return (await fc.sample<[TestPlan]>(property, parameters)).flat();
+}
+
 const pluginWarning =
   "the plugins of fast-check cover only the random plans, not the chosen faults after them: for a time limit on both, pass timeLimit: '30s' to assert";
 

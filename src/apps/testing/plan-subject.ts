@@ -4,6 +4,7 @@ import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
 import { withMachines } from '../../lab/setup/cluster.ts';
 import { assert } from '../../simulation/sim/assert.ts';
+import type { Change, UserTest } from '../../tools/diagnosis/user-test.ts';
 import { readFolder } from '../../tools/io/folder.ts';
 import { inUserCode } from '../../tools/io/source-location.ts';
 import type { Source } from '../../tools/project/source.ts';
@@ -27,6 +28,10 @@ export interface Expectations {
   readonly lines: readonly string[];
   readonly custom: readonly CustomProperty[];
   readonly invariants: boolean;
+  /** Returns the test that a fix for a failed plan must pass. */
+  readonly userTest: (failed: TestPlan) => UserTest;
+  /** The fix that is being tried. */
+  readonly change?: Change;
 }
 
 export interface PlanSubject extends TestDefinition {
@@ -50,21 +55,19 @@ export function isDeployedFirst({
 }
 
 export async function subjectOf(plan: TestPlan, expectations: Expectations): Promise<PlanSubject> {
-  const { lines, custom, invariants, progress } = expectations;
+  const { lines, custom, invariants, progress, change } = expectations;
   const files = new WorkloadFiles(readFolder('.'));
   const { subject, deployments } = sourceOf(plan, setupOf(plan, files), progress.signal);
   const { workload, properties } = subject([...lines, ...custom]);
-  return {
-    expectations,
-    files,
+  const definition = {
     workload: await withClient(workload, plan),
     properties,
-    deployments,
     needsProperty: !isDeployedFirst(plan),
     invariants,
     // Commands may fail when their own machine is lost. A client may not: its test is about that loss.
     ...(plan.faults && !hasClient(plan) && { excuses: excusesOwnMachine(plan.faults.options) }),
   };
+  return { ...(change?.(definition) ?? definition), expectations, files, deployments };
 }
 
 /** Combines the setup with the project: there is none, it runs already, or the setup deploys it. */

@@ -22,10 +22,12 @@ import { planError } from './plan-report.ts';
 import { clientTestOf, runPlanOnce } from './plan-run.ts';
 import type { Expectations, PlanSubject } from './plan-subject.ts';
 import { hasClient, subjectOf } from './plan-subject.ts';
-import { replayText } from './replay.ts';
+import { linesReplayText, replayText } from './replay.ts';
 import { shrunk } from './shrink.ts';
 
 export interface PlanVerdict extends Pick<PlanSubject, 'deployments'> {
+  /** The plan as it was run. */
+  readonly plan: TestPlan;
   readonly checked: CheckedRun;
   /** A copy of the run after its setup, from which the search of its system can start. */
   readonly fork?: Workload | undefined;
@@ -47,7 +49,12 @@ export async function testPlan(given: TestPlan, expectations: Expectations): Pro
 
   const problem = await whyNotTested(plan, subject, checked);
   if (problem !== undefined)
-    return { checked, deployments, describe: async () => new Error(`The plan was not tested: ${problem}.`) };
+    return {
+      plan,
+      checked,
+      deployments,
+      describe: async () => new Error(`The plan was not tested: ${problem}`),
+    };
   if (checked.broken === undefined && !checked.run.session.faults.hasSource)
     return await tryHarmfulLines(plan, subject, checked);
   return { ...verdictOf(plan, subject, checked), fork: forks[0] };
@@ -76,8 +83,9 @@ async function tryHarmfulLines(
 export function verdictOf(plan: TestPlan, subject: PlanSubject, checked: CheckedRun): PlanVerdict {
   const { deployments } = subject;
   const { broken } = checked;
-  if (broken === undefined) return { checked, deployments };
+  if (broken === undefined) return { plan, checked, deployments };
   return {
+    plan,
     checked,
     deployments,
     describe: async () => planError(await shrunk(plan, subject, checked, broken)),
@@ -85,15 +93,18 @@ export function verdictOf(plan: TestPlan, subject: PlanSubject, checked: Checked
 }
 
 async function whyNotTested(
-  { seed, file, machines }: TestPlan,
+  plan: TestPlan,
   { workload }: TestDefinition,
-  { run: { session }, failed }: CheckedRun,
+  checked: CheckedRun,
 ): Promise<string | undefined> {
+  const { seed, file, machines } = plan;
+  const { session } = checked.run;
   if (machines !== undefined && !hasMachines(session, machines))
-    return `${file} makes a swarm of its own: remove that, or the options managers, workers, nodes and cluster`;
+    return `${file} makes a swarm of its own: remove that, or the options managers, workers, nodes and cluster.`;
   const faults = session.faults.hasSource ? fromSchedule(emptySchedule) : undefined;
-  const command = await firstUnexplained({ workload, seed, faults }, failed);
-  return command && failedCommandText(command);
+  const command = await firstUnexplained({ workload, seed, faults }, checked);
+  const replay = faults === undefined ? linesReplayText(plan) : replayText(plan, 'none', /* isFlaky */ false);
+  return command && `${failedCommandText(command)}.\n${replay}`;
 }
 
 /**

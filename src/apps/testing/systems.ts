@@ -111,19 +111,16 @@ export class SystemSearch {
     return [...new Map(gaps.map((gap) => [gap.message, gap])).values()];
   }
 
-  /**
-   * @param record is called after each run
-   * @returns the verdict of the first case that fails
-   */
+  /** @param record is called after each run, and returns its outcome. Without one, the search ends */
   async run(
     system: System,
     expectations: Expectations,
-    record: (plan: TestPlan, verdict: PlanVerdict) => RunOutcome,
-    { isShrinking, reasonToStop }: SearchLimits,
-  ): Promise<PlanVerdict | undefined> {
+    record: (verdict: PlanVerdict) => Promise<RunOutcome | undefined>,
+    { isShrinking, reasonToStop }: SearchLimits = {},
+  ): Promise<void> {
     const { seeds, setup, deployed } = system;
     const plan = systemPlanOf(system.plan);
-    if (plan?.faults === undefined) return undefined;
+    if (plan?.faults === undefined) return;
     const swarm = this.#searched.push(system);
     let runs = 0;
     const goesOn = async (): Promise<boolean> => {
@@ -132,7 +129,7 @@ export class SystemSearch {
       if (gap !== undefined) this.#stops.add(gap);
       return gap === undefined;
     };
-    if (!(await goesOn())) return undefined;
+    if (!(await goesOn())) return;
     const subject = await subjectOf(plan, expectations);
     const { options } = plan.faults;
     const all = await planCases(subject, seeds, options, { deployed, goesOn });
@@ -141,15 +138,15 @@ export class SystemSearch {
     const outcomes: RunOutcome[] = [];
     for (const phase of search.phases)
       for (const name of phase(outcomes)) {
-        if (!(await goesOn())) return undefined;
+        if (!(await goesOn())) return;
         const chosen = search.caseOf(name);
         assert(chosen !== undefined, 'a run is handed out before it is made');
         const verdict = verdictOf({ ...plan, seed: chosen.seed }, subject, await runner.run(chosen));
-        runs = outcomes.push({ ...record(plan, verdict), run: name });
-        if (verdict.describe !== undefined) return verdict;
+        const outcome = await record(verdict);
+        if (outcome === undefined) return;
+        runs = outcomes.push({ ...outcome, run: name });
       }
     deployed.clear();
-    return undefined;
   }
 
   #untried(plan: CasePlan, setup: string): CasePlan {

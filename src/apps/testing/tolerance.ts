@@ -107,7 +107,7 @@ async function searchAll<Result>(
     try {
       // The target's `swarmlab.yml` may accept caveats.
       const caveatOptions = withSettings(given, given.project ?? target.file ?? given.swarm);
-      answers.push([await search(target, given, progress), caveatOptions]);
+      answers.push([await search(target, given, caveatOptions, progress), caveatOptions]);
     } catch (error) {
       throw inFile(target.name, error);
     }
@@ -147,6 +147,7 @@ function printCaveatsOf({ file, caveats = [] }: FileTolerance): void {
 async function search(
   { name, file, workload }: NamedTarget,
   { properties = [], replay, ...rest }: ToleranceOptions,
+  caveatOptions: CaveatOptions,
   progress: TestProgress,
 ): Promise<FileTolerance> {
   const searchOptions = { ...rest, properties: properties.filter((each) => typeof each === 'string') };
@@ -172,7 +173,7 @@ async function search(
     (runs) => `${name}: ${runs} of up to ${strategy.size} runs`,
   );
   const answer = { ...answerOf(plan, outcomes), ...(needsTypeScript && { needsTypeScript }) };
-  for (const [example, run] of await diagnosed(answer, runner))
+  for (const [example, run] of await diagnosed(answer, planned, caveatOptions))
     failures.set(example, await withPage(run, `${name} with seed ${example.seed}`, runOf(runner, example)));
   return answer;
 }

@@ -58,6 +58,7 @@ export const edits = {
     placement(({ constraints }) => ({
       constraints: [...new Set(constraints.map((each) => (each === written ? meant : each)))],
     })),
+  spread: (label: string) => placement(({ spread }) => ({ spread: [...new Set([...spread, label])] })),
   correctPreference: (written: string, meant: string) =>
     placement(({ spread }) => ({ spread: [...spread.filter((each) => each !== written), meant] })),
   reservations: (reservations: Resources) => task(() => ({ reservations })),

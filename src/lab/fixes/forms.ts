@@ -108,12 +108,19 @@ export function typedOptions(spec: ServiceSpec, edit: SpecEdit): string {
   const literal = (value: Content): string =>
     typeof value === 'number' ? `${value}` : `'${argumentOf(value).replace(/['\\]/g, '\\$&')}'`;
   return nestedText(
-    differences(spec, edit).flatMap((each) => (each.option ? [[each.option, newValue(each, literal)]] : [])),
+    differences(spec, edit).flatMap(({ option, read, readOption = read }) =>
+      option
+        ? [[option, newValue({ before: readOption(spec), after: readOption(edit(spec)) }, literal)]]
+        : [],
+    ),
   );
 }
 
 /** `...` stands for the items that a list keeps, which the user may have written with variables. */
-function newValue({ before, after }: Difference, write: (value: Content) => Fragment): Fragment {
+function newValue(
+  { before, after }: Pick<Difference, 'before' | 'after'>,
+  write: (value: Content) => Fragment,
+): Fragment {
   if (!Array.isArray(after)) return write(after);
   const added = itemsOnlyIn(after, before);
   const isAppended = added.length < after.length && itemsOnlyIn(before, after).length === 0;

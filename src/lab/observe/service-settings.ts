@@ -18,6 +18,8 @@ export interface Setting {
   readonly option?: string;
   /** Returns Docker's default if the spec leaves the setting out. */
   read(spec: ServiceSpec): Content;
+  /** The value of the option, if its form differs from that in a stack file. */
+  readOption?(spec: ServiceSpec): Content;
 }
 
 const update = (spec: ServiceSpec): UpdateConfig => spec.update ?? defaultUpdateConfig;
@@ -101,6 +103,8 @@ const table = {
   },
   'deploy.placement.preferences': {
     flag: '--placement-pref',
+    option: 'spread',
+    readOption: ({ task }) => task.placement.spread,
     read: ({ task }) => task.placement.spread.map((spread) => ({ spread })),
   },
   'deploy.placement.max_replicas_per_node': {

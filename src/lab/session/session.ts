@@ -62,8 +62,11 @@ export interface SessionOptions {
   readonly amendService?: ServiceAmendment | undefined;
 }
 
-/** @param isDefinition whether the workload creates the service, or deploys it from a stack file */
-export type ServiceAmendment = (spec: ServiceSpec, isDefinition: boolean) => ServiceSpec;
+/** @param occasion `definition`: the workload creates the service, or deploys it from a stack file */
+export type ServiceAmendment = (
+  spec: ServiceSpec,
+  occasion: 'saved swarm' | 'definition' | 'update',
+) => ServiceSpec;
 
 export class Session implements PropertyHost {
   /** How the engines show dates and process IDs. It has no effect on the world. */
@@ -444,7 +447,8 @@ export class Session implements PropertyHost {
     swarm.amendService = (spec, isNew) => {
       const isForming = swarm !== this.#swarm;
       const isDeploy = this.commands.current?.words.includes('stack') === true;
-      return this.amendService?.(spec, !isForming && (isNew || isDeploy)) ?? spec;
+      const occasion = isForming ? 'saved swarm' : isNew || isDeploy ? 'definition' : 'update';
+      return this.amendService?.(spec, occasion) ?? spec;
     };
     watchFirstTasks(swarm);
     watchFailedTasks(swarm);

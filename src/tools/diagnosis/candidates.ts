@@ -1,7 +1,6 @@
 // Suggests changes to a service or to the cluster that may remove the cause of a failed test, such as one
 // more replica. They are only candidates: `findFix` tests them, and prints only changes that pass.
 
-import { count } from '../../lab/base/wording.ts';
 import type { Cause, NoNode, ServiceCause, Shortfall } from '../../lab/observe/cause/cause.ts';
 import type { MetRace } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -9,24 +8,34 @@ import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { isUpdateRace } from '../../simulation/model/races.ts';
-import { type Candidate, type ServiceCandidates, serviceCandidates } from './service-candidates.ts';
-
-const maxManagers = 5;
+import type { MachineCandidates } from './machine-candidates.ts';
+import {
+  type Candidate,
+  hasLocalData,
+  type ServiceCandidates,
+  serviceCandidates,
+} from './service-candidates.ts';
 
 /** The candidate changes for a cause, most promising first. */
-export function changesFor(cause: Cause, session: Session): readonly Candidate[] {
-  if (cause.kind !== 'no quorum') return serviceChanges(cause, session).filter((change) => change !== false);
-  const present = session.swarm.machines.filter(({ role }) => role === 'manager').length;
-  // The next odd number.
-  const managers = present + 1 + (present % 2);
-  if (managers > maxManagers || cause.locked.length > 0) return [];
-  return [
-    {
-      setting: 'managers',
-      text: `use ${managers} managers`,
-      cluster: (cluster) => ({ ...cluster, managers }),
-    },
-  ];
+export function changesFor(
+  cause: Cause,
+  session: Session,
+  machines: MachineCandidates,
+): readonly Candidate[] {
+  const changes =
+    cause.kind === 'no quorum'
+      ? machines.forQuorum(cause, session)
+      : serviceChanges(cause, session, machines);
+  return changes.filter((change) => change !== false);
+}
+
+/** Why no setting of a service can help, if its data is the reason. */
+export function dataObstacle(cause: Cause): string | undefined {
+  if (cause.kind !== 'shortfall' || !hasLocalData(cause.service.spec.task.container)) return undefined;
+  const { loss, obstacle, service } = cause;
+  if (loss?.kind !== 'machine' && !(obstacle.kind === 'no node' && obstacle.outages.length > 0))
+    return undefined;
+  return `${service.spec.name} keeps its data on its machine, so a task on another machine would start without it. Use shared storage, or a program that replicates its data.`;
 }
 
 export function changesAgainst({ name, subject }: MetRace, session: Session): readonly Candidate[] {
@@ -44,9 +53,10 @@ type Candidates = readonly (Candidate | false)[];
  * A `shortfall` is a lack of serving tasks. In a cause, `loss` says why the previous task ended, `obstacle`
  * says why the next task does not serve yet, and `typo` is a constraint that no node meets.
  */
-function serviceChanges(cause: ServiceCause, session: Session): Candidates {
+function serviceChanges(cause: ServiceCause, session: Session, machines: MachineCandidates): Candidates {
   const edit = serviceCandidates(cause.service.spec, session);
   const { swarm } = session;
+  const spread = machines.zoneLabels.map(edit.spread);
   const loss = 'loss' in cause ? cause.loss : undefined;
   if (loss?.kind === 'out of memory') return [edit.moreMemory];
   // `times` counts the consecutive tasks of a slot that ended in the same way, as in a crash loop.
@@ -61,19 +71,32 @@ function serviceChanges(cause: ServiceCause, session: Session): Candidates {
     ];
   switch (cause.kind) {
     case 'shortfall':
-      return shortfallChanges(cause, edit, swarm);
+      return cause.obstacle.kind === 'no node'
+        ? [
+            ...placementChanges(cause.obstacle, edit, swarm),
+            ...machines.zoneLabels.map(edit.leaveZone),
+            machines.oneMoreWorker(session),
+          ]
+        : shortfallChanges(cause, edit, spread);
     case 'replaced':
-      return [edit.healthCheck, cause.loss.kind === 'update' && edit.startFirst, edit.oneMoreReplica];
+      return [
+        edit.healthCheck,
+        cause.loss.kind === 'update' && edit.startFirst,
+        ...spread,
+        edit.oneMoreReplica,
+      ];
     case 'surplus':
       return [cause.why === 'given up' ? edit.pin(cause.machine) : edit.stopFirst];
     case 'too few wanted':
-      return [edit.correction(cause.typo), cause.outages.length > 0 && oneMoreWorker(swarm)];
+      return [edit.correction(cause.typo), cause.outages.length > 0 && machines.oneMoreWorker(session)];
     case 'updating':
       return [!cause.hasHealthCheck && edit.healthCheck, edit.startFirst, edit.noUpdateDelay];
     case 'update stopped':
       return [cause.loss?.kind === 'unhealthy' && edit.longerStartPeriod];
     case 'not serving':
       return [cause.how === 'hangs' && edit.healthCheck, cause.how === 'host port' && edit.ingress];
+    case 'unreachable':
+      return [...spread, edit.oneMoreReplica];
     case 'data lost':
       return [edit.volume(cause.unmounted), edit.pin(firstMachine(cause, swarm))];
     default:
@@ -81,8 +104,11 @@ function serviceChanges(cause: ServiceCause, session: Session): Candidates {
   }
 }
 
-function shortfallChanges({ obstacle, loss }: Shortfall, edit: ServiceCandidates, swarm: Swarm): Candidates {
-  if (obstacle.kind === 'no node') return placementChanges(obstacle, edit, swarm);
+function shortfallChanges(
+  { obstacle, loss }: Shortfall,
+  edit: ServiceCandidates,
+  spread: Candidates,
+): Candidates {
   if (obstacle.kind === 'not restarted') return [edit.alwaysRestart];
   if (loss?.kind === 'unhealthy') return [edit.longerStartPeriod];
   if (obstacle.kind === 'no address') return [];
@@ -92,6 +118,7 @@ function shortfallChanges({ obstacle, loss }: Shortfall, edit: ServiceCandidates
     obstacle.kind === 'health check' && edit.shorterHealthInterval,
     loss?.kind === 'update' && edit.oneAtATime,
     loss?.kind === 'update' && edit.startFirst,
+    ...spread,
     edit.oneMoreReplica,
     edit.onePerNode,
     edit.restartDelay(second),
@@ -113,17 +140,7 @@ function placementChanges(
       swarm.machines.flatMap(({ name }) => nodes.filter((node) => node.description?.hostname === name)),
     ),
     typo === undefined && edit.unpin,
-    oneMoreWorker(swarm),
   ];
-}
-
-function oneMoreWorker({ machines }: Swarm): Candidate {
-  const workers = machines.filter(({ role }) => role === 'worker').length + 1;
-  return {
-    setting: 'workers',
-    text: `use ${count(workers, 'worker')}`,
-    cluster: (cluster) => ({ ...cluster, workers }),
-  };
 }
 
 /** The machine of the oldest task, which has the data. */

@@ -14,34 +14,33 @@ import { isUpdateRace } from '../../simulation/model/races.ts';
 import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
 import { optionalStep, type StepErrors } from '../run/optional-step.ts';
 import type { CommandError } from '../run/workload.ts';
-import type { FaultOptions } from '../search/fault-options.ts';
 import { findCulprit } from './culprit.ts';
 import { fixSearch } from './fix-search.ts';
+import type { UserTest } from './user-test.ts';
 
-/** The options of the fault search that found a failure. */
-export interface Search extends FaultOptions {
-  /** The seeds of the search's random runs. */
-  readonly seeds?: readonly string[];
+export interface Advice {
+  /** Sentences that describe changes, and say how far they were tested. */
+  readonly fix?: string | undefined;
+  /** Sentences that say why no setting can help. */
+  readonly noFix?: string | undefined;
 }
 
-export interface RunFailure extends StepErrors {
+export interface RunFailure extends StepErrors, Advice {
   readonly failure: PropertyFailure;
   /** The failed run, with its session. Absent if the run cannot be repeated here. */
   readonly checked?: CheckedRun | undefined;
   /** The command that failed only under the faults, and so caused the failure. */
   readonly culprit?: CommandError | undefined;
-  /** A sentence that describes tested changes with which the test passes. */
-  readonly fix?: string | undefined;
   /** The URL of a page with the timeline of the run, or a message that says why there is no page. */
   readonly page?: string;
 }
 
-/** @param search the search that found the failure. A fix must also pass its runs with similar faults */
+/** @param test the test that found the failure, and that a fix must pass */
 export async function diagnose(
   subject: TestDefinition,
   checked: CheckedRun,
   failure: PropertyFailure,
-  search?: Search,
+  test: UserTest,
 ): Promise<RunFailure> {
   return await optionalStep<RunFailure>('look for a fix', { failure, checked }, async () => {
     const culprit = await findCulprit(subject, checked, failure);
@@ -50,7 +49,7 @@ export async function diagnose(
     if (culprit !== undefined || !fixSearch.isEnabled || !hasCause) return { failure, checked, culprit };
     // Imported late, because find-fix.ts loads the search code, which a passing run does not need.
     const { findFix } = await import('./find-fix.ts');
-    return { failure, checked, fix: await findFix(subject, checked, failure, search) };
+    return { failure, checked, ...(await findFix(subject, checked, failure, test)) };
   });
 }
 

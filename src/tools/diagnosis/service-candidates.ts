@@ -16,9 +16,9 @@ import { unmountedData } from '../../simulation/model/images/known-images.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { Node } from '../../simulation/model/objects.ts';
 import type { UpdateRace } from '../../simulation/model/races.ts';
-import type { ContainerSpec, Mount, ServiceSpec } from '../../simulation/model/spec.ts';
+import type { ContainerSpec, Labels, ServiceSpec } from '../../simulation/model/spec.ts';
 import { profileOf } from '../project/services/images.ts';
-import { storageOf } from '../project/services/storage.ts';
+import { type Storage, storageOf } from '../project/services/storage.ts';
 
 export interface Candidate {
   /** A later candidate for the same setting replaces this one. */
@@ -27,6 +27,8 @@ export interface Candidate {
   readonly text: string;
   readonly service?: { readonly name: string; readonly change: SpecEdit };
   readonly cluster?: (cluster: ClusterRequest) => ClusterRequest;
+  /** Set if machines get another zone. */
+  readonly movesMachines?: true;
 }
 
 /** A script may scale a service on purpose, so `findFix` changes this setting only at creation or deploy. */
@@ -42,9 +44,11 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
   const { healthCheck } = task.container;
   const replicas = mode.kind === 'replicated' ? mode.replicas : 0;
   const isMovable = !hasData(task.container);
-  const pin = constraints.find((written) =>
-    usableConstraints([written]).some(({ key, operator }) => key === 'node.hostname' && operator === '=='),
-  );
+  const equalityOn = (wanted: string): string | undefined =>
+    constraints.find((written) =>
+      usableConstraints([written]).some(({ key, operator }) => key === wanted && operator === '=='),
+    );
+  const pin = equalityOn('node.hostname');
   const form = formOf(spec, session);
   // The option `health` has no command: the lab object supplies a stand-in.
   const test =
@@ -68,6 +72,17 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
       replicas > 1 &&
       maxReplicas === 0 &&
       offer(`limit ${name} to one replica per node`, edits.replicasPerNode(1)),
+    /** @param label such as `node.labels.zone` */
+    spread: (label: string) =>
+      replicas > 1 && isMovable && offer(`spread ${name} by ${label}`, edits.spread(label)),
+    leaveZone: (label: string) => {
+      const zone = equalityOn(label);
+      return (
+        zone !== undefined &&
+        isMovable &&
+        offer(`let ${name} run elsewhere too`, edits.removeConstraints(zone))
+      );
+    },
     morePerNode:
       maxReplicas > 0 &&
       offer(`allow ${maxReplicas + 1} replicas of ${name} per node`, edits.replicasPerNode(maxReplicas + 1)),
@@ -149,11 +164,25 @@ function formOf(spec: ServiceSpec, { beginning, typedServices }: Session): typeo
 }
 
 /** Whether another replica, or a task on another machine, would see different data. */
-function hasData({ image, command, args, env, mounts }: ContainerSpec): boolean {
-  const holdsData = (mount: Mount): boolean =>
-    storageOf(mount, { name: mount.source, isExternal: false }, profileOf(image), new Map())?.holdsData ===
-    true;
-  return mounts.some(holdsData) || unmountedData(image, [...command, ...args, ...env], []) !== undefined;
+function hasData(container: ContainerSpec): boolean {
+  const { image, command, args, env } = container;
+  return (
+    dataOf(container).length > 0 || unmountedData(image, [...command, ...args, ...env], []) !== undefined
+  );
+}
+
+/** Whether a volume or a folder of the machine holds data. */
+export function hasLocalData(container: ContainerSpec): boolean {
+  return dataOf(container).some(({ scope }) => scope === 'local');
+}
+
+function dataOf({ image, mounts }: ContainerSpec): readonly Storage[] {
+  return mounts
+    .flatMap(
+      (mount) =>
+        storageOf(mount, { name: mount.source, isExternal: false }, profileOf(image), new Map()) ?? [],
+    )
+    .filter(({ holdsData }) => holdsData);
 }
 
 /** Gives a further machine the node labels that the constraints ask for. */
@@ -169,12 +198,14 @@ function furtherLabel(constraints: readonly string[], nodes: readonly Node[]): C
   return {
     setting: `labels of ${machine}`,
     text: `give ${machine} the label ${wanted.map((pair) => pair.join('=')).join(' and ')}`,
-    cluster: (cluster) => {
-      // A script starts in a default cluster before its `lab cluster`, and that may lack the machine.
-      if (!namesOf(cluster).some(({ name }) => name === machine)) return cluster;
-      const settings = cluster.nodes?.[machine];
-      const labels = { ...settings?.labels, ...Object.fromEntries(wanted) };
-      return withMachines(cluster, { nodes: { [machine]: { ...settings, labels } } });
-    },
+    cluster: (cluster) => withLabels(cluster, machine, wanted),
   };
+}
+
+export function withLabels(cluster: ClusterRequest, machine: string, added: Labels): ClusterRequest {
+  // A script starts in a default cluster before its `lab cluster`, and that may lack the machine.
+  if (!namesOf(cluster).some(({ name }) => name === machine)) return cluster;
+  const settings = cluster.nodes?.[machine];
+  const labels = { ...settings?.labels, ...Object.fromEntries(added) };
+  return withMachines(cluster, { nodes: { [machine]: { ...settings, labels } } });
 }

@@ -23,6 +23,7 @@ import { firstFailures } from '../campaign/first-failures.ts';
 import { faultLinesOf, scheduleReport } from '../campaign/report/counterexample-text.ts';
 import { campaignStrategy, runnerOf } from '../campaign/strategy.ts';
 import { summaryOf } from '../campaign/summary.ts';
+import { campaignTest } from '../campaign/user-test.ts';
 import { diagnose } from '../diagnosis/diagnose.ts';
 import { Deployments } from '../project/workload.ts';
 import { failureEntry } from '../report/failure-entry.ts';
@@ -214,13 +215,16 @@ async function* runCampaign(
 }
 
 async function failureText(
-  { file, isVerbose, columns }: Request,
+  { file, seeds, isVerbose, columns }: Request,
   subject: TestDefinition,
   found: Counterexample,
 ): Promise<string> {
   const { checked, failure } = found;
   const replay = `bash ${counterexampleFile}`;
-  const entry = failureEntry(await diagnose(subject, checked, failure, {}), replay);
+  const entry = failureEntry(
+    await diagnose(subject, checked, failure, campaignTest(subject, { file, seeds })),
+    replay,
+  );
   const report = {
     verdict: verdictTags[failure.verdict ?? 'violated'],
     headline: `${file}, seed ${checked.run.session.beginning.seed}`,

@@ -137,14 +137,17 @@ function unknownText(service: string, { run }: CheckedRun, failure: PropertyFail
   return `The tasks of ${service} show no cause.${changes.length > 0 ? ` Their last changes: ${changes.join('; ')}.` : ''}`;
 }
 
-function causeRows({ failure, checked, culprit, fix }: RunFailure, { why }: Diagnosis): readonly Row[] {
+function causeRows(
+  { failure, checked, culprit, fix, noFix }: RunFailure,
+  { why }: Diagnosis,
+): readonly Row[] {
   if (culprit !== undefined)
     return [
       ...commandRows('cause', 'this command failed under the fault, and the script went on', culprit),
       ...row('fix', 'Check its exit status, and retry it until it succeeds.'),
     ];
   const suspect = checked?.failed.find(({ words }) => words[0] !== 'lab');
-  const rows = [...row('why', why), ...row('fix', fix)];
+  const rows = [...row('why', why), ...row('fix', fix), ...row('no fix', noFix)];
   if (suspect === undefined || failure.location !== undefined) return rows;
   return [...rows, ...commandRows('note', 'this command failed too, which may be related', suspect)];
 }

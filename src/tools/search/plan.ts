@@ -37,7 +37,7 @@ import { byHarmIn } from './cases/worst-loss.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { maxPicksOf } from './fault-targets.ts';
 import { type Deployed, fromFork } from './fork.ts';
-import { maxNearMissRuns } from './near-misses.ts';
+import { maxNearMissRuns, nearMissSeedsBeside } from './near-misses.ts';
 import { type FaultFreeRun, observeRun } from './observe.ts';
 import { kindsOf } from './random/rounds.ts';
 
@@ -75,6 +75,14 @@ const placementBudget = { seeds: 99, events: 1_000_000, losses: 200 };
 
 /** How many further seeds get the loss of their most harmful set, if a budget keeps them from getting all. */
 const harmfulSeeds = 4;
+
+/** With 20 seeds, about 1 search in 90 misses a placement that 1 seed in 5 has. */
+const minPlacementSeeds = 20;
+
+/** Adds spare seeds to a short list, so that a search with it meets every common placement. */
+export function withPlacementSeeds(seeds: readonly string[]): readonly string[] {
+  return [...seeds, ...nearMissSeedsBeside(seeds).slice(0, Math.max(0, minPlacementSeeds - seeds.length))];
+}
 
 /** @param seeds most cases have the first seed. The others vary the placement and the timing */
 export async function planCases(

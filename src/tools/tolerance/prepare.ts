@@ -6,6 +6,7 @@ import type { CustomProperty } from '../../lab/properties/properties.ts';
 import { leadersOf } from '../../lab/setup/layout.ts';
 import { lasts } from '../../simulation/faults/inject.ts';
 import { kindOf } from '../../simulation/faults/kinds.ts';
+import type { Change } from '../diagnosis/user-test.ts';
 import { openSource, readSource, type Source, type SourceSpec } from '../project/source.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
 import { caseOfSteps } from '../search/case.ts';
@@ -36,6 +37,9 @@ export interface PreparedSearch {
   readonly runner: Runner;
   /** Whether machines also fail at chosen moments while the workload runs, after `lab faults begin`. */
   readonly hasMoments: boolean;
+  readonly options: SearchOptions;
+  /** Plans the same search for a changed test, with sets of up to `upTo` failures. */
+  planWith(change: Change, upTo: number): Promise<Pick<PreparedSearch, 'plan' | 'runner'>>;
 }
 
 /**
@@ -120,8 +124,17 @@ export async function planSearch(
 
   // Look for no worse placements in a real swarm, because the seed does not decide where its tasks run.
   const isRealSwarm = spec.project?.stacks.length === 0;
-  if (isRealSwarm) return { plan, added, runner, hasMoments };
-  return { plan: await withWorstPlacements(plan, runner, seedPlanOf), added, runner, hasMoments };
+  return {
+    plan: isRealSwarm ? plan : await withWorstPlacements(plan, runner, seedPlanOf),
+    added,
+    runner,
+    hasMoments,
+    options,
+    planWith: (change, upTo) => {
+      const changed: Source = { ...source, subject: (properties) => change(source.subject(properties)) };
+      return planSearch(changed, spec, { ...options, upTo }, custom);
+    },
+  };
 }
 
 /** The user's file with the properties to judge, after one run without faults. */

@@ -1,7 +1,14 @@
 // A fix is printed only if it works: each one here is applied to the script, as its author would, and run again.
 
 import { expect, test } from 'vitest';
+import { fromSchedule } from '../../../src/lab/session/faults/injector.ts';
+import { parseSchedule } from '../../../src/lab/session/faults/schedule.ts';
+import { diagnose } from '../../../src/tools/diagnosis/diagnose.ts';
 import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
+import { givenRuns } from '../../../src/tools/diagnosis/user-test.ts';
+import { checkDefinition } from '../../../src/tools/run/check-test.ts';
+import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
+import { fixesIn, withFix } from '../../pairs/apply-fix.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
@@ -49,6 +56,7 @@ test('a service with data gets no second replica and no other machine', async ()
   });
   expect(text).toContain('worker1 is off');
   expect(text).not.toMatch(/^ +fix /m);
+  expect(text).toMatch(/^ +no fix +web keeps its data on its machine/m);
 });
 
 test('a failed line is not blamed on a service that it does not name', async () => {
@@ -98,4 +106,38 @@ test('a change that breaks another property is no fix', async () => {
     (await run([...lines, ...more], { faults: 'crash worker2 for 1m' })).text;
   expect(await reportOf()).toContain('--replicas 2');
   expect(await reportOf("lab property 'web.running <= 1'")).not.toContain('--replicas');
+});
+
+test('a fix says so if the update of the script would undo it', async () => {
+  const lines = [
+    'lab cluster --managers 1 --workers 0; lab image web:2 --memory 400m',
+    'docker service create -q --name web web:1',
+    'docker service update -d --image web:2 --limit-memory 256m web',
+    "sleep 60; set -e; lab expect 'web.running >= 1'",
+  ];
+  const [fix = ''] = fixesIn((await run(lines, {})).text);
+  expect(fix).toContain('(--limit-memory 512m), also in the update of web. Tested');
+  expect((await run([withFix(lines.join('\n'), fix)], {})).code).toBe(0);
+});
+
+test('a fix that was not tried in the whole test is not called tested', async () => {
+  const subject = {
+    workload: scriptWorkload(
+      { file: 'a.sh', text: script('', '--restart-condition none', 'web.running >= 1 within 1m').join('\n') },
+      () => {},
+    ),
+  };
+  const schedule = parseSchedule('faults', 'restart workers');
+  const checked = await checkDefinition(subject, { seed: '1', faults: fromSchedule(schedule) });
+  const fixAfter = async (allowed: number) => {
+    let runs = 0;
+    const test = {
+      ...givenRuns(subject, ['1', '2', '3'], schedule, {}),
+      mayContinue: () => runs++ < allowed,
+    };
+    return checked.broken && (await diagnose(subject, checked, checked.broken, test)).fix;
+  };
+  expect(await fixAfter(0)).toBeUndefined();
+  expect(await fixAfter(3)).toContain('Tried only in 2 runs of the same 3 seeds');
+  expect(await fixAfter(4)).toContain('Tested in the same 3 seeds.');
 });

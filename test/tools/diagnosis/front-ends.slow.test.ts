@@ -30,9 +30,7 @@ test('a stack with a volume for its logs gets a second replica, tested in the se
     '--property',
     'site_web.running >= 1 within 10s',
   ]);
-  expect(unwrapped(out)).toContain(
-    '(deploy: { replicas: 2 }). Tested in the search of seed 1, with crash faults.',
-  );
+  expect(unwrapped(out)).toContain('(deploy: { replicas: 2 }). Tested in the same campaign.');
 });
 
 test('a saved swarm gets a command', async () => {
@@ -127,5 +125,7 @@ test('further replicas do not crowd out a fix of two changes', async () => {
   const error = await holds('solo.running >= 1 within 5s')
     .assert(solo, { numRuns: 3, seed: 1 })
     .catch((each) => each);
-  expect(unwrapped(error.cause.message)).toMatch(/--replicas 2.*--replicas-max-per-node 1/);
+  expect(unwrapped(error.cause.message)).toMatch(
+    /--replicas 2.*--replicas-max-per-node 1\)\. Tested in the same test\./,
+  );
 });

@@ -162,6 +162,7 @@ async function agreedHarm(
             custom: [],
             invariants: false,
             progress: new TestProgress(undefined),
+            userTest: () => expect.unreachable('no report is built'),
           })
         ).checked,
       ),

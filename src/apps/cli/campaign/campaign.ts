@@ -40,7 +40,11 @@ export function campaignCommand(file: string | undefined, flags: CampaignFlags):
         ...caveatOptions,
         html,
         junitFile,
-        replayer: scheduleReplayer(result.summary, subject),
+        replayer: scheduleReplayer(result.summary, subject, {
+          requested: flags.for === undefined ? [...new Set(flags.seeds)] : undefined,
+          saved,
+          caveats: caveatOptions,
+        }),
         // A shard (one part of a split campaign) saves no counterexamples. `campaign merge` saves them.
         saving: regressions && flags.shard === undefined ? { regressions, subject } : undefined,
       });

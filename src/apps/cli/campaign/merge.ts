@@ -59,7 +59,13 @@ export function mergeCommand(paths: readonly string[], flags: ReportFlags & Html
           html,
           junitFile,
           saving,
-          replayer: replaysPlans ? planReplayer(run?.test) : scheduleReplayer(summary, subject),
+          replayer: replaysPlans
+            ? planReplayer(run?.test)
+            : scheduleReplayer(summary, subject, {
+                requested: first?.requested,
+                saved: saving?.regressions.own,
+                caveats: caveatOptions,
+              }),
           ...(isSelfTest && { verbose: true, facts: selfTestFacts(outcomes) }),
         },
       );

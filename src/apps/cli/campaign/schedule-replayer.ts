@@ -2,25 +2,36 @@
 
 import { parseSchedule, scheduleLines, scheduleText } from '../../../lab/session/faults/schedule.ts';
 import { counterexampleOf } from '../../../tools/campaign/counterexample.ts';
-import type { SeedOutcome } from '../../../tools/campaign/outcome.ts';
+import { isSaved, type SeedOutcome } from '../../../tools/campaign/outcome.ts';
 import { namedFile } from '../../../tools/campaign/record.ts';
 import { mostReliable } from '../../../tools/campaign/reliability.ts';
 import { scheduleReport, unshrunkReport } from '../../../tools/campaign/report/counterexample-text.ts';
 import type { CampaignSummary } from '../../../tools/campaign/summary.ts';
+import { campaignTest, type RepeatedCampaign } from '../../../tools/campaign/user-test.ts';
 import { diagnose } from '../../../tools/diagnosis/diagnose.ts';
 import { underSchedule } from '../../../tools/report/rerun.ts';
 import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
+import { type SeedSet, seedsIn } from '../../../tools/sweep/shard.ts';
 import { linkToRun } from '../links.ts';
 import type { Replayer } from './counterexamples.ts';
 
-/** @param subject the workload; undefined if its file is not available, as in a merge on another machine */
+/**
+ * @param subject the workload; undefined if its file is not available, as in a merge on another machine
+ * @param campaign what a fix must pass, besides the options in the summary
+ */
 export function scheduleReplayer(
-  { run, outcomes }: CampaignSummary,
+  { run, seeds: lines }: CampaignSummary,
   subject: TestDefinition | undefined,
+  {
+    requested,
+    saved,
+    caveats,
+  }: Pick<RepeatedCampaign, 'saved' | 'caveats'> & { readonly requested: SeedSet | undefined },
 ): Replayer {
   const { file, test } = run ?? {};
-  const fixSearch = { ...test?.faults, seeds: [...new Set(outcomes.map(({ seed }) => seed))] };
+  // With `--for`, the seeds are those that there was time for.
+  const seeds = requested ? seedsIn(requested) : lines.flatMap((each) => (isSaved(each) ? [] : each.seed));
   const command = ({ seed, schedule: faults = 'none', lostOwnMachine }: SeedOutcome): string | undefined => {
     if (file === undefined || test === undefined) return undefined;
     const { properties: property, invariants, stack } = test;
@@ -64,8 +75,13 @@ export function scheduleReplayer(
       };
       const log = (): string => scheduleReport(found, command(outcome) ?? replay);
       // With 0 events the budget is not used up, so this only asks whether a signal has ended the shrinking.
+      const isRunning = () => mayContinue(0);
+      const userTest = {
+        ...campaignTest(subject, { ...run, seeds, saved, caveats }),
+        mayContinue: isRunning,
+      };
       const diagnosed =
-        (await mayContinue(0)) && (await diagnose(subject, found.checked, found.failure, fixSearch));
+        (await isRunning()) && (await diagnose(subject, found.checked, found.failure, userTest));
       return { ...(diagnosed || found), outcome, replay, log, reliability: found.reliability };
     },
   };

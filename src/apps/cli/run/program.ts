@@ -1,10 +1,13 @@
 // One run of `swarmlab run`, with everything that its flags say about the run itself.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
+import type { PropertyFailure } from '../../../lab/properties/failure.ts';
 import { fromSchedule } from '../../../lab/session/faults/injector.ts';
-import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import { type FaultSchedule, parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { BrokenInvariant } from '../../../simulation/invariants/harness/invariant.ts';
 import { WorldError } from '../../../simulation/sim/world.ts';
+import { diagnose, type RunFailure } from '../../../tools/diagnosis/diagnose.ts';
+import { givenRuns } from '../../../tools/diagnosis/user-test.ts';
 import { type CheckedRun, type CheckOptions, checkTest } from '../../../tools/run/check-test.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
 import { failureText } from '../../../tools/run/scenario-workload.ts';
@@ -41,14 +44,39 @@ export interface RunRequest {
 
 export async function checkProgram(
   { program, seed }: RunRequest,
-  { faults: schedule, invariants = false, strict = false, keepGoing = false, repair = true }: RunFlags,
+  flags: RunFlags,
   options: CheckOptions,
 ): Promise<CheckedRun> {
-  const faults = schedule === undefined ? undefined : fromSchedule(parseSchedule('--faults', schedule));
+  const schedule = scheduleOf(flags);
   return await checkTest(
-    { ...program.test(), seed, faults },
-    { ...options, invariants, strict, keepsGoing: keepGoing, skipsRepair: !repair },
+    { ...program.test(), seed, faults: schedule && fromSchedule(schedule) },
+    { ...options, ...settingsOf(flags) },
   );
+}
+
+function scheduleOf({ faults }: RunFlags): FaultSchedule | undefined {
+  return faults === undefined ? undefined : parseSchedule('--faults', faults);
+}
+
+function settingsOf({
+  invariants = false,
+  strict = false,
+  keepGoing = false,
+  repair = true,
+}: RunFlags): CheckOptions {
+  return { invariants, strict, keepsGoing: keepGoing, skipsRepair: !repair };
+}
+
+/** @param seeds all seeds of the command, which a fix must pass */
+export async function diagnoseRun(
+  { file, program }: RunRequest,
+  flags: RunFlags,
+  seeds: readonly string[],
+  { checked, failure }: { readonly checked: CheckedRun; readonly failure: PropertyFailure },
+): Promise<RunFailure> {
+  const subject = { ...program.test(), ...settingsOf(flags) };
+  const caveats = flags.failOn === undefined ? {} : await caveatOptionsOf(file, flags);
+  return await diagnose(subject, checked, failure, givenRuns(subject, seeds, scheduleOf(flags), caveats));
 }
 
 /** The command that repeats a run exactly. */

@@ -3,7 +3,7 @@
 import process from 'node:process';
 import { groupsOf } from '../../../lab/base/groups.ts';
 import { count } from '../../../lab/base/wording.ts';
-import { causeOfFailure, diagnose } from '../../../tools/diagnosis/diagnose.ts';
+import { causeOfFailure } from '../../../tools/diagnosis/diagnose.ts';
 import { causeKey, failureEntry } from '../../../tools/report/failure-entry.ts';
 import { heldRows, propertySection } from '../../../tools/report/properties.ts';
 import { namedTogether } from '../../../tools/report/property-names.ts';
@@ -13,22 +13,22 @@ import type { CheckedRun } from '../../../tools/run/check-test.ts';
 import type { Judgement } from '../../../tools/sweep/judge.ts';
 import { textOptionsOf } from '../text-options.ts';
 import type { RunFlags } from './flags.ts';
-import type { RunRequest } from './program.ts';
-import type { Runnable } from './programs.ts';
+import { diagnoseRun, type RunRequest } from './program.ts';
 
 const maxProperties = 3;
 
 /** Returns undefined if there is nothing to add to what the run has printed. */
 export async function failureReport(
-  { file, program }: RunRequest,
+  request: RunRequest,
   checked: CheckedRun,
   { properties }: Judgement,
-  { verbose, keepGoing }: RunFlags,
+  flags: RunFlags,
 ): Promise<string | undefined> {
+  const { verbose, keepGoing } = flags;
   const { broken, run } = checked;
   if (broken === undefined) return undefined;
-  const causes = await causesOf(program, checked);
-  const headline = `${file}, seed ${run.session.beginning.seed}: ${count(causes.length, 'cause')}`;
+  const causes = await causesOf(request, flags, checked);
+  const headline = `${request.file}, seed ${run.session.beginning.seed}: ${count(causes.length, 'cause')}`;
   const report = {
     verdict: verdictTags.violated,
     headline,
@@ -47,7 +47,11 @@ export async function failureReport(
  * The entries omit what each property observed, which the run has printed, and the command line, which the
  * user has.
  */
-async function causesOf(program: Runnable, checked: CheckedRun): Promise<readonly Entry[]> {
+async function causesOf(
+  request: RunRequest,
+  flags: RunFlags,
+  checked: CheckedRun,
+): Promise<readonly Entry[]> {
   const { properties, faults } = checked.run.session;
   const failures = [...properties.failures];
   // A failed command or assertion gets an entry only after a fault, or if the swarm shows a cause for it.
@@ -67,7 +71,7 @@ async function causesOf(program: Runnable, checked: CheckedRun): Promise<readonl
     ).join('; ');
     entries.push(
       failureEntry(
-        await diagnose(program.test(), checked, alike[0].failure),
+        await diagnoseRun(request, flags, [request.seed], alike[0]),
         undefined,
         row('property', text),
       ),

@@ -7,7 +7,6 @@ import { type Group, groupsOf } from '../../../lab/base/groups.ts';
 import { count, listOf } from '../../../lab/base/wording.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
-import { diagnose } from '../../../tools/diagnosis/diagnose.ts';
 import { followOutages, type Outages } from '../../../tools/export/outages.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
@@ -23,6 +22,7 @@ import { painted, runSweep } from '../run-sweep.ts';
 import { textOptionsOf } from '../text-options.ts';
 import type { RunFlags } from './flags.ts';
 import {
+  diagnoseRun,
   judgeRuns,
   type ProgramOutcome,
   type RunRequest,
@@ -83,7 +83,7 @@ export async function runSeeds(
   const runs = distinctRuns(outcomes).length;
   const lacksEvidence = judgement.problems.length > 0;
   const failed = distinctRuns(lacksEvidence ? outcomes : judgement.failed);
-  if (!flags.json && !flags.quiet) await printFailures(distinctRuns(judgement.failed), flags);
+  if (!flags.json && !flags.quiet) await printFailures(distinctRuns(judgement.failed), ran, flags);
   if (ran.length < new Set(seeds).size) {
     printError(
       `${basename(file)} sets its own seed, so ${seeds.length} runs used only seed ${listOf(ran, 5)}. To vary it, remove \`--seed\` from \`lab cluster\`, and any \`lab seed\` or \`lab load-world\`.`,
@@ -178,20 +178,28 @@ function distinctRuns(outcomes: readonly SeedsOutcome[]): readonly SeedsOutcome[
   return [...firsts.values()];
 }
 
-async function printFailures(failed: readonly SeedsOutcome[], flags: RunFlags): Promise<void> {
+async function printFailures(
+  failed: readonly SeedsOutcome[],
+  seeds: readonly string[],
+  flags: RunFlags,
+): Promise<void> {
   const [first] = failed;
   if (first === undefined) return;
   const causes = groupsOf(failed, ({ request, cause }) => [request.program.name, cause]);
   const entries: Entry[][] = [];
   for (const cause of causes.slice(0, maxDetailedFailures))
-    entries.push([{ ...(await entryOf(cause, flags)), log: () => failuresLog(cause, flags) }]);
+    entries.push([{ ...(await entryOf(cause, seeds, flags)), log: () => failuresLog(cause, flags) }]);
   const headline = `${first.request.file}: ${count(failed.length, 'failed run')}, ${count(causes.length, 'cause')}`;
   const report = { verdict: verdictTags.violated, headline, entries: numbered(entries) };
   printError(`${reportText(report, textOptionsOf(process.stderr, flags))}\n`);
 }
 
 /** Describes one cause. It runs the first seed again to diagnose it, because a sweep does not keep its worlds. */
-async function entryOf(alike: Group<SeedsOutcome>, flags: RunFlags): Promise<Entry> {
+async function entryOf(
+  alike: Group<SeedsOutcome>,
+  seeds: readonly string[],
+  flags: RunFlags,
+): Promise<Entry> {
   const [{ request, output, problems }] = alike;
   const { program } = request;
   const observed = [
@@ -213,7 +221,11 @@ async function entryOf(alike: Group<SeedsOutcome>, flags: RunFlags): Promise<Ent
   const { checked } = await runProgram(request, flags, { sharesSometimes: true });
   if (checked?.broken === undefined)
     return { title: `${program.name} fails.`, rows: [...observed, ...repeatRow(replay)] };
-  return failureEntry(await diagnose(program.test(), checked, checked.broken), replay, observed);
+  return failureEntry(
+    await diagnoseRun(request, flags, seeds, { checked, failure: checked.broken }),
+    replay,
+    observed,
+  );
 }
 
 /** Lists each failed run with its output and the command that repeats it. */

@@ -3,14 +3,17 @@
 
 import { isSameFailure, type PropertyFailure } from '../../../lab/properties/failure.ts';
 import { diagnose, type RunFailure } from '../../diagnosis/diagnose.ts';
+import type { UserTest } from '../../diagnosis/user-test.ts';
 import { printErrorOnce } from '../../io/output.ts';
 import { shortReplay } from '../../report/repeat.ts';
 import { stepErrorText } from '../../run/optional-step.ts';
 import { caseOf } from '../../search/case.ts';
+import type { CaveatOptions } from '../../sweep/review.ts';
 import { causesOf } from '../cause-groups.ts';
 import { workloadProperty } from '../plan.ts';
 import type { Counterexample, FileTolerance } from '../result.ts';
 import { Runner } from '../runs.ts';
+import { type RepeatedSearch, toleranceTest } from '../user-test.ts';
 
 export interface DiagnosedRun extends RunFailure {
   /** Whether the replay command can drop its other properties, and the violated one still fails alike. */
@@ -20,15 +23,18 @@ export interface DiagnosedRun extends RunFailure {
 /** Each diagnosis costs further runs. */
 const maxDiagnosed = 3;
 
+/** @param options `require` is the number of failures that the user wants to tolerate */
 export async function diagnosed(
   file: FileTolerance,
-  runner: Runner,
+  search: RepeatedSearch,
+  options: CaveatOptions & { readonly require?: number | undefined },
 ): Promise<readonly (readonly [Counterexample, DiagnosedRun])[]> {
   const all: (readonly [Counterexample, DiagnosedRun])[] = [];
   for (const [{ breakages }] of causesOf(file).slice(0, maxDiagnosed)) {
     const [{ answer, example }] = breakages;
     try {
-      const found = await diagnoseExample(file, runner, answer.property, example);
+      const test = toleranceTest(search, Math.max(1, example.set.length, options.require ?? 0), options);
+      const found = await diagnoseExample(test, search.runner, answer.property, example);
       if (found !== undefined) all.push([example, found]);
     } catch (error) {
       printErrorOnce(`note: ${stepErrorText('explain the failure', error)}`);
@@ -39,7 +45,7 @@ export async function diagnosed(
 
 /** @returns undefined if the property does not fail again */
 async function diagnoseExample(
-  file: FileTolerance,
+  test: UserTest,
   runner: Runner,
   violated: string,
   example: Counterexample,
@@ -50,14 +56,7 @@ async function diagnoseExample(
       ? checked.workloadFailure
       : checked.run.session.properties.failures.find(({ property }) => property === violated);
   if (failure === undefined) return undefined;
-  const { fault, by } = file.search;
-  const options = {
-    kinds: [fault],
-    concurrent: Math.max(1, example.set.length),
-    rounds: 1,
-    ...(by !== undefined && { by }),
-  };
-  const found = await diagnose(runner.subject, checked, failure, options);
+  const found = await diagnose(runner.subject, checked, failure, test);
   return { ...found, failsAlone: await failsAlone(runner, example, failure) };
 }
 

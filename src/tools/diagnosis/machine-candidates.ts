@@ -1,0 +1,163 @@
+// Suggests changes to the machines of a failed test: more of them, or managers in other zones. A zone is a value of
+// a label whose machines fail together, such as that of `--by`. An added machine gets a zone, because the test
+// would otherwise never let it fail.
+
+import { count, listOf } from '../../lab/base/wording.ts';
+import type { Cause, QuorumCause } from '../../lab/observe/cause/cause.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { type ClusterRequest, namesOf } from '../../lab/setup/cluster.ts';
+import { groupsBy, type Layout, layoutOf, type Machine } from '../../lab/setup/layout.ts';
+import { engineLabelPrefix, nodeLabelPrefix } from '../../simulation/model/constraint.ts';
+import { lookupLabel } from '../../simulation/model/labels.ts';
+import type { Labels } from '../../simulation/model/spec.ts';
+import type { NodeRole } from '../../simulation/model/state.ts';
+import type { FaultOptions } from '../search/fault-options.ts';
+import { allowedMachines, maxPicksOf, minorityOf } from '../search/fault-targets.ts';
+import { type Candidate, withLabels } from './service-candidates.ts';
+
+const maxManagers = 5;
+
+interface Zone {
+  /** The labels that place a machine there, such as its zone and its region. */
+  readonly labels: Labels;
+  /** The names of its machines of one role. */
+  readonly members: string[];
+}
+
+type Places = readonly (readonly [machine: string, labels: Labels])[];
+
+export class MachineCandidates {
+  /** The labels of zones as a placement names them, such as `node.labels.zone`. */
+  readonly zoneLabels: readonly string[];
+  readonly #cluster: ClusterRequest;
+  readonly #layout: Layout;
+  readonly #options: FaultOptions;
+  readonly #zoneKeys: readonly string[];
+  /** With `by`: how many zones may fail together. */
+  readonly #lostZones: number;
+
+  /** @param session the failed run, without any change */
+  constructor({ beginning, swarm }: Session, options: FaultOptions = {}) {
+    this.#cluster = beginning.cluster;
+    this.#layout = layoutOf(swarm);
+    this.#options = options;
+    this.#zoneKeys = [...new Set([options.by ?? [], this.#layout.domains].flat())];
+    this.#lostZones = maxPicksOf(this.#layout.machines.length, options);
+    this.zoneLabels = this.#zoneKeys.map((key) => {
+      const isOfEngine = swarm.machines.some(({ engineLabels = [] }) => lookupLabel(engineLabels, key));
+      return (isOfEngine ? engineLabelPrefix : nodeLabelPrefix) + key;
+    });
+  }
+
+  /** Why no change within the present zones can help. Undefined if one may. */
+  obstacle(cause: Cause): string | undefined {
+    const { by } = this.#options;
+    const { machines } = this.#layout;
+    // A machine that never fails is a safe place.
+    if (by === undefined || allowedMachines(this.#layout, this.#options).length < machines.length)
+      return undefined;
+    const [zones, lost] = [groupsBy(machines, by).size, this.#lostZones];
+    const lacksVotes = cause.kind === 'no quorum' && 2 * cause.absent.length >= this.#count('manager');
+    if (lacksVotes && zones <= 2 * lost)
+      return `No number of managers in ${count(zones, by)} survives every loss of ${count(Math.min(lost, zones), by)}, which can take half of them or more. Put managers in ${count(2 * lost + 1, by)}.`;
+    const isAllLost = machines.every(({ isAlive }) => !isAlive);
+    return isAllLost
+      ? `No change can help while every ${by} is lost. Add machines in a further ${by}.`
+      : undefined;
+  }
+
+  /** @param session a run with the changes so far */
+  forQuorum({ locked }: QuorumCause, session: Session): readonly (Candidate | false)[] {
+    if (locked.length > 0) return [];
+    const present = countOf('manager', session.beginning.cluster);
+    // The next odd number.
+    const managers = present + 1 + (present % 2);
+    return [this.#movedManagers(), managers <= maxManagers && this.#resized('manager', managers)];
+  }
+
+  /** @param session a run with the changes so far */
+  oneMoreWorker(session: Session): Candidate {
+    return this.#resized('worker', countOf('worker', session.beginning.cluster) + 1);
+  }
+
+  #count(role: NodeRole): number {
+    return this.#layout.machines.filter((machine) => machine.role === role).length;
+  }
+
+  /** Each added machine goes to the zone that has the fewest machines of its role. */
+  #resized(role: NodeRole, size: number): Candidate {
+    const resize = (cluster: ClusterRequest): ClusterRequest => ({ ...cluster, [`${role}s`]: size });
+    const zones = this.#zones(role);
+    const added = namesOf(resize(this.#cluster))
+      .filter((machine) => machine.role === role)
+      .slice(countOf(role, this.#cluster));
+    const places = added.flatMap(({ name }): Places => {
+      const [emptiest] = zones.toSorted(bySize);
+      emptiest?.members.push(name);
+      return emptiest === undefined ? [] : [[name, emptiest.labels]];
+    });
+    return {
+      setting: `${role}s`,
+      text: `use ${count(size, role)}${places.length > 0 ? `, with ${placesText(places, 'in')}` : ''}`,
+      cluster: (cluster) => placed(resize(cluster), places),
+    };
+  }
+
+  /** Moves the fewest managers with which a majority survives every loss of zones. */
+  #movedManagers(): Candidate | false {
+    const { by } = this.#options;
+    if (by === undefined) return false;
+    const zones = this.#zones('manager');
+    const places: Places[number][] = [];
+    for (;;) {
+      const sorted = zones.toSorted(bySize);
+      const [emptiest, fullest] = [sorted[0], sorted.at(-1)];
+      const lost = sorted.slice(-this.#lostZones).flatMap(({ members }) => members);
+      if (lost.length <= minorityOf(this.#count('manager'))) break;
+      if (!emptiest || !fullest || fullest.members.length - emptiest.members.length < 2) return false;
+      const name = fullest.members.pop() ?? '';
+      // A command of the workload has set the label, and would set it again.
+      if (this.#cluster.nodes?.[name]?.labels?.[by] === undefined) return false;
+      emptiest.members.push(name);
+      places.push([name, emptiest.labels]);
+    }
+    return (
+      places.length > 0 && {
+        setting: 'managers',
+        text: `move ${placesText(places, 'to')}`,
+        cluster: (cluster) => placed(cluster, places),
+        movesMachines: true,
+      }
+    );
+  }
+
+  #zones(role: NodeRole): readonly Zone[] {
+    const [key] = this.#zoneKeys;
+    const zones = key === undefined ? [] : [...groupsBy(this.#layout.machines, key).values()];
+    return zones.map((machines: readonly Machine[]) => ({
+      labels: machines[0]?.labels.filter(([each]) => this.#zoneKeys.includes(each)) ?? [],
+      members: machines.flatMap((machine) => (machine.role === role ? machine.name : [])),
+    }));
+  }
+}
+
+function bySize(one: Zone, other: Zone): number {
+  return one.members.length - other.members.length;
+}
+
+function countOf(role: NodeRole, cluster: ClusterRequest): number {
+  return namesOf(cluster).filter((machine) => machine.role === role).length;
+}
+
+function placed(cluster: ClusterRequest, places: Places): ClusterRequest {
+  return places.reduce((all, [machine, labels]) => withLabels(all, machine, labels), cluster);
+}
+
+/** Such as `manager4 in zone=b and manager5 in zone=c`. */
+function placesText(places: Places, preposition: string): string {
+  return listOf(
+    places.map(
+      ([machine, labels]) => `${machine} ${preposition} ${labels.map((pair) => pair.join('=')).join(',')}`,
+    ),
+  );
+}

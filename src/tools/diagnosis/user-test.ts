@@ -1,0 +1,78 @@
+// The user's own test, in a form that the search for a fix can repeat with changed services or machines. A fix is
+// called tested only if this test passes with it. Each front end describes its test here.
+
+import { fromSchedule } from '../../lab/session/faults/injector.ts';
+import { type FaultSchedule, isEmptySchedule, parseSchedule } from '../../lab/session/faults/schedule.ts';
+import { type CheckedRun, checkDefinition, type TestDefinition } from '../run/check-test.ts';
+import type { FaultOptions } from '../search/fault-options.ts';
+import { caveatsOf } from '../sweep/caveats.ts';
+import { judge } from '../sweep/judge.ts';
+import { outcomeOf, type RunOutcome } from '../sweep/outcome.ts';
+import { type CaveatOptions, reviewed } from '../sweep/review.ts';
+
+/** Makes the changes of a fix in a test, as its author would. */
+export type Change = (subject: TestDefinition) => TestDefinition;
+
+/** Repeats one run, with the same seed and faults. */
+export type Replay = (change: Change) => Promise<CheckedRun>;
+
+/** Receives each run of a test. It throws to end the test early. */
+export type OnRun = (outcome: RunOutcome, replay: Replay) => Promise<void>;
+
+export interface UserTest {
+  /** Completes "Tested in", such as `the same campaign`. */
+  readonly name: string;
+  /** Set if the user's test may have more runs than `repeat` makes. No fix is then called tested. */
+  readonly isPart?: boolean;
+  /** Which machines the test lets fail together. Absent if the user has chosen each fault. */
+  readonly faults?: FaultOptions | undefined;
+  /** Awaited between two runs. False ends the search for a fix, as after Ctrl-C. */
+  readonly mayContinue?: () => Promise<boolean> | boolean;
+  /**
+   * Makes the runs of the test with a change.
+   * @returns whether the test passes. It can fail without a failed run, such as for lack of evidence
+   */
+  repeat(change: Change, onRun: OnRun): Promise<boolean>;
+}
+
+export function replayOf(subject: TestDefinition, seed: string, schedule: FaultSchedule | string): Replay {
+  return (change) => {
+    const parsed = typeof schedule === 'string' ? parseSchedule('the faults of a run', schedule) : schedule;
+    // A fault may miss: a change may have moved a task off the machine on which it was to be killed.
+    const faults = isEmptySchedule(parsed) ? undefined : fromSchedule(parsed, { mayMiss: true });
+    return checkDefinition(change(subject), { seed, faults });
+  };
+}
+
+/** Whether runs pass together, by the user's options about caveats. */
+export function passTogether(
+  outcomes: readonly RunOutcome[],
+  isUnderFaults: boolean,
+  options: CaveatOptions,
+): boolean {
+  const judgement = judge({ runs: outcomes.map(({ run }) => run), isUnderFaults }, outcomes);
+  return reviewed(judgement, caveatsOf(judgement, undefined), options).verdict === 'held';
+}
+
+/** A test without a search: one run for each seed, under the faults that the user has given. */
+export function givenRuns(
+  subject: TestDefinition,
+  seeds: readonly string[],
+  schedule: FaultSchedule | undefined,
+  options: CaveatOptions,
+): UserTest {
+  return {
+    name: seeds.length === 1 ? 'this run only' : `the same ${seeds.length} seeds`,
+    repeat: async (change, onRun) => {
+      const outcomes: RunOutcome[] = [];
+      for (const seed of seeds) {
+        const replay: Replay = (each) =>
+          checkDefinition(each(subject), { seed, faults: schedule && fromSchedule(schedule) });
+        const outcome = outcomeOf(seed, await replay(change));
+        outcomes.push(outcome);
+        await onRun(outcome, replay);
+      }
+      return passTogether(outcomes, (schedule?.faults.length ?? 0) > 0, options);
+    },
+  };
+}
