@@ -124,14 +124,14 @@ export async function allPlans(
   given: Arbitrary<TestPlan>,
   { seed, numRuns, examples }: AssertParameters,
 ): Promise<readonly TestPlan[]> {
-  const property = fc.asyncProperty(withChainedValues(given), async () => {});
+  const property = fc.asyncProperty<[TestPlan]>(withChainedValues(given), async () => {});
   const parameters: Parameters<[TestPlan]> = {
     seed: seed ?? fc.readConfigureGlobal().seed ?? 1,
     ...(numRuns && { numRuns }),
     ...(examples && { examples }),
   };
   // Version 5 of fast-check returns a promise.
-  return (await fc.sample<[TestPlan]>(property, parameters)).flat();
+  return (await fc.sample(property, parameters)).flat();
 }
 
 const pluginWarning =
