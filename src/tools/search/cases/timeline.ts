@@ -12,6 +12,7 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { commandTimes } from '../evidence.ts';
 import { machineClasses } from '../machine-classes.ts';
+import { type LowPoint, recordLowPoints } from './low-points.ts';
 
 export interface PlacedContainer {
   readonly service: string;
@@ -32,6 +33,8 @@ export interface Placement {
 /** What a run without faults has shown. */
 export interface Timeline {
   readonly placements: readonly Placement[];
+  /** As `recordLowPoints` gives them. */
+  readonly lowPoints: readonly (readonly LowPoint[])[];
   /** When each assertion held, by its text. */
   readonly assertions: ReadonlyMap<string, readonly number[]>;
   /** The first occurrence of each assertion about machines or containers, and of a request to each host. */
@@ -69,6 +72,7 @@ export function recordTimeline(session: Session): (length: number) => Timeline {
   };
   handled();
   swarm.watch({ handled });
+  const lowPoints = recordLowPoints(session);
   properties.assertions.onLateAssertion = ({ text, condition }) => {
     if (condition !== undefined && !firstChecks.has(text))
       firstChecks.set(text, { time: faults.elapsed, needs: machinesBehind(condition, swarm) });
@@ -80,6 +84,7 @@ export function recordTimeline(session: Session): (length: number) => Timeline {
   };
   return (length) => ({
     placements,
+    lowPoints: lowPoints(),
     assertions,
     firstChecks,
     length,

@@ -6,6 +6,7 @@
 
 import { isUpdating } from '../../../lab/observe/quiescence.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
+import { reactionTime } from '../../../lab/properties/result.ts';
 import type { FaultSource } from '../../../lab/session/faults/injector.ts';
 import { scheduleText } from '../../../lab/session/faults/schedule.ts';
 import type { Layout } from '../../../lab/setup/layout.ts';
@@ -21,6 +22,7 @@ import type { Arrangement } from '../arrangement.ts';
 import type { FaultOptions } from '../fault-options.ts';
 import { mayFailTogether, targetsAround } from '../fault-targets.ts';
 import { kindsOf } from '../random/rounds.ts';
+import type { LowPoint } from './low-points.ts';
 import type { FirstCheck, PlacedContainer, Placement, Timeline } from './timeline.ts';
 
 /** The fault of one run. `start` is in microseconds since faults began. */
@@ -32,6 +34,7 @@ interface Aim {
   readonly service?: string;
   /** How many more new containers of the service's update are killed after the first. */
   readonly furtherKills?: number;
+  readonly lowPoint?: LowPoint;
 }
 
 /** How long before a check a fault starts, so that it is in effect and Swarm has not reacted yet. */
@@ -70,8 +73,8 @@ export async function workloadSchedules(
     ...each,
     containers: each.containers.filter(({ machine }) => inReach.has(machine)),
   }));
-  const aimsAt = (times: readonly number[]): readonly Aim[] =>
-    aimsAtMoments(times, { ...timeline, placements }, options);
+  const aimsAt = (times: readonly number[], given: readonly Aim[] = []): readonly Aim[] =>
+    aimsAtMoments(times, { ...timeline, placements }, options, given);
   const moments = momentsBefore([...assertions.values()], length);
   const isUnusedMoment = (time: number): boolean => !moments.includes(time);
   // The first time that the workload asserts on a machine or container, or sends a request to a host.
@@ -81,9 +84,11 @@ export async function workloadSchedules(
   if (length === 0 && assertions.size + firstChecks.length + ofUpdates.length === 0)
     return { schedules: [], gaps: [] };
   const essential = [...ofUpdates, ...aimsAt(moments)];
+  const low = lowPointAims(timeline, coveringMoments(length, duration).filter(isUnusedMoment), options);
   const aims = [
     ...essential,
-    ...aimsAt(coveringMoments(length, duration).filter(isUnusedMoment)),
+    ...low.aims,
+    ...aimsAt(low.grid, low.aims),
     ...firstChecks.flatMap((check) => neededMachineAims(check, layout, options)),
     ...aimsAt(momentsBefore([firstChecks.map(({ time }) => time)], length).filter(isUnusedMoment)),
     // Crash the leader just before each command, because a command needs the leader.
@@ -94,7 +99,8 @@ export async function workloadSchedules(
   const schedules = new Set<string>();
   for (const aim of aims.slice(0, maxRuns)) {
     const { kind, start, service, furtherKills } = aim;
-    const targets = [...new Set(aim.machines.flatMap(targetsFor))];
+    const layoutThen = aim.lowPoint?.layout ?? layout;
+    const targets = [...new Set(aim.machines.flatMap((name) => targetsAround(name, layoutThen, options)))];
     const fault = { kind, start, targets, ...(service && { service }), ...(lasts(kind) && { duration }) };
     // For several kills, record the schedule in a run, because each kill changes where and when tasks start.
     const run =
@@ -113,13 +119,23 @@ function neededMachineAims(
 ): readonly Aim[] {
   if (!kindsOf(options).includes('crash')) return [];
   return needs.flatMap((needed) => {
-    const machines: string[] = [];
-    for (const machine of needed)
-      if (mayFailTogether(layout, options, [...machines, machine])) machines.push(machine);
+    const machines = failingTogether(needed, layout, options);
     // Skip a service of which only one host may crash: `aimsAtMoments` covers that.
     if (machines.length < Math.min(needed.length, 2)) return [];
     return { kind: 'crash', start: Math.max(0, time - leadTime), machines };
   });
+}
+
+/** As many of the candidates as may fail together. Earlier ones are preferred. */
+function failingTogether(
+  candidates: readonly string[],
+  layout: Layout,
+  options: FaultOptions,
+): readonly string[] {
+  const machines: string[] = [];
+  for (const machine of candidates)
+    if (mayFailTogether(layout, options, [...machines, machine])) machines.push(machine);
+  return machines;
 }
 
 /** The moments just before the workload ends and before each assertion. Repeats of an assertion come last. */
@@ -128,7 +144,7 @@ function momentsBefore(assertions: readonly (readonly number[])[], length: numbe
   const moments: number[] = [];
   for (const time of [length, ...assertions.flatMap((times) => times.slice(0, 1)), ...assertions.flat()]) {
     const moment = Math.max(0, time - leadTime);
-    if (moments.every((other) => Math.abs(other - moment) >= leadTime)) moments.push(moment);
+    if (moments.every((other) => !isSameMoment(other, moment))) moments.push(moment);
   }
   return moments;
 }
@@ -143,25 +159,104 @@ function coveringMoments(length: number, duration: number): readonly number[] {
 }
 
 /**
+ * The faults at the services' low points, and the grid of covering moments after those have replaced some.
+ *
+ * The lowest point of each service replaces the nearest moment, and is an extra run only if none is left. Any
+ * other low point needs the moment nearest to it to be still free. For example, with the grid 0, 150 and 300 s, a
+ * drain from 170 s to 400 s moves the second moment to 170 s.
+ */
+function lowPointAims(
+  timeline: Timeline,
+  moments: readonly number[],
+  options: FaultOptions,
+): { readonly aims: readonly Aim[]; readonly grid: readonly number[] } {
+  const lowest = timeline.lowPoints.flatMap((points) => points.slice(0, 1));
+  const aims: Aim[] = [];
+  const replacements = new Map<number, number>();
+  for (const point of new Set([...lowest, ...timeline.lowPoints.flat()])) {
+    const aim = aimAtLowPoint(point, timeline, options);
+    if (aim === undefined) continue;
+    // A drain takes a service's machines, and a little later its replicas. One fault covers both low points.
+    const covers = ({ start, machines, service }: Aim): boolean =>
+      start - leadTime < aim.start &&
+      aim.start < start + reactionTime &&
+      service === aim.service &&
+      aim.machines.every((name) => machines.includes(name));
+    if (aims.some(covers)) continue;
+    const isLowest = lowest.includes(point);
+    const replaced = moments
+      .toSorted((one, other) => Math.abs(one - aim.start) - Math.abs(other - aim.start))
+      .slice(0, isLowest ? undefined : 1)
+      .find((moment) => !replacements.has(moment));
+    // One drain gives many services a low point, and they share its moment.
+    const isNewMoment = !aims.some(({ start }) => isSameMoment(start, aim.start));
+    if (isNewMoment && replaced !== undefined) replacements.set(replaced, aim.start);
+    else if (!isLowest) continue;
+    aims.push(aim);
+  }
+  return { aims, grid: moments.map((moment) => replacements.get(moment) ?? moment) };
+}
+
+/**
+ * Hits as many of the machines that the service has left as may fail together, those with most replicas first.
+ * The fault starts early, so that it overlaps the low point for as long as possible.
+ */
+function aimAtLowPoint(lowPoint: LowPoint, { placements }: Timeline, options: FaultOptions): Aim | undefined {
+  const { service, since, length, machines: left, layout } = lowPoint;
+  const start = since === 0 ? 0 : since + Math.min(monitorTime, Math.floor(length / 2));
+  const containers = containersAt(placements, start).filter((each) => each.service === service);
+  const replicasOn = (name: string): number => containers.filter(({ machine }) => machine === name).length;
+  const inReach = [...new Set(left)]
+    .filter((machine) => targetsAround(machine, layout, options).length > 0)
+    .sort((one, other) => replicasOn(other) - replicasOn(one))
+    .map((machine) => ({ service, machine }));
+  const candidates = withoutOwnMachine(inReach, layout).map(({ machine }) => machine);
+  const machines = failingTogether(candidates, layout, options);
+  const kind = aimedKind(options);
+  if (kind === undefined || machines.length === 0) return undefined;
+  return { kind, start, machines, lowPoint, ...(kind === 'kill' && { service }) };
+}
+
+/** A crash if the options allow it, and otherwise the first kind that hits a machine. */
+function aimedKind(options: FaultOptions): FaultKind | undefined {
+  const kinds = kindsOf(options).filter((each) => each !== 'registry');
+  return kinds.includes('crash') ? 'crash' : kinds[0];
+}
+
+function isSameMoment(one: number, other: number): boolean {
+  return Math.abs(one - other) < leadTime;
+}
+
+function containersAt(placements: readonly Placement[], time: number): readonly PlacedContainer[] {
+  return placements.findLast(({ since }) => since <= time)?.containers ?? [];
+}
+
+/**
  * For each moment, enough faults that every service loses one machine of each class on which it runs. A class
  * is a set of interchangeable machines (machine-classes.ts).
+ * @param given the faults at low points, which count for the moment at which they start
  */
 function aimsAtMoments(
   moments: readonly number[],
   { placements, layout, classes }: Timeline,
   options: FaultOptions,
+  given: readonly Aim[],
 ): readonly Aim[] {
-  const kinds = kindsOf(options).filter((each) => each !== 'registry');
-  const kind = kinds.includes('crash') ? 'crash' : kinds[0];
+  const kind = aimedKind(options);
   if (kind === undefined) return [];
   const keyOf = ({ service, machine }: PlacedContainer): string =>
     `${service} ${classes.findIndex((members) => members.includes(machine))}`;
   return moments.flatMap((start) => {
-    const containers = withoutOwnMachine(
-      placements.findLast(({ since }) => since <= start)?.containers ?? [],
-      layout,
-    );
-    const lost = new Set<string>();
+    const simultaneous = given.filter((aim) => isSameMoment(aim.start, start));
+    const isLeaving = ({ service, machine }: PlacedContainer): boolean =>
+      simultaneous.some(
+        ({ lowPoint }) => lowPoint?.service === service && !lowPoint.machines.includes(machine),
+      );
+    const isHit = ({ service, machine }: PlacedContainer): boolean =>
+      simultaneous.some((aim) => aim.machines.includes(machine) && (aim.service ?? service) === service);
+    const staying = containersAt(placements, start).filter((each) => !isLeaving(each));
+    const containers = withoutOwnMachine(staying, layout);
+    const lost = new Set(containers.filter(isHit).map(keyOf));
     return containers.flatMap((container) => {
       if (lost.has(keyOf(container))) return [];
       const hit = kind === 'kill' ? [container] : containers.filter((c) => c.machine === container.machine);
