@@ -64,6 +64,7 @@ export async function subjectOf(plan: TestPlan, expectations: Expectations): Pro
     properties,
     needsProperty: !isDeployedFirst(plan),
     invariants,
+    scope: plan.faults?.options,
     // Commands may fail when their own machine is lost. A client may not: its test is about that loss.
     ...(plan.faults && !hasClient(plan) && { excuses: excusesOwnMachine(plan.faults.options) }),
   };

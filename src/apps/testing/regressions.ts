@@ -4,7 +4,7 @@
 import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import { withMeaning } from '../../tools/campaign/counterexample.ts';
 import { Regressions } from '../../tools/campaign/regressions.ts';
-import type { SavedCounterexample } from '../../tools/campaign/saved.ts';
+import { type SavedCounterexample, withSelectors } from '../../tools/campaign/saved.ts';
 import type { TestPlan } from './plan-options.ts';
 import type { PlanCounterexample } from './shrink.ts';
 
@@ -20,7 +20,7 @@ export function savedPlans(plan: TestPlan): readonly (readonly [TestPlan, SavedC
 
 /** @returns whether the file contains the counterexample afterwards */
 export async function saveCounterexample(counterexample: PlanCounterexample): Promise<boolean> {
-  const { plan, subject, failure, schedule, isFlaky } = counterexample;
+  const { plan, subject, failure, schedule, checked, isFlaky } = counterexample;
   const file = fileOf(plan);
   if (file === undefined || plan.faults === undefined || isFlaky || failure.verdict === 'not tested')
     return false;
@@ -32,7 +32,9 @@ export async function saveCounterexample(counterexample: PlanCounterexample): Pr
     managers,
     workers,
   };
-  file.add([await withMeaning(subject, saved)]);
+  file.add([
+    withSelectors(await withMeaning(subject, saved), checked.run.session.faults.zones, subject.scope),
+  ]);
   return true;
 }
 

@@ -88,26 +88,55 @@ export function requireLabel({ machines }: Layout, key: string): void {
   throw new ScenarioFailure(`no machine has the label ${key}; ${remedy}`);
 }
 
-/**
- * @param selector a machine's name, `managers`, `workers`, `leader`, or a label as `KEY=VALUE`
- * @returns no machine for `leader` while there is none
- * @throws ScenarioFailure if it selects nothing
- */
-export function selectMachines({ machines, leader }: Layout, selector: string): readonly Machine[] {
+/** The label of a selector such as `zone=a`; undefined for any other selector. */
+export function labelKeyOf(selector: string): string | undefined {
+  return /^([^=]+)=/.exec(selector)?.[1];
+}
+
+/** @param selector a machine's name, `managers`, `workers`, `leader`, or a label as `KEY=VALUE` */
+export function matchingMachines({ machines, leader }: Layout, selector: string): readonly Machine[] {
   const named = machines.filter(({ name }) => name === selector);
   if (named.length > 0) return named;
   if (selector === 'leader') return machines.filter(({ name }) => name === leader);
-  const [, key = '', value = ''] = /^([^=]+)=(.*)$/.exec(selector) ?? [];
-  const selected =
-    groupsBy(machines, key).get(value) ?? machines.filter(({ role }) => `${role}s` === selector);
-  if (selected.length > 0) return selected;
+  const key = labelKeyOf(selector);
+  if (key === undefined) return machines.filter(({ role }) => `${role}s` === selector);
+  return groupsBy(machines, key).get(selector.slice(key.length + 1)) ?? [];
+}
+
+/**
+ * As `matchingMachines`.
+ * @returns no machine for `leader` while there is none
+ * @throws ScenarioFailure if it selects nothing
+ */
+export function selectMachines(layout: Layout, selector: string): readonly Machine[] {
+  const selected = matchingMachines(layout, selector);
+  if (selected.length > 0 || selector === 'leader') return selected;
   const names = listOf(
-    machines.map(({ name }) => name),
+    layout.machines.map(({ name }) => name),
     20,
   );
   throw new ScenarioFailure(
     `the target ${JSON.stringify(selector)} selects no machine: give managers, workers, leader, a label as KEY=VALUE, or one of ${names}`,
   );
+}
+
+/** The options of a test that decide which machines its faults hit. `targets` and `spare` have selectors. */
+export interface FaultScope {
+  readonly targets?: readonly string[] | undefined;
+  readonly spare?: readonly string[] | undefined;
+  /** A label, such as `zone`, whose values fail as a whole. */
+  readonly by?: string | undefined;
+}
+
+/** The machines that faults may hit. */
+export function machinesInScope(layout: Layout, { targets, spare = [], by }: FaultScope): readonly Machine[] {
+  const select = (selectors: readonly string[]) =>
+    selectors.flatMap((each) => matchingMachines(layout, each));
+  const spared = select(spare);
+  const chosen = [...new Set(targets === undefined ? layout.machines : select(targets))];
+  const labelled =
+    by === undefined ? chosen : chosen.filter(({ labels }) => lookupLabel(labels, by) !== undefined);
+  return labelled.filter((machine) => !spared.includes(machine));
 }
 
 /** The running managers, beginning with the leader. None without a leader. */

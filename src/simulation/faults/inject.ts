@@ -75,6 +75,14 @@ export function injectFault(swarm: Swarm, fault: TargetedFault): TargetedFault |
   return targets.length === 0 ? undefined : { kind, targets, ...named };
 }
 
+/** Whether a fault would apply to a machine now, if the machine were among its targets. */
+export function canHit(swarm: Swarm, { kind, service }: TargetedFault, machine: string): boolean {
+  const { injection, targets: sort } = faultKindRecords[kind];
+  if (sort === 'container') return taskOn(swarm, machine, service) !== undefined;
+  const port = kind === 'closed-port' ? customOverlayPort(swarm) : undefined;
+  return injection.appliesTo?.(swarm, machine, port) ?? true;
+}
+
 /** Looks at all machines, because one that is off or outside the swarm has only the default port. */
 function customOverlayPort({ machines, world }: Swarm): string | undefined {
   return machines

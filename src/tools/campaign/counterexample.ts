@@ -4,6 +4,7 @@
 import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { type FaultSchedule, parseSchedule } from '../../lab/session/faults/schedule.ts';
+import type { LostZone } from '../../lab/session/faults/zones.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { updateRaces } from '../../simulation/model/races.ts';
@@ -62,6 +63,7 @@ export async function counterexampleOf(
     const failing: FaultSchedule[] = [];
     let events = 0;
     let limit: EventLimit | undefined;
+    let zones: readonly LostZone[] | undefined;
     const onSession = ({ properties }: Session): void => {
       properties.isMonitored = only(focus);
     };
@@ -74,12 +76,14 @@ export async function counterexampleOf(
       );
       events += checked.run.session.swarm.world.handled;
       limit ??= eventLimitOf(checked);
+      // With `by`, the test is about the loss of whole zones, so a counterexample is not shrunk to a part of one.
+      zones ??= subject.scope?.by === undefined ? [] : checked.run.session.faults.zones;
       const isSame = isSameFailure(checked.broken, original.failure);
       if (isSame) failing.unshift(schedule);
       return isSame;
     };
     if (!(await fails(original.schedule))) return undefined;
-    const schedule = await shrinkSchedule(original.schedule, fails, () => mayContinue(events));
+    const schedule = await shrinkSchedule(original.schedule, fails, () => mayContinue(events), zones);
     const confirmed = await confirm(subject, { ...original, schedule });
     return confirmed && { ...confirmed, larger: failing.slice(1), focus };
   };

@@ -72,13 +72,28 @@ function parse(text: string, name: string): readonly Regression[] {
     throw problem(`it has format ${String(data.format)}, and this release reads ${format}: upgrade swarmlab`);
   if (!Array.isArray(data.counterexamples)) throw problem('"counterexamples" must be a list');
   return data.counterexamples.map((entry: unknown, i) => {
-    const { file, property = '', seed, faults, hit, races, managers, workers } = isRecord(entry) ? entry : {};
+    const {
+      file,
+      property = '',
+      seed,
+      faults,
+      hit,
+      targets,
+      spare,
+      races,
+      managers,
+      workers,
+    } = isRecord(entry) ? entry : {};
     const place = `counterexample ${i + 1}`;
     if (typeof file !== 'string' || typeof faults !== 'string' || !['string', 'number'].includes(typeof seed))
       throw problem(`${place} needs "file", "seed" and "faults"`);
     parseSchedule(`${name}: ${place}`, faults);
     if (hit !== undefined && !isRecord(hit)) throw problem(`${place}: "hit" must map machines to services`);
     const services = hit && Object.fromEntries(Object.entries(hit).map(([name, to]) => [name, String(to)]));
+    const selectors = (key: string, value: unknown): readonly string[] => {
+      if (Array.isArray(value) && value.every((each) => typeof each === 'string')) return value;
+      throw problem(`${place}: "${key}" must be a list of machines or labels, such as ["zone=a"]`);
+    };
     return {
       file,
       property: String(property),
@@ -86,6 +101,8 @@ function parse(text: string, name: string): readonly Regression[] {
       faults,
       ...(Array.isArray(races) && { races: races.filter(isUpdateRace) }),
       ...(services && { hit: services }),
+      ...(targets !== undefined && { targets: selectors('targets', targets) }),
+      ...(spare !== undefined && { spare: selectors('spare', spare) }),
       ...(typeof managers === 'number' && typeof workers === 'number' && { managers, workers }),
     };
   });

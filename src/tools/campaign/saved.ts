@@ -1,6 +1,7 @@
 // Replays the counterexamples that earlier campaigns have saved, adapted to changes in the workload. If a
-// fault hit the machine of db and db runs elsewhere today, the fault hits db's new machine. If the time limit
-// of the violated property has been raised by 20 s, the faults last 20 s longer.
+// fault hit the machine of db and db runs elsewhere today, the fault hits db's new machine. If it hit a zone,
+// it hits the machines that are in that zone today. If the time limit of the violated property has been raised
+// by 20 s, the faults last 20 s longer.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { runningContainersOn } from '../../lab/observe/running.ts';
@@ -10,8 +11,18 @@ import { servicesBehind } from '../../lab/properties/dependencies.ts';
 import { limitOf } from '../../lab/properties/properties.ts';
 import { type FaultSource, withRaces } from '../../lab/session/faults/injector.ts';
 import { parseSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
+import { type LostZone, withZoneLabels } from '../../lab/session/faults/zones.ts';
 import { harmlessExcept } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
+import {
+  type FaultScope,
+  labelKeyOf,
+  layoutOf,
+  machinesInScope,
+  matchingMachines,
+  zonesOf,
+} from '../../lab/setup/layout.ts';
+import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import type { UpdateRace } from '../../simulation/model/races.ts';
@@ -19,11 +30,12 @@ import type { CheckedRun } from '../run/check-test.ts';
 import { type RunIdentity, runName } from '../sweep/run-name.ts';
 import { type SeedOutcome, seedOutcome } from './outcome.ts';
 
-export interface SavedCounterexample extends RunIdentity {
+/** `targets` and `spare` limit the machines that the faults hit. They are saved only if labels chose the machines. */
+export interface SavedCounterexample extends RunIdentity, Pick<FaultScope, 'targets' | 'spare'> {
   /** The property that was violated. A replay is evaluated against the current campaign's properties. */
   readonly property: string;
   /**
-   * For each machine that the faults hit, a service that ran there and that the property depends on. Release
+   * For each machine or zone that the faults hit, a service that ran there and that the property depends on. Release
    * 0.5.0 did not save this.
    */
   readonly hit?: Readonly<Record<string, string>>;
@@ -47,6 +59,35 @@ export function noteHits(session: Session, property: string, hit: Map<string, st
   };
 }
 
+/**
+ * Adds the selectors that chose the machines of a counterexample, so that its replays follow changed labels.
+ * @param lost the zones that its run has hit
+ */
+export function withSelectors(
+  saved: SavedCounterexample,
+  lost: readonly LostZone[],
+  { by, targets, spare }: FaultScope = {},
+): SavedCounterexample {
+  if (by === undefined && ![...(targets ?? []), ...(spare ?? [])].some(isLabel)) return saved;
+  const { hit: byMachine = {}, ...rest } = saved;
+  const faults = withZoneLabels(saved.faults, by === undefined ? [] : lost);
+  const hit = parseSchedule('a counterexample', faults)
+    .faults.flatMap((fault) => fault.targets)
+    .flatMap((target) => {
+      const machines = lost.find(({ label }) => label === target)?.machines ?? [target];
+      const services = new Set(machines.flatMap((name) => byMachine[name] ?? []));
+      // A zone cannot follow several services, which may move to different zones.
+      return services.size === 1 ? Array.from(services, (service) => [target, service] as const) : [];
+    });
+  return {
+    ...rest,
+    faults,
+    ...(hit.length > 0 && { hit: Object.fromEntries(hit) }),
+    ...(targets && { targets }),
+    ...(spare && { spare }),
+  };
+}
+
 /** The fault source that replays a saved counterexample. */
 export function fromSaved(saved: SavedCounterexample): FaultSource {
   const schedule = parseSchedule('a saved counterexample', saved.faults);
@@ -56,11 +97,11 @@ export function fromSaved(saved: SavedCounterexample): FaultSource {
     races.every((set) => set.name !== name),
   );
   return withRaces([...harmless, ...races], function* (injector, session) {
-    const retarget = targetMapper(session.swarm, new Map(Object.entries(saved.hit ?? {})), schedule.faults);
+    const retarget = targetMapper(session, saved, schedule.faults);
     const extraTime = savedProperty === undefined ? 0 : raiseOfLimit(savedProperty, session);
     const planned = schedule.faults.map((fault) => ({
       ...fault,
-      targets: () => fault.targets.flatMap(retarget),
+      targets: () => [...new Set(fault.targets.flatMap(retarget))],
       ...(fault.duration !== undefined && { duration: fault.duration + extraTime }),
     }));
     yield* injector.play(planned, schedule.leaders);
@@ -69,8 +110,9 @@ export function fromSaved(saved: SavedCounterexample): FaultSource {
 }
 
 /**
- * The outcome of a replay. A replay that passes is *stale* if some of its faults changed nothing, or if none
- * hit a machine that the property depends on (the property was not `exposed`).
+ * The outcome of a replay. A replay that passes is *stale* if some of its faults changed nothing, if one of
+ * its labels matches no machine, or if no fault hit a machine that the property depends on (the property was not
+ * `exposed`).
  */
 export function savedOutcome(saved: SavedCounterexample, checked: CheckedRun): SeedOutcome {
   const schedule = parseSchedule('a saved counterexample', saved.faults);
@@ -82,33 +124,56 @@ export function savedOutcome(saved: SavedCounterexample, checked: CheckedRun): S
   const hasIneffectiveFault = checked.run.session.faults.schedule.faults.length < schedule.faults.length;
   const isUnexposed =
     schedule.faults.length > 0 && judged.length > 0 && judged.every(({ exposure }) => exposure !== 'exposed');
-  return { ...outcome, ...(outcome.passed && (hasIneffectiveFault || isUnexposed) && { isStale: true }) };
+  const unmatched = [...checked.run.session.faults.unmatchedSelectors];
+  if (!outcome.passed || !(hasIneffectiveFault || isUnexposed || unmatched.length > 0)) return outcome;
+  return { ...outcome, isStale: true, ...(unmatched.length > 0 && { unmatched }) };
 }
 
 /**
- * Returns a function that maps a saved machine name to the machine to hit in this run. That is another
- * machine if the service in `hit` has moved there, and no machine if the saved one is gone and nothing
- * replaces it. The choice is made when the machine's first fault starts, and then kept.
+ * Returns a function that maps a saved target, such as a machine or `zone=a`, to the machines to hit in this run.
+ * Those are another machine or zone if the service in `hit` has moved there, and no machine if the saved one is
+ * gone and nothing replaces it. A machine is chosen when its first fault starts, and then kept.
  */
 function targetMapper(
-  swarm: Swarm,
-  hit: ReadonlyMap<string, string>,
+  { swarm, faults: { unmatchedSelectors } }: Session,
+  saved: SavedCounterexample,
   faults: readonly ScheduledFault[],
-): (saved: string) => readonly string[] {
-  const chosen = new Map<string, readonly string[]>();
-  const choose = (saved: string): readonly string[] => {
-    const service = hit.get(saved);
-    const taken = [...chosen.values(), ...faults.map(({ targets }) => targets)].flat();
-    const candidates = [saved, ...swarm.machines.flatMap(({ name }) => (taken.includes(name) ? [] : name))];
-    const known = candidates.filter((name) => swarm.world.hostNames().includes(name));
-    const host = known.find((name) => service !== undefined && runsOn(swarm, name, service));
-    return known.filter((name) => name === (host ?? saved));
-  };
-  return (saved) => {
-    const machines = chosen.get(saved) ?? choose(saved);
-    chosen.set(saved, machines);
+): (target: string) => readonly string[] {
+  const hit = new Map(Object.entries(saved.hit ?? {}));
+  const chosen = new Map<string, string>();
+  return (target) => {
+    if (target === registryHost) return [target];
+    const layout = layoutOf(swarm);
+    const allowed = machinesInScope(layout, saved);
+    const machinesOf = (selector: string): readonly string[] =>
+      matchingMachines(layout, selector).flatMap((machine) =>
+        allowed.includes(machine) ? machine.name : [],
+      );
+    const unmatched = [target, ...(saved.targets ?? []), ...(saved.spare ?? [])].filter(
+      (selector) => isLabel(selector) && matchingMachines(layout, selector).length === 0,
+    );
+    for (const selector of unmatched) unmatchedSelectors.add(selector);
+    if (unmatched.includes(target)) return [];
+
+    const [service, key] = [hit.get(target), labelKeyOf(target)];
+    const peers =
+      key === undefined
+        ? layout.machines.map(({ name }) => name)
+        : zonesOf({ ...layout, domains: [key] }).map(([label]) => label);
+    const taken = [...chosen.values(), ...faults.flatMap(({ targets }) => targets)];
+    const hasService = (selector: string): boolean =>
+      service !== undefined && machinesOf(selector).some((name) => runsOn(swarm, name, service));
+    const candidates = [target, ...peers.filter((peer) => !taken.includes(peer))];
+    const choice = chosen.get(target) ?? candidates.find(hasService) ?? target;
+    chosen.set(target, choice);
+    const machines = machinesOf(choice);
+    if (machines.length === 0 && isLabel(choice)) unmatchedSelectors.add(choice);
     return machines;
   };
+}
+
+function isLabel(selector: string): boolean {
+  return labelKeyOf(selector) !== undefined;
 }
 
 /** By how much the limit of a property has grown since it was saved, in microseconds. */

@@ -8,24 +8,27 @@ import {
   type ScheduledFault,
   scheduleText,
 } from '../../lab/session/faults/schedule.ts';
+import { type LostZone, splitTargets } from '../../lab/session/faults/zones.ts';
 import { bootTime } from '../../simulation/cluster/daemon/shutdown.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 
 /**
  * @param fails whether the run fails in the same way under another schedule
  * @param mayContinue awaited before each run; once it returns false, the smallest schedule so far is the result
+ * @param zones a fault keeps all or none of the machines of each
  */
 export async function shrinkSchedule(
   found: FaultSchedule,
   fails: (schedule: FaultSchedule) => Promise<boolean>,
   mayContinue: () => Promise<boolean> | boolean,
+  zones: readonly LostZone[] = [],
 ): Promise<FaultSchedule> {
   // One pass shortens a time and another rounds it up again, so skipping known schedules is needed to terminate.
   const seen = new Set([scheduleText(found)]);
   let smallest = found;
   for (let hasShrunk = true; hasShrunk; ) {
     hasShrunk = false;
-    for (const schedule of smallerSchedules(smallest)) {
+    for (const schedule of smallerSchedules(smallest, zones)) {
       const text = scheduleText(schedule);
       if (seen.has(text)) continue;
       seen.add(text);
@@ -43,7 +46,10 @@ export async function shrinkSchedule(
 const handOverTime = 10 * second;
 
 /** Yields the schedules to try in place of this one. The largest reductions come first. */
-export function* smallerSchedules(schedule: FaultSchedule): Generator<FaultSchedule, void, void> {
+export function* smallerSchedules(
+  schedule: FaultSchedule,
+  zones: readonly LostZone[] = [],
+): Generator<FaultSchedule, void, void> {
   const { faults, leaders = [], races = [], until } = schedule;
   const replaced = (old: ScheduledFault, ...others: readonly ScheduledFault[]): FaultSchedule => ({
     ...schedule,
@@ -70,12 +76,17 @@ export function* smallerSchedules(schedule: FaultSchedule): Generator<FaultSched
   // Replace the fault that ends last with a wait, in case the failure only needs the run to last that long.
   const end = Math.max(until ?? 0, ...faults.map(endOf));
   for (const fault of faults) if (endOf(fault) === end) yield { ...replaced(fault), until: end };
-  for (const fault of faults.filter(({ targets }) => targets.length > 1)) {
-    const half = Math.floor(fault.targets.length / 2);
-    for (const targets of [fault.targets.slice(0, half), fault.targets.slice(half)])
-      yield replaced(fault, { ...fault, targets });
-    for (const spared of fault.targets)
-      yield replaced(fault, { ...fault, targets: fault.targets.filter((name) => name !== spared) });
+  for (const fault of faults) {
+    const { zones: whole, others } = splitTargets(fault, zones);
+    const units = [...whole.map(({ machines }) => machines), ...others.map((name) => [name])];
+    if (units.length < 2) continue;
+    const half = Math.floor(units.length / 2);
+    for (const kept of [
+      units.slice(0, half),
+      units.slice(half),
+      ...units.map((_, i) => units.toSpliced(i, 1)),
+    ])
+      yield replaced(fault, { ...fault, targets: kept.flat() });
   }
   yield* earlier(schedule);
   for (const fault of faults)

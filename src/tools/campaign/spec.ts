@@ -43,6 +43,7 @@ export function subjectOf(
     ...openSource(spec, files, /* watchdog */ true).subject(properties),
     invariants,
     excuses: excusesOwnMachine(faults),
+    scope: faults,
   };
 }
 

@@ -11,6 +11,7 @@ import { isBlocked } from '../../lab/observe/cause/cause-of.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { requestFaultText, requestText } from '../../lab/session/faults/request-place.ts';
 import { type FaultSchedule, type ScheduledFault, timeText } from '../../lab/session/faults/schedule.ts';
+import { type LostZone, splitTargets } from '../../lab/session/faults/zones.ts';
 import { harmText } from '../../lab/session/races.ts';
 import { faultKindRecords } from '../../simulation/faults/kinds.ts';
 import { taskStateName } from '../../simulation/model/state.ts';
@@ -161,7 +162,7 @@ function faultRowsOf(
   { run: { session }, faults, causes }: CheckedRun,
   failure: PropertyFailure,
 ): readonly Row[] {
-  const scheduled = faultRows(session.faults.schedule, causes.firstLeader);
+  const scheduled = faultRows(session.faults.schedule, session.faults.zones, causes.firstLeader);
   if (scheduled.length > 0 || failure.verdict === 'not tested') return scheduled;
   if (faults.total === 0) return row('fault', 'none was injected');
   // A workload that injects its own faults has no schedule.
@@ -176,22 +177,36 @@ function faultRowsOf(
 }
 
 /** @param leader the manager that led at the first fault */
-export function faultRows({ faults, requestFaults = [] }: FaultSchedule, leader?: string): readonly Row[] {
+export function faultRows(
+  { faults, requestFaults = [] }: FaultSchedule,
+  zones: readonly LostZone[] = [],
+  leader?: string,
+): readonly Row[] {
   const texts = [
-    ...faults.map((fault, i) => faultText(fault, i === 0 ? leader : undefined)),
+    ...faults.map((fault, i) => faultText(fault, zones, i === 0 ? leader : undefined)),
     ...requestFaults.map(requestFaultText),
   ];
   return listRows('fault', atMost(maxFaults, texts));
 }
 
-function faultText(fault: ScheduledFault, leader: string | undefined): string {
-  const { kind, targets, service, request, duration } = fault;
-  const names = targets.map((name) => (name === leader ? `${name} (the leader)` : name));
+/** Such as `crash of worker1 for 1m`, or `crash of zone=a for 1m: worker1, worker2`. */
+function faultText(fault: ScheduledFault, lost: readonly LostZone[], leader: string | undefined): string {
+  const { kind, service, request, duration } = fault;
+  const { zones, others } = splitTargets(fault, lost);
+  const nameOf = (machine: string): string => (machine === leader ? `${machine} (the leader)` : machine);
+  const names = [
+    ...zones.map(({ label, isPart }) => (isPart ? `part of ${label}` : label)),
+    ...others.map(nameOf),
+  ];
   const parts = [faultKindRecords[kind].text(listOf(names), service)];
   if (kind === 'cut') parts.push('from the network');
   if (request !== undefined) parts.push(`${request.when} ${requestText(request)}`);
   if (duration !== undefined) parts.push(`for ${timeText(duration)}`);
-  return parts.join(' ');
+  const members = zones.map(({ label, machines }) => {
+    const list = machines.map(nameOf).join(', ');
+    return names.length === 1 ? list : `${label} has ${list}`;
+  });
+  return parts.join(' ') + (members.length === 0 ? '' : `: ${members.join('; ')}`);
 }
 
 function clientRows({ run: { requests = [], output = [] } }: CheckedRun): readonly Row[] {

@@ -7,6 +7,7 @@ import { type Check, isOnSameLine } from '../../lab/session/checks.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
+import type { FaultScope } from '../../lab/setup/layout.ts';
 import { BrokenInvariant } from '../../simulation/invariants/harness/invariant.ts';
 import { type ReportedCause, reportedCause } from './cause.ts';
 import { FaultCounter, type FaultCounts, withRequestFaults } from './fault-counts.ts';
@@ -24,6 +25,8 @@ import type { CommandError } from './workload.ts';
 export interface CheckOptions extends TestOptions {
   /** A run with more events is stopped, and fails with `the run ends`. */
   readonly maxEvents?: number;
+  /** Which machines the test lets its faults hit. It decides which zones a run reports as lost. */
+  readonly scope?: FaultScope | undefined;
 }
 
 export interface FailedCommand extends CommandError {
@@ -67,7 +70,14 @@ export interface TestDefinition
   extends Pick<Test, 'workload' | 'properties'>,
     Pick<
       CheckOptions,
-      'keepsGoing' | 'skipsRepair' | 'isOverdue' | 'invariants' | 'needsProperty' | 'excuses' | 'maxEvents'
+      | 'keepsGoing'
+      | 'skipsRepair'
+      | 'isOverdue'
+      | 'invariants'
+      | 'needsProperty'
+      | 'excuses'
+      | 'maxEvents'
+      | 'scope'
     > {
   /** Awaited after each run, also after a run that only helps to plan a search. It may throw to end the sweep. */
   readonly afterRun?: (checked: CheckedRun) => Promise<void>;
@@ -93,7 +103,7 @@ export const workloadSucceeds = 'the workload succeeds';
 /** @throws as `runTest` */
 export async function checkTest(
   test: Test,
-  { maxEvents, ...options }: CheckOptions = {},
+  { maxEvents, scope = {}, ...options }: CheckOptions = {},
 ): Promise<CheckedRun> {
   const failed: FailedCommand[] = [];
   const reported = new Map<PropertyFailure, ReportedCause>();
@@ -105,6 +115,7 @@ export async function checkTest(
     ...options,
     onSession: (session) => {
       startedSession = session;
+      session.faults.scope = scope;
       counter.watch(session);
       session.onWorldReplaced(() => counter.watch(session));
       if (maxEvents !== undefined) stopAfter(session, maxEvents);

@@ -2,10 +2,16 @@
 // round: a group of faults that are in effect at the same time. With the option `by`, a label such as `zone`,
 // each fault hits all machines that share one value of that label.
 
-import { groupsBy, type Layout, type Machine, requireLabel, selectMachines } from '../../lab/setup/layout.ts';
+import {
+  groupsBy,
+  type Layout,
+  type Machine,
+  machinesInScope,
+  requireLabel,
+  selectMachines,
+} from '../../lab/setup/layout.ts';
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import { faultKindRecords } from '../../simulation/faults/kinds.ts';
-import { lookupLabel } from '../../simulation/model/labels.ts';
 import { concurrentOf, type FaultOptions } from './fault-options.ts';
 import type { FaultPick } from './random/rounds.ts';
 
@@ -28,22 +34,19 @@ export function maxFaultsOf(machines: number, options: FaultOptions): number {
 }
 
 /** @throws ScenarioFailure if the options name a machine or label that the swarm does not have */
-export function checkTargets(layout: Layout, { targets = [], spare = [], by }: FaultOptions): void {
+export function checkTargets(layout: Layout, options: FaultOptions): void {
+  checkSelectors(layout, options);
+  if (options.by !== undefined) requireLabel(layout, options.by);
+}
+
+function checkSelectors(layout: Layout, { targets = [], spare = [] }: FaultOptions): void {
   for (const selector of [...targets, ...spare]) selectMachines(layout, selector);
-  if (by !== undefined) requireLabel(layout, by);
 }
 
 /** The machines that the options let faults hit. */
-export function allowedMachines(
-  layout: Layout,
-  { targets, spare = [], by }: FaultOptions,
-): readonly Machine[] {
-  const select = (selectors: readonly string[]) => selectors.flatMap((each) => selectMachines(layout, each));
-  const spared = select(spare);
-  const chosen = [...new Set(targets === undefined ? layout.machines : select(targets))];
-  const labelled =
-    by === undefined ? chosen : chosen.filter(({ labels }) => lookupLabel(labels, by) !== undefined);
-  return labelled.filter((machine) => !spared.includes(machine));
+export function allowedMachines(layout: Layout, options: FaultOptions): readonly Machine[] {
+  checkSelectors(layout, options);
+  return machinesInScope(layout, options);
 }
 
 /** The names of `allowedMachines`; undefined unless the user has limited the targets. */

@@ -86,12 +86,16 @@ export function staleCounterexamples(outcomes: readonly RunOutcome[]): readonly 
   return outcomes.filter(({ isStale }) => isStale).map(staleGap);
 }
 
-function staleGap({ run }: RunOutcome): Gap {
+function staleGap({ run, unmatched }: RunOutcome): Gap {
   const { seed, faults } = readRunName(run);
+  const reason =
+    unmatched === undefined
+      ? 'it no longer touches its property: remove it from the file'
+      : `no machine matches ${unmatched.join(' or ')}: correct it in the file, or remove it`;
   return {
     id: 'stale-counterexample',
     subject: run,
-    message: `the saved counterexample "${faults}" (seed ${seed}) is stale, because it no longer touches its property: remove it from the file`,
+    message: `the saved counterexample "${faults}" (seed ${seed}) is stale, because ${reason}`,
   };
 }
 

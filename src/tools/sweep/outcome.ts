@@ -11,6 +11,7 @@ import type {
   PropertyCaveat,
   PropertyResult,
 } from '../../lab/properties/result.ts';
+import { type LostZone, zonesMember } from '../../lab/session/faults/zones.ts';
 import type { MetRace } from '../../lab/session/races.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import type { ReportedCause } from '../run/cause.ts';
@@ -78,6 +79,8 @@ export interface RunOutcome extends WithNotSimulated {
    * lists them, or if the workload brings its own faults.
    */
   readonly schedule?: string;
+  /** Only for a run that failed: the zones that its faults hit. Absent if none. */
+  readonly zones?: readonly LostZone[];
   /** Set if the user has given no option for its random faults. */
   readonly hasDefaultFaults?: true;
   /** For each kind of fault that the user listed, whether the run had one. Absent for the default kinds. */
@@ -94,6 +97,8 @@ export interface RunOutcome extends WithNotSimulated {
   readonly asserted?: Readonly<Record<string, boolean>>;
   /** Set for a replay of a saved failing run that passed, but whose faults now miss its property. */
   readonly isStale?: true;
+  /** With `isStale`: the selectors of the saved faults that match no machine any more. Absent if none. */
+  readonly unmatched?: readonly string[];
   /** Set if the workload stalled until a lost machine returned: how long it took, and its usual time. */
   readonly waitedForRepair?: CheckedRun['waitedForRepair'];
   /** The sides of races that the run and its repeats have taken. Absent if they met none. */
@@ -135,6 +140,7 @@ export function outcomeOf(name: string, checked: CheckedRun): RunOutcome {
     ...(hasPassedWhole && commands.length > 0 && { failedCommands: commands }),
     ...(caveats.length > 0 && { workloadCaveats: caveats }),
     ...assertedIn(checked),
+    ...(broken && zonesMember(run.session.faults.zones)),
     ...(waitedForRepair && { waitedForRepair }),
     ...sidesMember([checked, ...repeats].flatMap((each) => each.run.session.metRaces)),
     ...run.session.notSimulated.member,

@@ -6,6 +6,7 @@ import { isProperSubsequence } from '../../lab/base/subsets.ts';
 import { compareSets } from './plan.ts';
 import type { Counterexample, FileTolerance, PropertyTolerance, SearchScope } from './result.ts';
 import { groupSequences, groupSets } from './set-groups.ts';
+import { memberNames } from './text.ts';
 
 /** A property, and one of the minimal sets that break it. */
 export interface Breakage {
@@ -88,11 +89,13 @@ function compareGroups([{ example: one }]: Group<Breakage>, [{ example: other }]
   return Number(other.causeKind === 'data lost') - Number(one.causeKind === 'data lost');
 }
 
-function describeSets(breakages: Group<Breakage>, { candidates, inTurn }: SearchScope): readonly string[] {
+function describeSets(breakages: Group<Breakage>, scope: SearchScope): readonly string[] {
   if (breakages[0].example.set.length === 0) return [];
   const sets = groupsOf(breakages, ({ example }) => example.set)
     .map(([{ example }]) => example.set)
-    .sort(compareSets);
-  const groups = inTurn ? groupSequences(sets, candidates) : groupSets(sets, candidates);
+    .sort(compareSets)
+    .map((set) => memberNames(set, scope));
+  const candidates = memberNames(scope.candidates, scope);
+  const groups = scope.inTurn ? groupSequences(sets, candidates) : groupSets(sets, candidates);
   return groups.map(({ text }) => text);
 }

@@ -59,7 +59,7 @@ export async function prepareSearch(
     const { plan, added, ...search } = await planSearch(source, spec, options);
     return {
       plan: { ...plan, name, ...(file !== undefined && { file }) },
-      spec: { ...spec, added },
+      spec: { ...spec, added, ...scopeMember(options) },
       files,
       ...search,
     };
@@ -163,7 +163,7 @@ async function openTest(
   const isChosen = requested.length + custom.length > 0;
   const { deployments } = source;
   let added = !isChosen && deployments ? defaultsOfProject(deployments, options.fault) : requested;
-  let runner = new Runner(source.subject([...added, ...custom]));
+  let runner = new Runner({ ...source.subject([...added, ...custom]), ...scopeMember(options) });
 
   const ownSeed = runner.subject.workload.seed;
   const isRecording = ownSeed !== undefined || spec.workload?.kind === 'session';
@@ -173,10 +173,14 @@ async function openTest(
   // Only a run shows whether a script states any property, and which services it deploys.
   if (!isChosen && added.length === 0 && ownProperties(first).length === 0) {
     added = defaultsOfWorkload(first.checked.run.session, options.fault);
-    runner = new Runner(source.subject(added));
+    runner = new Runner({ ...source.subject(added), ...scopeMember(options) });
   }
   const hasDefaultProperties = added.length > requested.length;
   return { runner, seeds, isRecording, first, isChosen, added, hasDefaultProperties };
+}
+
+function scopeMember({ by, spare }: SearchOptions): Pick<SearchSpec, 'scope'> {
+  return by === undefined ? {} : { scope: { by, ...(spare && { spare }) } };
 }
 
 /** When machines fail in turn, a fault that needs a repair lasts longer than the limit of every property. */

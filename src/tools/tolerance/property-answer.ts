@@ -2,11 +2,12 @@
 
 import { literalOf } from '../../lab/base/literal.ts';
 import { count } from '../../lab/base/wording.ts';
+import { withZoneLabels, zonesMember } from '../../lab/session/faults/zones.ts';
 import type { ReplayFlags } from '../run/command-line.ts';
 import { runCommandLine } from '../run/command-line.ts';
 import type { PropertyEvidence } from '../sweep/evidence.ts';
 import type { Gap } from '../sweep/gaps.ts';
-import type { Failure } from '../sweep/outcome.ts';
+import type { Failure, RunOutcome } from '../sweep/outcome.ts';
 import type { RunIdentity } from '../sweep/run-name.ts';
 import { failureIn, type PropertyPlan, type SearchPlan } from './plan.ts';
 import { raceNotes } from './race-repeats.ts';
@@ -41,7 +42,7 @@ export interface PropertyAnswer {
 }
 
 /** Gives the command that repeats a run. */
-type Replay = (run: RunIdentity) => string;
+type Replay = (run: RunIdentity & Pick<RunOutcome, 'zones'>) => string;
 
 const unconditional: Conditions = {
   dependsOnPlacement: false,
@@ -56,7 +57,11 @@ export function propertyAnswer(
   all: readonly SetRuns[],
 ): PropertyAnswer {
   const { text, within, baseline, flags } = property;
-  const replay: Replay = ({ seed, faults }) => replayLine(plan, { ...flags, seed, faults });
+  // The option `replay` stays in a test and runs before each search, so it follows the labels. A command
+  // repeats one exact run.
+  const followsLabels = plan.needsTypeScript && plan.by !== undefined;
+  const replay: Replay = ({ seed, faults, zones = [] }) =>
+    replayLine(plan, { ...flags, seed, faults: followsLabels ? withZoneLabels(faults, zones) : faults });
   const judgements = judgeSets(property, all);
   const counterexamples = judgements.flatMap((each) => counterexampleOfSet(each, replay) ?? []);
   if (baseline !== undefined) counterexamples.unshift(counterexampleOf([], baseline, unconditional, replay));
@@ -146,7 +151,7 @@ function counterexampleOfSet(judgement: SetJudgement, replay: Replay): Counterex
 
 function counterexampleOf(
   set: FailureSet,
-  run: Failure & RunIdentity,
+  run: Failure & RunIdentity & Pick<RunOutcome, 'zones'>,
   conditions: Conditions,
   replay: Replay,
 ): Counterexample {
@@ -160,6 +165,7 @@ function counterexampleOf(
     ...(harm && { harm }),
     seed,
     faults,
+    ...zonesMember(run.zones),
     at,
     replay: replay(run),
     ...(ownMachine && { ownMachine }),

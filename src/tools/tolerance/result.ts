@@ -5,6 +5,7 @@
 // holds. A "moment" is a time during the workload, just after a Raft commit or a container's start or stop.
 
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
+import type { LostZone } from '../../lab/session/faults/zones.ts';
 import {
   faultKindRecords,
   faultKinds,
@@ -144,6 +145,8 @@ export interface Counterexample extends Omit<ReportedCause, 'waitsFor'> {
   readonly seed: string;
   /** The fault schedule, as `swarmlab run --faults` takes it. */
   readonly faults: string;
+  /** The zones, or values of `by`, that the faults hit, with their machines. Absent if none. */
+  readonly zones?: readonly LostZone[];
   /** When the property was violated in that run. */
   readonly at: number;
   /** The command that repeats the run, or with `needsTypeScript` the option of `tolerance()`. */

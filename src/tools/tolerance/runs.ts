@@ -4,6 +4,7 @@
 import { type Hit, watchHits } from '../../lab/observe/hits.ts';
 import { type FaultSchedule, parseSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
+import type { FaultScope } from '../../lab/setup/layout.ts';
 import { minute } from '../../simulation/model/duration.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { type Job, latestOf, type QueueResults, runEach } from '../jobs/job.ts';
@@ -19,6 +20,8 @@ import { joinRaceOf } from './race-repeats.ts';
 export type SearchSpec = SourceSpec & {
   /** The properties besides the file's own. */
   readonly added: readonly string[];
+  /** Only with the option `by`. */
+  readonly scope?: FaultScope;
 };
 
 /** A workload is abandoned once it has taken this much longer than without faults. */
@@ -109,7 +112,8 @@ function missedDrain(
 }
 
 const runnerOfJob = latestOf<SearchSpec, Runner>(
-  (spec, files) => new Runner(openSource(spec, files, /* watchdog */ true).subject(spec.added)),
+  (spec, files) =>
+    new Runner({ ...openSource(spec, files, /* watchdog */ true).subject(spec.added), scope: spec.scope }),
 );
 
 /** Executes a job (a batch of runs, with the files that they read) in a child process or a queue worker. */

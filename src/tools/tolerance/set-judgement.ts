@@ -1,6 +1,7 @@
 // Judges one property for one set of failing machines or zones, from all runs of that set.
 
 import { isProperSubsequence } from '../../lab/base/subsets.ts';
+import { zonesMember } from '../../lab/session/faults/zones.ts';
 import type { PlannedRun } from '../search/cases/named-sets.ts';
 import type { Verdict } from '../sweep/evidence.ts';
 import { type Judgement, judge } from '../sweep/judge.ts';
@@ -19,7 +20,7 @@ export interface SetRuns {
 }
 
 type HeldRun = PlannedRun & Extract<RunVerdict, { verdict: 'held' }>;
-export type FailedRun = PlannedRun & Failure;
+export type FailedRun = PlannedRun & Failure & Pick<RunOutcome, 'zones'>;
 
 export interface SetJudgement {
   readonly setRuns: SetRuns;
@@ -41,7 +42,7 @@ export function judgeSet(setRuns: SetRuns, text: string): SetJudgement {
     if (outcome === undefined) continue;
     const run = { ...planned, faults: outcome.schedule ?? planned.faults, ...verdictFor(outcome, text) };
     if (run.verdict === 'held') held.push(run);
-    if (run.verdict === 'violated') violated.push(run);
+    if (run.verdict === 'violated') violated.push({ ...run, ...zonesMember(outcome.zones) });
   }
   const { properties, workload } = judgeRuns(runs, [text], /* isPart */ true);
   const { verdict } = properties.find(({ property }) => property === text) ?? workload;

@@ -6,7 +6,7 @@ import { lasts } from '../../simulation/faults/inject.ts';
 import { faultKindRecords, kindOf } from '../../simulation/faults/kinds.ts';
 import { countAllSets, countMoments } from '../search/cases/named-sets.ts';
 import type { SearchPlan } from './plan.ts';
-import type { Answer, SearchScope } from './result.ts';
+import type { Answer, FailureSet, SearchScope } from './result.ts';
 import type { EverySet } from './search.ts';
 
 /** What is printed before a search starts. */
@@ -27,6 +27,11 @@ function nounOf({ inTurn }: Pick<SearchScope, 'inTurn'>): string {
 
 export function unitOf({ by }: Pick<SearchScope, 'by'>): string {
   return by ?? 'machine';
+}
+
+/** The members of a set as reports name them: machines, or with `by`, labels such as `zone=a`. */
+export function memberNames(set: FailureSet, { by }: Pick<SearchScope, 'by'>): readonly string[] {
+  return by === undefined ? set : set.map((value) => `${by}=${value}`);
 }
 
 export function scopeText(search: SearchScope): string {

@@ -81,8 +81,11 @@ function openWorkload({ file, test }: RunRecord): TestDefinition | undefined {
     if (sourceHash(spec) !== test.source)
       throw new ScenarioFailure(`${file} has changed since the shards ran`);
     if (spec.workload?.kind === 'scenario') requireOwnScenario(spec.workload);
-    const { properties, invariants, targets } = test;
-    return subjectOf({ properties, invariants, faults: { ...(targets && { targets }) }, ...spec }, files);
+    const { properties, invariants, targets, faults } = test;
+    return subjectOf(
+      { properties, invariants, faults: { ...faults, ...(targets && { targets }) }, ...spec },
+      files,
+    );
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
     printError(`note: counterexamples are not shrunk: ${error.message}`);

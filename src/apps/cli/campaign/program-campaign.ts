@@ -113,7 +113,7 @@ async function prepare(
   const guesses = deployments?.guesses();
   const workload = programWorkload(setup, given, given, signal);
   const test = {
-    subject: { workload, properties, invariants, strict, needsProperty: true },
+    subject: { workload, properties, invariants, strict, needsProperty: true, scope: faults },
     seed: seeds?.[0] ?? '1',
     faults,
     isPaced: true,

@@ -3,6 +3,7 @@
 import process from 'node:process';
 import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { count } from '../../../lab/base/wording.ts';
+import type { FaultScope } from '../../../lab/setup/layout.ts';
 import { withMeaning } from '../../../tools/campaign/counterexample.ts';
 import { firstFailures } from '../../../tools/campaign/first-failures.ts';
 import { summaryLine } from '../../../tools/campaign/json-lines.ts';
@@ -10,7 +11,7 @@ import { isSaved, type SeedOutcome } from '../../../tools/campaign/outcome.ts';
 import type { Regressions } from '../../../tools/campaign/regressions.ts';
 import { junitText } from '../../../tools/campaign/report/junit.ts';
 import { campaignReport } from '../../../tools/campaign/report/report.ts';
-import type { SavedCounterexample } from '../../../tools/campaign/saved.ts';
+import { type SavedCounterexample, withSelectors } from '../../../tools/campaign/saved.ts';
 import type { CampaignSummary } from '../../../tools/campaign/summary.ts';
 import { print, printError } from '../../../tools/io/output.ts';
 import type { OutputFile } from '../../../tools/io/output-file.ts';
@@ -73,7 +74,9 @@ export async function printReport(result: SeedsResult, options: ReportOptions): 
     print([reportText(report, textOptionsOf(process.stdout, options)), ...linkParagraphs(report)].join('\n'));
   }
   junitFile?.write(junitText(summary, (outcome) => replayer.command(shrunk(outcome))));
-  const added = saving?.regressions.add(await unsaved(firstFailures(outcomes).map(shrunk), saving.subject));
+  const added = saving?.regressions.add(
+    await unsaved(firstFailures(outcomes).map(shrunk), saving.subject, summary.run?.test?.faults),
+  );
   if (added) printError(`Saved ${count(added, 'counterexample')} in ${options.regressions}.`);
   for (const line of [...warnings, ...problems.map(({ message }) => message)]) printError(line);
   html?.write(await (await import('../../../tools/campaign/report/html.ts')).campaignHtml(report, summary));
@@ -86,18 +89,19 @@ export async function printReport(result: SeedsResult, options: ReportOptions): 
 async function unsaved(
   failed: readonly SeedOutcome[],
   subject: TestDefinition | undefined,
+  scope: FaultScope | undefined,
 ): Promise<readonly SavedCounterexample[]> {
   const all: SavedCounterexample[] = [];
   for (const outcome of failed) {
-    const { seed, schedule: faults, broken } = outcome;
+    const { seed, schedule: faults, zones = [], broken } = outcome;
     if (isSaved(outcome) || faults === undefined || broken?.verdict === 'not tested') continue;
-    const found = { property: broken?.property ?? '', seed, faults };
+    let found: SavedCounterexample = { property: broken?.property ?? '', seed, faults };
     try {
-      all.push(subject === undefined ? found : await withMeaning(subject, found));
+      if (subject !== undefined) found = await withMeaning(subject, found);
     } catch (error) {
       printError(`note: ${stepErrorText('repeat the run', error)}`);
-      all.push(found);
     }
+    all.push(withSelectors(found, zones, scope));
   }
   return all;
 }

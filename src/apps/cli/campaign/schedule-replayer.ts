@@ -1,6 +1,7 @@
 // Repeats and shrinks the runs of a user's workload under a fault schedule.
 
 import { parseSchedule, scheduleLines, scheduleText } from '../../../lab/session/faults/schedule.ts';
+import { zonesMember } from '../../../lab/session/faults/zones.ts';
 import { counterexampleOf } from '../../../tools/campaign/counterexample.ts';
 import { isSaved, type SeedOutcome } from '../../../tools/campaign/outcome.ts';
 import { namedFile } from '../../../tools/campaign/record.ts';
@@ -58,7 +59,7 @@ export function scheduleReplayer(
       }),
     shrink: async (original, mayContinue) => {
       const { failure, replay } = original;
-      const { lostOwnMachine: _, ...unshrunk } = original.outcome;
+      const { lostOwnMachine: _, zones: _zones, ...unshrunk } = original.outcome;
       const { seed } = unshrunk;
       const schedule = parseSchedule('schedule', unshrunk.schedule ?? 'none');
       const smallest = subject && (await counterexampleOf(subject, { seed, schedule, failure }, mayContinue));
@@ -71,6 +72,7 @@ export function scheduleReplayer(
       const outcome = {
         ...unshrunk,
         schedule: scheduleText(found.schedule),
+        ...zonesMember(found.checked.run.session.faults.zones),
         ...(lostOwnMachine !== undefined && { lostOwnMachine }),
       };
       const log = (): string => scheduleReport(found, command(outcome) ?? replay);

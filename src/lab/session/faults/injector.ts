@@ -22,7 +22,15 @@ import { ScenarioFailure } from '../../base/failure.ts';
 import { type FiberHandle, Fibers, WorldReplaced } from '../../base/fibers.ts';
 import { count } from '../../base/wording.ts';
 import { allowanceOf, reactionTime } from '../../properties/result.ts';
-import { layoutOf, selectMachines } from '../../setup/layout.ts';
+import {
+  type FaultScope,
+  type Layout,
+  labelKeyOf,
+  layoutOf,
+  type Machine,
+  machinesInScope,
+  selectMachines,
+} from '../../setup/layout.ts';
 import { raceLine } from '../races.ts';
 import type { Session } from '../session.ts';
 import { ClientRequests } from './client-requests.ts';
@@ -37,6 +45,7 @@ import {
   type ScheduledRace,
   scheduleText,
 } from './schedule.ts';
+import { type LostZone, limitedTo, zonesHit } from './zones.ts';
 
 /** Decides the faults of a run. It starts when faults begin, and hands them to `injector.play`. */
 export interface FaultSource {
@@ -74,7 +83,7 @@ export function fromSchedule(
     requests.plan(requestFaults);
     injector.isGivenSchedule = !mayMiss;
     const hits = yield* injector.play(
-      faults.map((fault) => plannedFault(fault, swarm)),
+      faults.map((fault) => plannedFault(fault, swarm, injector.scope)),
       leaders,
     );
     yield* injector.waitUntil(until);
@@ -91,21 +100,32 @@ export function fromSchedule(
   });
 }
 
-function plannedFault(fault: ScheduledFault, swarm: Swarm): PlannedFault {
+function plannedFault(fault: ScheduledFault, swarm: Swarm, scope: FaultScope): PlannedFault {
   const { service, ...rest } = fault;
   // `kill worker1` hits any container there.
   if (fault.targets.length === 0 && swarm.machines.some(({ name }) => name === service))
-    return plannedFault({ ...rest, targets: [String(service)] }, swarm);
+    return plannedFault({ ...rest, targets: [String(service)] }, swarm, scope);
   const targets = (): readonly string[] => {
     if (fault.kind === 'registry') return fault.targets;
     const layout = layoutOf(swarm);
     const machines =
       fault.targets.length === 0
         ? layout.machines.filter(({ name }) => taskOn(swarm, name, service)).slice(0, 1)
-        : fault.targets.flatMap((selector) => selectMachines(layout, selector));
+        : fault.targets.flatMap((selector) => selectTargets(layout, selector, scope));
     return [...new Set(machines.map(({ name }) => name))];
   };
   return { ...fault, targets, reach: (chosen) => chosen };
+}
+
+/** A value of the label `by` selects only the machines that the test's options let fail. */
+function selectTargets(layout: Layout, selector: string, scope: FaultScope): readonly Machine[] {
+  const selected = selectMachines(layout, selector);
+  if (scope.by === undefined || labelKeyOf(selector) !== scope.by) return selected;
+  const allowed = machinesInScope(layout, scope).filter((machine) => selected.includes(machine));
+  if (allowed.length > 0) return allowed;
+  throw new ScenarioFailure(
+    `the target ${JSON.stringify(selector)} selects only spared machines: give another target, or spare fewer`,
+  );
 }
 
 /** How long a torn write waits for the next write of its machine. */
@@ -117,6 +137,7 @@ const repairTimeout = 5 * minute;
 export interface SavedInjector {
   readonly beganAt: number;
   readonly schedule: FaultSchedule;
+  readonly zones: readonly LostZone[];
   /** The positions of the injector's inputs in the world's journal. */
   readonly inputs: readonly number[];
 }
@@ -161,6 +182,13 @@ export class FaultInjector {
   #unasserted: ScheduledFault[] = [];
   #hasAssertions = false;
 
+  /** Which machines the test lets its faults hit. */
+  scope: FaultScope = {};
+  /** The zones that the injected faults have hit. */
+  zones: readonly LostZone[] = [];
+  /** The selectors of a saved counterexample that have matched no machine. */
+  readonly unmatchedSelectors = new Set<string>();
+
   /** True while the injector itself changes the world. */
   isActing = false;
   /** What the injector has done so far. It does nothing more once a property is violated. */
@@ -184,7 +212,7 @@ export class FaultInjector {
       [this.#fibers, this.#until, this.beganAt] = [undefined, undefined, undefined];
       this.#races = [];
       this.setInitialRaces();
-      this.#unasserted = [];
+      [this.#unasserted, this.zones] = [[], []];
       [this.#injected, this.#leaders, this.#active, this.steps] = [[], [], [], []];
     });
   }
@@ -262,14 +290,14 @@ export class FaultInjector {
 
   /** Call it while no fault waits for its repair. */
   save(): SavedInjector {
-    const { beganAt = 0, schedule } = this;
-    return copyPlain({ beganAt, schedule, inputs: this.ownChanges.injectedPositions });
+    const { beganAt = 0, schedule, zones } = this;
+    return copyPlain({ beganAt, schedule, zones, inputs: this.ownChanges.injectedPositions });
   }
 
   /** Restores saved state in a copy of the world. When faults begin, they continue its clock and schedule. */
-  restore({ beganAt, schedule: { faults, leaders = [], races = [] }, inputs }: SavedInjector): void {
+  restore({ beganAt, schedule: { faults, leaders = [], races = [] }, zones, inputs }: SavedInjector): void {
     [this.#restoredBeganAt, this.#injected, this.#leaders] = [beganAt, [...faults], [...leaders]];
-    this.#races = races;
+    [this.#races, this.zones] = [races, zones];
     this.ownChanges.injectedPositions = inputs;
   }
 
@@ -432,8 +460,10 @@ export class FaultInjector {
     const position = swarm.world.journal.length;
     const noteImpact = properties.exposures.beforeFault();
     const allowedHosts = reach?.(wanted.targets);
+    const zones = zonesHit(swarm, wanted, this.elapsed, this.scope);
     const hit = this.#act(() => injectFault(swarm, wanted));
     if (hit === undefined) return undefined;
+    this.zones = [...this.zones, ...zones.flatMap((zone) => limitedTo(hit.targets, zone))];
     const place = request ?? this.requests.place;
     const fault = {
       ...hit,

@@ -136,7 +136,7 @@ function recordedRows({ failure, outcome }: SeedFailure): readonly Row[] {
   const { cause } = violationsOf(outcome).find((each) => each.property === failure.property) ?? {};
   return [
     ...propertyRows(failure),
-    ...faultRows(parseSchedule('schedule', outcome.schedule ?? 'none')),
+    ...faultRows(parseSchedule('schedule', outcome.schedule ?? 'none'), outcome.zones),
     ...row('why', cause !== failure.found && cause),
   ];
 }

@@ -19,7 +19,7 @@ import {
 import { type PairCell, pairGrid } from '../../report/html/pair-grid.ts';
 import { reportParts, sectionHtml } from '../../report/html/report.ts';
 import type { FailureSet, PropertyTolerance, SearchScope, SetResult, ToleranceReport } from '../result.ts';
-import { unitOf } from '../text.ts';
+import { memberNames, unitOf } from '../text.ts';
 import { fileReports, type SearchContext, tagOf } from './report.ts';
 import { comparison } from './sections.ts';
 
@@ -59,7 +59,8 @@ function charts(property: PropertyTolerance, search: SearchScope): Content {
       html`<h3>The moments that break it, counted from lab faults begin</h3>`,
       list(
         moments.map(
-          ({ set, start, seed, after }) => `${set} at ${timeText(start)} with seed ${seed}: ${after}`,
+          ({ set, start, seed, after }) =>
+            `${memberNames(set, search)} at ${timeText(start)} with seed ${seed}: ${after}`,
         ),
       ),
     ],

@@ -31,7 +31,7 @@ import { verdictOf } from '../answer.ts';
 import { type CauseGroup, causesOf } from '../cause-groups.ts';
 import { workloadProperty } from '../plan.ts';
 import type { Counterexample, FileTolerance, ToleranceReport } from '../result.ts';
-import { certaintyText, scopeText, toleratesText, unitOf } from '../text.ts';
+import { certaintyText, memberNames, scopeText, toleratesText, unitOf } from '../text.ts';
 import { toleranceAddresses } from './addresses.ts';
 import type { DiagnosedRun } from './diagnosis.ts';
 import { comparison, conditionText, notesOf, recoveryText, toleranceSections } from './sections.ts';
@@ -142,7 +142,7 @@ function entryOf(group: CauseGroup, similar: readonly Row[], context: EntryConte
   const { cause, causeKind, faults, replay, set, seed } = example;
   const observed = [
     ...row('property', propertyNames(group)),
-    ...row('fails with', set.length > 0 && [file.search.by ?? [], setsText(group)].flat().join(': ')),
+    ...row('fails with', set.length > 0 && setsText(group)),
     ...similar,
   ];
   const found = failures?.get(example);
@@ -156,7 +156,7 @@ function entryOf(group: CauseGroup, similar: readonly Row[], context: EntryConte
         title: causeKind === undefined ? cause : causeKinds[causeKind],
         rows: [
           ...observed,
-          ...faultRows(parseSchedule('a counterexample', faults)),
+          ...faultRows(parseSchedule('a counterexample', faults), example.zones),
           ...row('why', causeKind && cause),
           ...repeatRow(shortReplay(replay)),
         ],
@@ -174,7 +174,10 @@ function entryOf(group: CauseGroup, similar: readonly Row[], context: EntryConte
     },
     link: link && {
       ...link,
-      name: set.length === 0 ? 'The run without a fault' : `The failure of ${set.join(', ')}`,
+      name:
+        set.length === 0
+          ? 'The run without a fault'
+          : `The failure of ${memberNames(set, file.search).join(', ')}`,
     },
   };
 }

@@ -11,7 +11,7 @@ import { codeRow, type Entry, listed, listRows, type Section } from '../../repor
 import { causeKinds } from '../../run/cause.ts';
 import { type Breakage, type CauseGroup, causeGroups } from '../cause-groups.ts';
 import type { Answer, Counterexample, FileTolerance, PropertyTolerance, SearchScope } from '../result.ts';
-import { toleratesText, unitOf } from '../text.ts';
+import { memberNames, toleratesText, unitOf } from '../text.ts';
 
 export function toleranceSections(file: FileTolerance): readonly Section[] {
   const { search, properties, caveats } = file;
@@ -36,7 +36,7 @@ function propertySection(property: PropertyTolerance, search: SearchScope): Sect
   const items = [
     { title: toleratesText(property, search) + exposure, rows: [] },
     ...causeGroups([property], search).map((group) => setsEntry(group, search)),
-    ...slowestRun(property),
+    ...slowestRun(property, search),
   ];
   return { heading: property.property, kind: 'entries', items };
 }
@@ -78,7 +78,7 @@ function momentLines({ answer, example: { set } }: Breakage, search: SearchScope
   if (first === undefined) return [];
   const when = later.length === 0 ? first : `from ${first} to ${later.at(-1)}`;
   return [
-    `${set.join()} breaks it at ${own.length} of ${count(search.moments?.count ?? 0, 'moment')}: ${when}`,
+    `${memberNames(set, search).join()} breaks it at ${own.length} of ${count(search.moments?.count ?? 0, 'moment')}: ${when}`,
   ];
 }
 
@@ -114,10 +114,10 @@ function slowestOf(properties: readonly PropertyTolerance[]): PropertyTolerance 
   return properties.toSorted((one, other) => timeOf(other) - timeOf(one))[0];
 }
 
-function slowestRun({ slowestRecovery }: PropertyTolerance): readonly Entry[] {
+function slowestRun({ slowestRecovery }: PropertyTolerance, search: SearchScope): readonly Entry[] {
   if (slowestRecovery === undefined) return [];
   const { time, set, runs, replay } = slowestRecovery;
-  const title = `slowest recovery ${secondsText(time)} (${set.join(', ')}) in its ${count(runs, 'run')}`;
+  const title = `slowest recovery ${secondsText(time)} (${memberNames(set, search).join(', ')}) in its ${count(runs, 'run')}`;
   return [{ title, rows: codeRow('', replay) }];
 }
 
