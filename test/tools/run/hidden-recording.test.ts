@@ -24,6 +24,14 @@ beforeEach(forgetValues);
 
 test.each([
   ['a secret', [secret]],
+  ['an SQL statement', [`docker service create -d postgres:17 psql -c "SELECT login('app', '${password}')"`]],
+  ['an entrypoint', [`docker run -d --entrypoint ${password} nginx`]],
+  ['a health check', [`docker service create -d --health-cmd 'check ${password} || exit 1' nginx`]],
+  ['a command that reaches no container', [`docker exec nothing login ${password}`]],
+  [
+    'a stack file that is not deployed',
+    [`echo 'services:\n  web:\n    command:\n    - ${password}' > a.yml`],
+  ],
   ['a file that nothing reads', [`echo DB_PASSWORD=${password} > .env`]],
   ['a line that never runs', ['sleep 100', `docker run -e DB_PASSWORD=${password} nginx`]],
   ['a line after a failed check', ['lab expect nothing.running == 1', secret]],
@@ -41,6 +49,14 @@ test.each([
   const { text, difference } = await hiddenRecording(planText(planOf(...lines)));
   expect(text).not.toContain(password);
   expect(difference).toBeUndefined();
+});
+
+test('a command keeps the IDs and image names of its swarm, and loses a key of the same form', async () => {
+  const [start, key] = ['docker run -d --name web app:3fa9c1d7e2b4', '9f86d081'.repeat(8)];
+  const id = (await savedAfter(start)).swarm.memoryOf('manager1')?.daemon.containers.keys().next().value;
+  const line = `docker exec web echo ${id} ${id?.slice(0, 12)} app:3fa9c1d7e2b4`;
+  const { text } = await hiddenRecording(planText(planOf(start, `${line} ${key}`)));
+  expect(text).toContain(`${line} redacted`);
 });
 
 test('each plan of a list loses its passwords', async () => {

@@ -28,12 +28,15 @@ const help: Flag = {
   usage: 'Print usage',
 };
 
-/** @param interspersed false: everything after the first argument is an argument */
+/**
+ * @param interspersed false: everything after the first argument is an argument
+ * @param host without it, the values of flags are not checked
+ */
 export function parseCommandLine(
   words: readonly string[],
   flags: readonly Flag[],
   interspersed: boolean,
-  host: DockerHost,
+  host?: DockerHost,
 ): ParsedArgs {
   const given = new Map<string, string[]>();
   const args: string[] = [];
@@ -47,7 +50,7 @@ export function parseCommandLine(
       return;
     }
     try {
-      flag.kind.check(value, host);
+      if (host !== undefined) flag.kind.check(value, host);
     } catch (error) {
       if (!(error instanceof ParseFailure || error instanceof FileError)) throw error;
       const shown = flag.shorthand === undefined ? `--${flag.name}` : `-${flag.shorthand}, --${flag.name}`;

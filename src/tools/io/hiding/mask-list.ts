@@ -77,6 +77,8 @@ function patternOf({ text, isExact, prefix }: Mask): RegExp {
 function spellingsOf(sign: string): string {
   if (sign.trim() === '') return String.raw`(?:\s|\\+[nrt]|&#10;)+`;
   if (sign === "'") return String.raw`(?:'\\+''|'|&#?\w+;)`;
+  // A stack file doubles it.
+  if (sign === '$') return String.raw`\\*\$\$?`;
   const literal = `\\u{${sign.codePointAt(0)?.toString(16)}}`;
   return '&<>"'.includes(sign) ? `(?:&#?\\w+;|\\\\*${literal})` : `\\\\*${literal}`;
 }

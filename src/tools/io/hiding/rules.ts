@@ -83,6 +83,8 @@ export const credentialForms: readonly RegExp[] = [
   /\b(?:redis|valkey|keydb)-cli\b[^\n;&|]{0,200}? (-a +)["']?([^\s"';]+)/g,
   /\b(?:sshpass|mongo(?:sh|dump|restore))\s(?:[^\n;&|]{0,200}? )?(-p +)["']?([^\s"';]+)/g,
   /\bcurl\b[^\n;&|]{0,200}? (?:-u|--user)[ =]["']?([^\s:]+:)([^\s"';]+)/g,
+  // SQL: `PASSWORD 'VALUE'` and `IDENTIFIED BY 'VALUE'`.
+  /\b((?:PASSWORD|IDENTIFIED (?:WITH \w+ )?BY) +)'([^\s']+)'/gi,
   // A line of a settings file, such as `requirepass VALUE`.
   /^[ \t]*((?:requirepass|masterauth|primaryauth|auth_pass|[\w-]*passw(?:or)?d)[ \t]+)["']?([^\s"';=:][^\s"';]*)["';\r]*$/gim,
   /\bAuthorization: *(\w+ )([\w.~+/=-]+)/gi,

@@ -4,10 +4,13 @@
 import { escapedInput } from '../../../lab/session/plan/input.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import type { ValueWatcher } from '../../../lab/session/value-watcher.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { decodeBase64, encodeBase64 } from '../../../simulation/model/encoding/base64.ts';
 import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
+import { commandsInFile, containerCommandOf } from './container-command.ts';
+import { generatedValuesIn } from './generated.ts';
 import { addRunValue, masked } from './masks.ts';
 import {
   commonWord,
@@ -25,7 +28,7 @@ import {
 
 /** From now on, the process prints and writes none of the hidden values that this session uses. */
 export function hideValuesIn(session: Session): void {
-  const finder = new ValueFinder();
+  const finder = new ValueFinder(session);
   session.valueWatcher = finder;
   const watchWorld = (): void => {
     const { swarm } = session;
@@ -45,6 +48,11 @@ class ValueFinder implements ValueWatcher {
   readonly masked = (text: string, mayBePlan: boolean): string => masked(text, mayBePlan ? 'replay' : 'all');
   /** The values that env files and sourced files have set. */
   readonly #fileValues = new Set<string>();
+  readonly #session: Session;
+
+  constructor(session: Session) {
+    this.#session = session;
+  }
 
   variable(name: string, value: string, isFromFile: boolean): void {
     if (secretName.test(name)) hideNamedValue(name, '=', value);
@@ -65,18 +73,28 @@ class ValueFinder implements ValueWatcher {
         hideNamedValue(flag, separator, value);
       else hideCredentialsIn(text);
     }
+    const container = containerCommandOf(words);
+    addNames(container?.names ?? []);
+    this.#hideGenerated(container?.words ?? []);
   }
 
   input(words: readonly string[], text: string): void {
     if (/(?:^| )(?:secret create|login)(?: |$)/.test(words.join(' '))) hideContent(text);
     else hideCredentialsIn(text);
+    this.#hideGenerated(commandsInFile(text));
   }
 
   request(command: SwarmTypes['body']): void {
     if (command.kind === 'node.create-container') {
-      const { image, env, entrypoint, cmd } = command.config;
-      this.#container(image, env, [...entrypoint, ...cmd]);
+      const { image, env, entrypoint, cmd, healthCheck } = command.config;
+      this.#container(image, env, [...entrypoint, ...cmd, ...(healthCheck?.test ?? [])]);
     }
+    if (command.kind === 'node.add-image') {
+      const { entrypoint, cmd, healthCheck } = command.config;
+      this.#container(command.name, [], [...entrypoint, ...cmd, ...(healthCheck?.test ?? [])]);
+    }
+    if (command.kind === 'node.exec') this.#hideGenerated(command.exec.argv);
+    if (command.kind === 'node.tag-image') addNames([command.reference]);
     if (command.kind === 'node.pull') addNames([command.image]);
     if (command.kind !== 'node.call') return;
     const { call } = command;
@@ -101,14 +119,20 @@ class ValueFinder implements ValueWatcher {
       ...mounts.flatMap((mount) => mount.options),
     ];
     this.command(options.map((option) => option.join('=')));
-    this.command(healthCheck?.test ?? []);
-    this.#container(image, env, [...command, ...args]);
+    this.#container(image, env, [...command, ...args, ...(healthCheck?.test ?? [])]);
   }
 
   #container(image: string, env: readonly string[], command: readonly string[]): void {
     addNames([image]);
     for (const entry of env) this.#environment(entry);
     this.command(command);
+    this.#hideGenerated(command);
+  }
+
+  /** @param command the words of a container's command */
+  #hideGenerated(command: readonly string[]): void {
+    for (const text of command.flatMap(generatedValuesIn).slice(0, maxWords))
+      if (!namesId(this.#session.swarm, text)) addRunValue({ kind: 'hidden', text });
   }
 
   /** @param entry a variable of a container, as `NAME=value` */
@@ -139,11 +163,30 @@ const setting =
 const vagueName = /^-*(?:key|secret)$/;
 /** The most words of one value that get masks of their own. Each mask slows all output down. */
 const maxWords = 100;
+const objectKinds = ['node', 'service', 'task', 'network', 'secret', 'config'] as const;
 /** What precedes a command's input, or the content of a file, in a command line. */
 const inputPrefixes = ["<<'END'\n", 'printf %s ', 'printf %b ', 'printf ', 'echo ', 'echo -n ', '<<< '];
 
 function addNames(names: readonly string[]): void {
   for (const text of names) addRunValue({ kind: 'name', text });
+}
+
+/** Whether a text is the ID of an object, a container or an image, or its short form. A key can have the same form. */
+function namesId(swarm: Swarm, text: string): boolean {
+  if (!/^[0-9a-z]+$/.test(text)) return false;
+  const objects = objectKinds.flatMap(
+    (kind) =>
+      swarm
+        .state()
+        ?.list(kind)
+        .map(({ id }) => id) ?? [],
+  );
+  const local = swarm.machines.flatMap(({ name }) => {
+    const memory = swarm.memoryOf(name);
+    const containers = Array.from(memory?.daemon.containers.values() ?? [], ({ id }) => id);
+    return [...containers, ...(memory?.images.keys() ?? [])];
+  });
+  return [...objects, ...local].some((id) => id.replace('sha256:', '').startsWith(text));
 }
 
 /** False for a reference to a variable, a template, and a token of the swarm, which `masked` knows by its form. */

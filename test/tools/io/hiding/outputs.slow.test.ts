@@ -30,7 +30,7 @@ docker node update --label-add "hook=Authorization: Basic $(echo ci:$NOTE | base
 docker stack deploy -c stack.yml app
 docker service create -d --name cache --replicas 0 --log-opt splunk-token=${mark}19 \\
   --mount dst=/data,volume-opt=o=password=${mark}20 --label 'basicauth.users=ci:$apr1$${mark}$${mark}21' \\
-  --health-cmd "mysqladmin ping -p${mark}22; redis-cli -a ${mark}23" redis redis-server --requirepass "$IN_STACK" --masterauth ${mark}25
+  --health-cmd "mysqladmin ping -p${mark}22; redis-cli -a ${mark}23" redis redis-server --requirepass "$IN_STACK" --masterauth ${mark}25 "login('app', '${mark}26x')"
 docker service create -q --name web --with-registry-auth --secret piped --constraint node.hostname==worker1 \\
   -e DB_PASSWORD="$DB_PASSWORD" -e SETTING="$SOURCED" -e URL="redis://:$(cat url.txt)@cache" --label note="$NOTE" registry.example/web:1
 `;
