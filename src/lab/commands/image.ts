@@ -1,7 +1,7 @@
 // `lab image`: configures the simulated behaviour of an image and of the program in it.
 
 import { exactly } from '../../simulation/docker/command-line/command.ts';
-import { bool, string } from '../../simulation/docker/command-line/flag.ts';
+import { bool, string, strings } from '../../simulation/docker/command-line/flag.ts';
 import type { Flags } from '../../simulation/docker/command-line/flags.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { defineImage } from '../operations/setup.ts';
@@ -27,6 +27,7 @@ export const image = {
     { name: 'private', kind: bool, usage: 'The registry requires credentials' },
     { name: 'pull', kind: time, usage: 'Time to pull the image' },
     { name: 'pull-error', kind: string, usage: 'Pulls fail with this error message' },
+    { name: 'platform', kind: strings, usage: 'Platforms that the registry has it for, such as linux/arm64' },
     { name: 'start', kind: time, usage: 'Time to start a container' },
     { name: 'start-error', kind: string, usage: 'Containers fail to start with this error message' },
     { name: 'exit', kind: integerRange(0, 255), usage: 'The program exits with this code' },
@@ -137,6 +138,7 @@ function imageScript({ flags }: LabCall): ImageScript {
   return {
     ...(flags.changed('content') && { content: flags.text('content') }),
     ...(pull !== undefined && { pull }),
+    ...(flags.changed('platform') && { platforms: flags.slice('platform') }),
     ...(start !== undefined && { start }),
     ...(flags.changed('start-error') && { startError: flags.text('start-error') }),
     ...(flags.changed('one-off-exit') && { oneOffExit: flags.number('one-off-exit') }),

@@ -35,6 +35,8 @@ export const migrations: readonly Migration[] = [
   () => {},
   moveSlowJoins,
   renameUpdaterState,
+  // Format 15 only adds: the platforms of a built image.
+  () => {},
 ];
 
 /** Format 14 renames the fields and phases of the updater, so that a saved update continues under the new names. */

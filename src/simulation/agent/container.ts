@@ -9,6 +9,7 @@ import {
   repositoryOf,
 } from '../model/images/image-behaviour.ts';
 import { type ImageConfig, imageConfig, serverOf, withServerCommand } from '../model/images/image-config.ts';
+import { runsOn } from '../model/images/platforms.ts';
 import { type ProgramInput, programBehaviour } from '../model/images/service-program.ts';
 import type { LogLine } from '../model/messages.ts';
 import type { Task } from '../model/objects.ts';
@@ -177,9 +178,10 @@ export function createContainer(
   const script = context.behaviour(config.image);
   const program = taskId === '' ? undefined : context.program(ownerOf({ config, taskId }));
   const behaviour =
-    program === undefined
+    foreignBehaviour(context, { config, image }, script) ??
+    (program === undefined
       ? script
-      : programBehaviour(program, invocationOf(config, image, fileTargets), script);
+      : programBehaviour(program, invocationOf(config, image, fileTargets), script));
   const healthCheck = effectiveHealthCheck(
     config.healthCheck,
     scriptedHealthCheck(behaviour, config.healthCheck) ?? image.healthCheck,
@@ -219,6 +221,22 @@ export function createContainer(
     saved: undefined,
     timers: new Map(),
     ...newRun({ behaviour, healthCheck }),
+  };
+}
+
+/** The kernel cannot run the program of a local image for another platform. Undefined for any other image. */
+function foreignBehaviour(
+  context: AgentContext,
+  container: Pick<Container, 'config' | 'image'>,
+  script: ImageBehaviour,
+): ImageBehaviour | undefined {
+  const { platforms } = container.image;
+  if (platforms === undefined || runsOn(script.platforms ?? platforms, context.description().platform))
+    return undefined;
+  const text = `exec ${shownArgvOf(container)[0]}: exec format error`;
+  return {
+    run: { kind: 'exit', after: 0, code: 255 },
+    logs: [{ kind: 'once', after: 0, stream: 'stderr', text }],
   };
 }
 

@@ -14,6 +14,7 @@ import {
   repositoryOf,
 } from '../model/images/image-behaviour.ts';
 import type { ImageOrigin } from '../model/images/image-config.ts';
+import { goArchitecture, runsOn } from '../model/images/platforms.ts';
 import type {
   LookedUpMessage,
   LookUpMessage,
@@ -83,7 +84,9 @@ export function handlePull(
 ): void {
   const { id, image } = pull;
   const behaviour = context.behaviour(from, image);
-  const error = lookupError(context, state, behaviour, pull) || platformError(behaviour, pull);
+  const error =
+    lookupError(context, state, behaviour, pull) ||
+    platformError(platformsOf(state, image, behaviour), pull.platform);
   if (error !== '') {
     context.send(from, { kind: 'registry.pulled', id, image, error, digest: '' });
     return;
@@ -108,7 +111,7 @@ export function answerLookUp(
   const behaviour = context.behaviour(from, image);
   const error = lookupError(context, state, behaviour, lookUp);
   if (error !== '') return { kind: 'registry.looked-up', id, error, digest: '', platforms: [] };
-  const { platforms = [] } = behaviour;
+  const platforms = platformsOf(state, image, behaviour) ?? [];
   const digest = digestOf(state, image, behaviour);
   return { kind: 'registry.looked-up', id, digest, platforms };
 }
@@ -140,13 +143,22 @@ export function handleRegistryTimer(
   context.send(to, { kind: 'registry.pulled', id, image, ...end });
 }
 
+/** Scripted platforms take precedence over those of a pushed image. Undefined if the image has all. */
+function platformsOf(
+  state: RegistryState,
+  image: string,
+  behaviour: ImageBehaviour,
+): readonly Platform[] | undefined {
+  const pushed = behaviour.content === undefined ? findPushed(state, image) : undefined;
+  return behaviour.platforms ?? pushed?.origin.built?.config.platforms;
+}
+
 /** The error if the image is not built for the node's platform; otherwise empty. */
-function platformError(behaviour: ImageBehaviour, pull: PullMessage): string {
-  if (behaviour.platforms !== undefined && !runsOn(behaviour.platforms, pull.platform)) {
-    const { os, architecture } = pull.platform;
-    return `no matching manifest for ${os}/${imageArchitecture(architecture)} in the manifest list entries`;
-  }
-  return '';
+function platformError(platforms: readonly Platform[] | undefined, node: Platform): string {
+  if (platforms === undefined || runsOn(platforms, node)) return '';
+  const architecture = goArchitecture(node.architecture);
+  const variant = architecture === 'arm64' ? '/v8' : '';
+  return `no matching manifest for ${node.os}/${architecture}${variant} in the manifest list entries`;
 }
 
 /**
@@ -199,19 +211,4 @@ export function hasCredentials(auth: string): boolean {
     if (error instanceof ParseFailure || error instanceof SyntaxError) return false;
     throw error;
   }
-}
-
-function runsOn(platforms: readonly Platform[], node: Platform): boolean {
-  return platforms.some(
-    ({ architecture, os }) =>
-      (os === '' || os === node.os) &&
-      (architecture === '' || imageArchitecture(architecture) === imageArchitecture(node.architecture)),
-  );
-}
-
-/** Images name architectures as Go does, nodes as their kernel does. */
-function imageArchitecture(architecture: string): string {
-  if (architecture === 'x86_64') return 'amd64';
-  if (architecture === 'aarch64' || architecture === 'arm64') return 'arm64/v8';
-  return architecture;
 }

@@ -257,8 +257,14 @@ export type NodeCommand =
   | { readonly kind: 'node.close-logs'; readonly stream: number }
   /** Asks the registry for the digest and platforms of an image. */
   | { readonly kind: 'node.look-up'; readonly command: number; readonly image: string; readonly auth: string }
-  /** `docker pull`. */
-  | { readonly kind: 'node.pull'; readonly command: number; readonly image: string; readonly auth: string }
+  /** `docker pull`, and the pull of a base image for the `platform` of a build. Default: the machine's. */
+  | {
+      readonly kind: 'node.pull';
+      readonly command: number;
+      readonly image: string;
+      readonly auth: string;
+      readonly platform?: Platform;
+    }
   /** Stores an image that was built on this machine. */
   | {
       readonly kind: 'node.add-image';

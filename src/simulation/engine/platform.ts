@@ -1,8 +1,8 @@
 // The `platform` parameter of the routes for images and containers. A machine has each image for its own platform only.
 
+import { goArchitecture } from '../model/images/platforms.ts';
 import { NotSimulatedRequest } from './failure.ts';
 import { configOf, type Engine } from './node.ts';
-import { goArchitecture } from './version.ts';
 
 /**
  * @param text `linux/arm64/v8`, one of its first two parts, or an OCI platform as JSON; empty for any

@@ -1,6 +1,7 @@
 // The engine's version and the API versions it supports.
 
 import { isOlder, type Release, releaseOf } from '../model/engine-versions.ts';
+import { goArchitecture } from '../model/images/platforms.ts';
 import { versionResponse } from './api/info.ts';
 import type { VersionResponse } from './api.ts';
 import { RequestFailure } from './failure.ts';
@@ -27,12 +28,6 @@ export function checkVersion(version: string, { api }: Release): void {
       `client version ${version} is too new. Maximum supported API version is ${api.newest}`,
     );
   }
-}
-
-/** Converts a kernel architecture name, which nodes report, to the Go name that images and engines use. */
-export function goArchitecture(architecture: string): string {
-  if (architecture === 'x86_64') return 'amd64';
-  return architecture === 'aarch64' ? 'arm64' : architecture;
 }
 
 /** `GET /version` */

@@ -118,6 +118,49 @@ describe('an image reaches other nodes only if it is pushed', () => {
   });
 });
 
+describe('an image for another platform', () => {
+  const image = 'registry.example/app:1';
+  const files = {
+    Dockerfile: 'FROM nginx\n',
+    'compose.yml': `services: { app: { image: "${image}", build: { context: ., platforms: [linux/arm64, linux/s390x] } } }`,
+  };
+  const deploy = `docker service create -d --name app ${image} > /dev/null; sleep 10
+    docker service ps app --no-trunc --format '{{.Node}} {{.Error}}'`;
+
+  test.each([
+    `docker buildx build --platform linux/arm64/v8 --push -t ${image} .`,
+    `DOCKER_DEFAULT_PLATFORM=aarch64 docker build -t ${image} .; docker push ${image}`,
+    'docker compose build --push',
+    `lab image ${image} --platform linux/arm64`,
+  ])('stays pending after %s', async (steps) => {
+    const { out } = await run(`{ ${steps}; } > /dev/null; ${deploy}`, files);
+    expect(out).toBe(' "no suitable node (unsupported platform on 2 nodes)"\n');
+  });
+
+  test.each([
+    ['worker1', '--platform linux/arm64,linux/s390x'],
+    ['manager1', ''],
+  ])('runs on %s, the only arm64 machine, after a build with "%s"', async (machine, flags) => {
+    const cluster = `lab cluster --managers 1 --workers 2 --platform ${machine}=linux/aarch64`;
+    const build = `docker build ${flags} --push -t ${image} .`;
+    const { out } = await runWith(
+      `{ ${cluster}; ${build}; } > /dev/null; ${deploy.replace('-d', '-d --replicas 2')}`,
+      files,
+    );
+    expect(out).toBe(`${machine} \n`.repeat(2));
+  });
+
+  test('can be neither run nor pulled', async () => {
+    const { out, err } = await run(
+      `docker build --platform linux/arm64 --push -t ${image} . > /dev/null
+      docker image inspect -f '{{.Architecture}}' ${image}; docker run --rm ${image}; echo $?; ssh worker1 docker pull -q ${image}`,
+      files,
+    );
+    expect(out).toBe('arm64\n255\n');
+    expect(err).toMatch(/entrypoint.sh: exec format error.*no matching manifest for linux\/amd64 in/s);
+  });
+});
+
 test.each([
   ['version', 0],
   ['--version', 0],

@@ -85,7 +85,8 @@ function ingressPort({ swarm, memory, container }: Site): Simplification | undef
 
 function foreignPlatform({ swarm, host, container }: Site): Simplification | undefined {
   const config = swarm.world.configOf(host);
-  if (config.role !== 'node' || container.behaviour.platforms !== undefined) return undefined;
+  if (config.role !== 'node' || (container.behaviour.platforms ?? container.image.platforms) !== undefined)
+    return undefined;
   const { os, architecture } = config.description.platform;
   const image = imageOf(container);
   const isOfficial = (): boolean =>
@@ -97,7 +98,7 @@ function foreignPlatform({ swarm, host, container }: Site): Simplification | und
     id: 'unknown-platforms',
     subject: image,
     what: `${image} runs on ${os}/${architecture}, because its platforms are not known`,
-    remedy: 'state them in a scenario with `lab.image(IMAGE, { platforms })`',
+    remedy: 'state them with `lab image IMAGE --platform` or `lab.image(IMAGE, { platforms })`',
   };
 }
 

@@ -44,7 +44,7 @@ function lineOfMachine(name: string, config: SwarmTypes['config']): string | und
   return `lab balancer ${name} ${backends.map((backend) => `${backend.host}:${backend.port}`).join(' ')}${given}`;
 }
 
-/** Omits the image's platforms, and log lines that are written later than at startup. */
+/** Omits log lines that are written later than at startup. */
 export function lineOfImage(name: string, script: ImageScript, on: string | undefined): string {
   const { content, pull, start, startError, exits, health, stop, serves = {}, logs = [] } = script;
   const { needs = [], without, usage = {} } = script;
@@ -55,6 +55,7 @@ export function lineOfImage(name: string, script: ImageScript, on: string | unde
     on,
     content,
     ...(pullFails ? { [pull]: true } : { [/^\d/.test(pull ?? '') ? 'pull' : 'pull-error']: pull }),
+    platform: script.platforms?.join(),
     start,
     'start-error': startError,
     'one-off-exit': script.oneOffExit?.toString(),

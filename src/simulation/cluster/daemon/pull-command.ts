@@ -24,10 +24,14 @@ export function pullImage(
   context: NodeContext,
   config: NodeConfig,
   memory: NodeMemory,
-  { command, image, auth }: Extract<NodeCommand, { readonly kind: 'node.pull' }>,
+  {
+    command,
+    image,
+    auth,
+    platform = config.description.platform,
+  }: Extract<NodeCommand, { readonly kind: 'node.pull' }>,
 ): void {
   const id = nextCallId(memory);
-  const { platform } = config.description;
   const message: PullMessage = { kind: 'registry.pull', id, image, auth, platform };
   memory.pulls.set(id, { command, ...beginPull(pullContext(context, config), message) });
 }

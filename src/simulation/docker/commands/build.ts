@@ -143,10 +143,7 @@ function* buildImage({ args: [context = ''], flags, client, host }: Invocation):
       omit(host, 'docker build --iidfile is not simulated', 'use --quiet, which prints the image ID'),
     );
   }
-  if (flags.changed('platform')) {
-    const remedy = 'the image runs on every node unless lab image sets its platforms';
-    host.err(`WARNING: ${omit(host, '--platform is not simulated', remedy)}\n`);
-  }
+  const platforms = flags.ifGiven('platform', flags.list) ?? [host.env.get('DOCKER_DEFAULT_PLATFORM') ?? ''];
   const { dockerfile, hash } = readBuildContext(host, context, flags.text('file'));
   const body: BuildRequest = {
     Dockerfile: dockerfile,
@@ -155,6 +152,7 @@ function* buildImage({ args: [context = ''], flags, client, host }: Invocation):
     BuildArgs: readPairs(flags.list('build-arg'), (name) => host.env.get(name)),
     Labels: readPairs(flags.list('label'), () => ''),
     Target: flags.text('target'),
+    Platforms: platforms.flatMap((each) => each.split(',')).filter((each) => each !== ''),
     Pull: flags.on('pull'),
     RegistryAuth: authByDomain(host.config),
   };

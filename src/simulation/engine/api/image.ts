@@ -88,6 +88,7 @@ export const buildRequest = struct('build.Request', {
   BuildArgs: optional(labels),
   Labels: optional(labels),
   Target: optional(text),
+  Platforms: optional(slice(text)),
   Pull: optional(bool),
   /** The values of `X-Registry-Auth`, by registry domain. */
   RegistryAuth: optional(labels),

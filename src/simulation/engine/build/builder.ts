@@ -4,8 +4,9 @@
 import { sha256 } from '../../model/encoding/sha256.ts';
 import { ParseFailure } from '../../model/failure.ts';
 import { defaultPath, type ImageConfig, unknownConfig } from '../../model/images/image-config.ts';
+import { goArchitecture, platformFor } from '../../model/images/platforms.ts';
 import { makeLabels } from '../../model/labels.ts';
-import type { Labels } from '../../model/spec.ts';
+import type { Labels, Platform } from '../../model/spec.ts';
 import type { Fiber } from '../fiber.ts';
 import { type Instruction, parseDockerfile, parseFailure } from './dockerfile.ts';
 import { readStep, type Step, skippedKeywords, splitPair, variablesOf } from './steps.ts';
@@ -18,8 +19,10 @@ export interface BuildOptions {
   readonly target: string;
   /** A hash of the files in the build context. */
   readonly contextHash: string;
-  /** As Go names it: `amd64`. */
-  readonly architecture: string;
+  /** The platform of the machine that builds. */
+  readonly machine: Platform;
+  /** Those of the image; undefined: any. */
+  readonly platforms: readonly Platform[] | undefined;
 }
 
 export interface Image {
@@ -59,7 +62,10 @@ export class Build {
     const { instructions, escapeCharacter } = parseDockerfile(dockerfile);
     this.#options = options;
     this.#escape = escapeCharacter;
-    this.#globalArgs = new Map(platformArgs(options.architecture));
+    this.#globalArgs = new Map([
+      ...platformArgs('BUILD', options.machine),
+      ...platformArgs('TARGET', platformFor(options.platforms, options.machine)),
+    ]);
     for (const instruction of instructions) {
       try {
         this.#read(instruction);
@@ -123,8 +129,10 @@ export class Build {
       );
       this.#built.set(String(index), image).set(stage.name, image);
     }
-    const config = { ...image.config, labels: makeLabels([...image.config.labels, ...this.#options.labels]) };
-    return { digest: digestOf([image.digest, config.labels]), config };
+    const { platforms = image.config.platforms } = this.#options;
+    const labels = makeLabels([...image.config.labels, ...this.#options.labels]);
+    const config = { ...image.config, labels, ...(platforms && { platforms }) };
+    return { digest: digestOf([image.digest, labels, ...(platforms ?? [])]), config };
   }
 
   #buildStage({ body }: Stage, base: Image, announce: (instruction: Instruction) => void): Image {
@@ -183,13 +191,17 @@ function readFrom(from: Instruction): Stage {
 }
 
 /** The arguments that BuildKit defines for every build. */
-function platformArgs(architecture: string): readonly (readonly [string, string])[] {
-  return ['BUILD', 'TARGET'].flatMap((prefix) => [
-    [`${prefix}PLATFORM`, `linux/${architecture}`] as const,
-    [`${prefix}OS`, 'linux'] as const,
-    [`${prefix}ARCH`, architecture] as const,
-    [`${prefix}VARIANT`, ''] as const,
-  ]);
+function platformArgs(
+  prefix: 'BUILD' | 'TARGET',
+  platform: Platform,
+): readonly (readonly [string, string])[] {
+  const architecture = goArchitecture(platform.architecture);
+  return [
+    [`${prefix}PLATFORM`, `${platform.os}/${architecture}`],
+    [`${prefix}OS`, platform.os],
+    [`${prefix}ARCH`, architecture],
+    [`${prefix}VARIANT`, ''],
+  ];
 }
 
 function digestOf(content: unknown): string {

@@ -5,6 +5,8 @@ import { findImage, imageIdOf, storedReference } from '../../agent/local-images.
 import { ParseFailure } from '../../model/failure.ts';
 import { familiarImage, parseImage, withDefaultTag } from '../../model/images/image.ts';
 import { imageConfig } from '../../model/images/image-config.ts';
+import { goArchitecture, parsePlatform, platformFor } from '../../model/images/platforms.ts';
+import type { Platform } from '../../model/spec.ts';
 import { assert } from '../../sim/assert.ts';
 import { type BuildMessage, buildRequest } from '../api/image.ts';
 import { Build, type Image } from '../build/builder.ts';
@@ -15,7 +17,6 @@ import type { Fiber } from '../fiber.ts';
 import { requireImage, tagImage } from '../images.ts';
 import { configOf, type Engine, requestFromNode, sendCommand, volatileStateOf, waitFor } from '../node.ts';
 import type { Reply, RouteCall } from '../route.ts';
-import { goArchitecture } from '../version.ts';
 import { fromMap } from '../wire/common.ts';
 import { jsonLines } from './image-push.ts';
 
@@ -27,19 +28,23 @@ export function* build(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   }
   const body = readBody(request, buildRequest);
   const tags = (body.Tags ?? []).map(readTag);
+  const machine = configOf(engine).description.platform;
+  const platforms = targetPlatforms(body.Platforms ?? [], machine);
   const planned = new Build(body.Dockerfile ?? '', {
     buildArgs: new Map(fromMap(body.BuildArgs)),
     labels: fromMap(body.Labels),
     target: body.Target ?? '',
     contextHash: body.ContextHash ?? '',
-    architecture: goArchitecture(configOf(engine).description.platform.architecture),
+    machine,
+    platforms,
   });
   const messages: BuildMessage[] = [];
   const print = (line: string): void => void messages.push({ stream: `${line}\n` });
   const auths = new Map(fromMap(body.RegistryAuth));
   try {
     const { digest, config } = yield* planned.run({
-      baseImage: (reference) => baseImage(engine, reference, body.Pull === true, auths),
+      baseImage: (reference) =>
+        baseImage(engine, reference, body.Pull === true, auths, platforms && platformFor(platforms, machine)),
       print,
     });
     const id = imageIdOf(digest);
@@ -63,6 +68,16 @@ export function* build(engine: Engine, { request }: RouteCall): Fiber<Reply> {
   };
 }
 
+/**
+ * Without `--platform`, an image is built for the machine. But the default machine stands for any that a user may
+ * build on, so its images have no platform, and get a caveat where that matters.
+ */
+function targetPlatforms(given: readonly string[], machine: Platform): readonly Platform[] | undefined {
+  if (given.length > 0) return given.map((text) => parsePlatform(text, machine));
+  const own = { os: machine.os, architecture: goArchitecture(machine.architecture) };
+  return own.os === 'linux' && own.architecture === 'amd64' ? undefined : [own];
+}
+
 function readTag(text: string): string {
   const reference = parseImage(text);
   if (reference.digest !== undefined) throw new RequestFailure(400, 'build tag cannot contain a digest');
@@ -78,11 +93,17 @@ function* baseImage(
   reference: string,
   alwaysPull: boolean,
   auths: ReadonlyMap<string, string>,
+  platform: Platform | undefined,
 ): Fiber<Image> {
   if (alwaysPull || findImage(volatileStateOf(engine).images, reference) === undefined) {
     const parsed = withDefaultTag(parseImage(reference));
     const auth = auths.get(parsed.domain) ?? '';
-    const answer = yield* requestFromNode(engine, { kind: 'node.pull', image: familiarImage(parsed), auth });
+    const answer = yield* requestFromNode(engine, {
+      kind: 'node.pull',
+      image: familiarImage(parsed),
+      auth,
+      ...(platform && { platform }),
+    });
     if ('error' in answer) throw new RequestFailure(500, answer.error.message);
     assert('image' in answer, 'a pull is answered with an image');
   }

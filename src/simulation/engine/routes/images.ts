@@ -5,6 +5,7 @@ import { isOlder } from '../../model/engine-versions.ts';
 import { parseImage } from '../../model/images/image.ts';
 import { repositoryOf } from '../../model/images/image-behaviour.ts';
 import { imageConfig } from '../../model/images/image-config.ts';
+import { goArchitecture, platformFor } from '../../model/images/platforms.ts';
 import { assert } from '../../sim/assert.ts';
 import { authConfig } from '../api/image.ts';
 import type * as api from '../api.ts';
@@ -38,7 +39,6 @@ import { configOf, type Engine, instantOf, requestFromNode } from '../node.ts';
 import { imageAsOf, imageDetailsAsOf } from '../older-versions.ts';
 import { checkPlatform } from '../platform.ts';
 import { empty, json, type Reply, type Route, type RouteCall } from '../route.ts';
-import { goArchitecture } from '../version.ts';
 import { toMap } from '../wire/common.ts';
 import { imageArchiveRoutes } from './image-archive.ts';
 import { build } from './image-build.ts';
@@ -144,7 +144,7 @@ function inspect(engine: Engine, { query, version, params: [key = ''] }: RouteCa
   checkPlatform(engine, query.get('platform'));
   const config = imageConfig(image);
   const { tags, digests } = referencesOf(image);
-  const { platform } = configOf(engine).description;
+  const platform = platformFor(config.platforms, configOf(engine).description.platform);
   const details = {
     Id: imageIdOf(image.digest),
     RepoTags: tags,

@@ -2,7 +2,7 @@
 // well-known base images and for images that were built in the simulation.
 
 import { extended } from '../../sim/extended.ts';
-import type { HealthCheck, Labels } from '../spec.ts';
+import type { HealthCheck, Labels, Platform } from '../spec.ts';
 import { parseImage } from './image.ts';
 import { type BaseImage, type Build, buildOf } from './known-images.ts';
 
@@ -32,6 +32,8 @@ export interface ImageConfig {
   readonly labels: Labels;
   /** The shell of the shell form of `CMD` and `ENTRYPOINT`; absent: `/bin/sh -c`. */
   readonly shell?: readonly string[];
+  /** The platforms that it was built for; absent: any. */
+  readonly platforms?: readonly Platform[];
   /** This and the next two come from `docker commit`. */
   readonly author?: string;
   readonly comment?: string;

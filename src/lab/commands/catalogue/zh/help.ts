@@ -171,6 +171,7 @@ export const commandHelp: LabHelp = {
       'response-time': '响应一个请求所需的时间',
       start: '启动容器所需的时间',
       'one-off-exit': 'docker run --rm 的退出码；不影响服务',
+      platform: '镜像仓库中该镜像支持的平台，例如 linux/arm64',
       'start-error': '容器启动失败，并给出这条错误消息',
       stop: stopTime,
       unhealthy: '添加健康检查，它永远不通过',
