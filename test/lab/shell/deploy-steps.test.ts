@@ -151,13 +151,14 @@ describe('an image for another platform', () => {
   });
 
   test('can be neither run nor pulled', async () => {
-    const { out, err } = await run(
-      `docker build --platform linux/arm64 --push -t ${image} . > /dev/null
+    const { out } = await run(
+      `exec 2>&1; docker build --platform linux/arm64 --push -t ${image} . > /dev/null
       docker image inspect -f '{{.Architecture}}' ${image}; docker run --rm ${image}; echo $?; ssh worker1 docker pull -q ${image}`,
       files,
     );
-    expect(out).toBe('arm64\n255\n');
-    expect(err).toMatch(/entrypoint.sh: exec format error.*no matching manifest for linux\/amd64 in/s);
+    expect(out).toMatch(
+      /\narm64\n.*entrypoint.sh: exec format error\n255\n.*no matching manifest for linux\/amd64 in/s,
+    );
   });
 });
 

@@ -6,7 +6,15 @@ import { expandWord } from '../../../src/simulation/engine/build/words.ts';
 import { defaultPath, imageConfig } from '../../../src/simulation/model/images/image-config.ts';
 
 function build(dockerfile: string, options: Partial<BuildOptions> = {}): Image {
-  const defaults = { buildArgs: new Map(), labels: [], target: '', contextHash: '', architecture: 'amd64' };
+  const machine = { os: 'linux', architecture: 'x86_64' };
+  const defaults = {
+    buildArgs: new Map(),
+    labels: [],
+    target: '',
+    contextHash: '',
+    machine,
+    platforms: undefined,
+  };
   const fiber = new Build(dockerfile, { ...defaults, ...options }).run({
     *baseImage(name) {
       yield* [];
