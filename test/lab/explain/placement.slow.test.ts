@@ -446,3 +446,34 @@ describe('a job', () => {
     );
   });
 });
+
+describe('a suggestion of another node', () => {
+  const create = (lab: Lab, mount: string) => {
+    lab.docker(`service create -d --name db --mount src=pgdata,dst=/data${mount} postgres`);
+    lab.untilConverged();
+  };
+  const cluster = { managers: 1, workers: 1 };
+
+  test.each([false, true])('names the volume that stays behind (pending: %s)', (isPending) => {
+    let [home, other] = ['', ''];
+    const { world } = play(cluster, (lab) => {
+      create(lab, '');
+      home = lab.running('db')[0]?.node ?? '';
+      other = home === 'worker1' ? 'manager1' : 'worker1';
+      if (!isPending) return;
+      lab.docker(`node update --availability drain ${home}`);
+      lab.docker('service update -d --constraint-add node.labels.disk==ssd db');
+      lab.wait('30s');
+    });
+    for (const subject of ['placement db', `why-not ${other} for db`])
+      expect(explain(world, subject).ifOnly).toMatch(
+        new RegExp(`${other}.* But the data in pgdata stays on ${home}.$`),
+      );
+    if (isPending) expect(explain(world, `why-not ${home} for db`).ifOnly).not.toContain('pgdata');
+  });
+
+  test('does not name a volume on a file server', () => {
+    const nfs = ',volume-opt=type=nfs,volume-opt=o=addr=10.0.0.9,volume-opt=device=:/db';
+    expect(explained(cluster, (lab) => create(lab, nfs), 'placement db').ifOnly).toMatch(/ranks first\.$/);
+  });
+});

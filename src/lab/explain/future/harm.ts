@@ -1,10 +1,8 @@
 // Finds the harm of a fix, by comparing a copy of the world that has the fix with a copy that was left alone.
 
-import { backingAt } from '../../../simulation/cluster/daemon/volume-files.ts';
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
-import type { Mount } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import {
   containerOf,
@@ -16,6 +14,7 @@ import {
 import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { tasksThatRan } from '../placement/home-nodes.ts';
+import { holdsLocalData } from '../placement/local-data.ts';
 import type { RunRecord } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { standingOf } from './standing.ts';
@@ -81,7 +80,7 @@ function dataLoss(
     const left = isAtHome
       ? undefined
       : old.spec.container.mounts.find(
-          (mount) => holdsLocalData(after, to, mount) && !copied.includes(mount.source),
+          (mount) => holdsLocalData(after.swarm.memoryOf(to), mount) && !copied.includes(mount.source),
         );
     if (left !== undefined) return msg('leavesData', name, to, left.source, from);
     // The image may declare an anonymous volume that the spec lacks.
@@ -93,20 +92,4 @@ function dataLoss(
       return msg('losesAnonymousVolume', name, anonymous.target);
   }
   return undefined;
-}
-
-function holdsLocalData(
-  { swarm }: ServiceScope,
-  host: string,
-  { type, source, driver, readOnly }: Mount,
-): boolean {
-  const memory = swarm.memoryOf(host);
-  if (readOnly || source === '' || memory === undefined) return false;
-  // Every machine has its own sockets and devices.
-  if (type === 'bind') return !/^\/(dev|proc|sys|run|var\/run)(\/|$)/.test(source);
-  return (
-    type === 'volume' &&
-    ['', 'local'].includes(driver) &&
-    ['disk', 'bind'].includes(backingAt(memory, source).kind)
-  );
 }

@@ -23,6 +23,7 @@ import type { Event, RunRecord } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { findingsOf } from './filter-findings.ts';
 import { homeNodes } from './home-nodes.ts';
+import { withDataWarning } from './local-data.ts';
 import { lostNodeOf } from './lost-node.ts';
 import { missedConstraint } from './near-misses.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
@@ -120,7 +121,8 @@ function smallestChange(record: RunRecord, task: Task, rows: readonly NodeFindin
   const runsInSlot = ({ task: other }: Milestone) =>
     other?.status.state === TaskState.Running && isSameSlot(other, task);
   if (best === undefined || futureOf(record).milestones.some(runsInSlot)) return undefined;
-  return msg('ifOnlyTakes', remedyText(best.ifOnly), best.node, record.taskName(task));
+  const suggestion = msg('ifOnlyTakes', remedyText(best.ifOnly), best.node, record.taskName(task));
+  return withDataWarning(record, suggestion, task, best.node);
 }
 
 /** The repairs come first, so that the user's rules are loosened only if the cause cannot be undone. */

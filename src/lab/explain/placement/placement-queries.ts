@@ -6,13 +6,14 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { english } from '../catalogue/english.ts';
 import { type Message, msg, render, type Text } from '../catalogue/message.ts';
-import type { Diagnosis, NodeFindings } from '../diagnosis.ts';
+import type { Diagnosis, NodeFindings, NodeRemedy } from '../diagnosis.ts';
 import type { Decider } from '../explanation.ts';
 import { fitLine } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 import { explainService } from '../services/service.ts';
-import { explainPlacement, findTask } from '../tasks/task.ts';
+import { explainPlacement, findTask, taskOf } from '../tasks/task.ts';
 import { explainAbsent, explainGlobalService, isGlobal } from './global-service.ts';
+import { withDataWarning } from './local-data.ts';
 import { remedyText } from './node-rows.ts';
 import { schedulerViewOf } from './scheduler-view.ts';
 
@@ -50,14 +51,15 @@ export function explainWhyNot(record: RunRecord, host: string, subject: string):
     subject: `${host} for ${explanation.subject}`,
     line: whyNot(host, explanation, row, chosen, fitsNow(record, nodeId, explanation)),
     nodes: [row, chosen].filter((each) => each !== undefined),
-    ...(row?.ifOnly && {
-      ifOnly: msg(
-        row.ifOnly.outcome === 'qualifies' ? 'ifOnlyQualifies' : 'ifOnlyRanksFirst',
-        remedyText(row.ifOnly),
-        host,
-      ),
-    }),
+    ...(row?.ifOnly && { ifOnly: suggestionFor(record, explanation.subject, host, row.ifOnly) }),
   };
+}
+
+function suggestionFor(record: RunRecord, taskName: string, host: string, remedy: NodeRemedy): Message {
+  const id = remedy.outcome === 'qualifies' ? 'ifOnlyQualifies' : 'ifOnlyRanksFirst';
+  const suggestion = msg(id, remedyText(remedy), host);
+  const [first] = findTask(record, taskName);
+  return first === undefined ? suggestion : withDataWarning(record, suggestion, taskOf(first), host);
 }
 
 /** Whether the filters would accept the task on the node now. */

@@ -12,6 +12,7 @@ import { chainOf, type Decider } from '../explanation.ts';
 import { list } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
 import { decisionOf } from './decision.ts';
+import { withDataWarning } from './local-data.ts';
 import { missedPreference } from './near-misses.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
 import { schedulerViewOf } from './scheduler-view.ts';
@@ -76,7 +77,12 @@ export function explainPlaced(record: RunRecord, change: Change<'task'>): Diagno
     decidedBy: decision.by,
     rule: ruleOf(decision.by),
     ...(runnerUp?.ifOnly && {
-      ifOnly: msg('ifOnlyRanksFirst', remedyText(runnerUp.ifOnly), runnerUp.node),
+      ifOnly: withDataWarning(
+        record,
+        msg('ifOnlyRanksFirst', remedyText(runnerUp.ifOnly), runnerUp.node),
+        task,
+        runnerUp.node,
+      ),
     }),
   };
 }

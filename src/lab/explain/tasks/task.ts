@@ -44,7 +44,7 @@ export function isIdOf(subject: string, id: string): boolean {
 }
 
 /** The task as of this change. */
-function taskOf({ event }: Change<'task'>): Task {
+export function taskOf({ event }: Change<'task'>): Task {
   return event.action === 'remove' ? event.before : event.after;
 }
 

@@ -62,6 +62,7 @@ export const scheduler = {
     `The scheduler finds host port ${port} held by ${holders}.`,
   maxReplicasReached: (limit: number, nodes: string) =>
     `The scheduler finds the limit of ${limit} per node reached on ${nodes}.`,
+  dataStaysBehind: (source: string, node: string) => `But the data in ${source} stays on ${node}.`,
   ifOnlyQualifies: (changes: string, node: string) => `With ${changes}, ${node} qualifies.`,
   ifOnlyRanksFirst: (changes: string, node: string) => `With ${changes}, ${node} ranks first.`,
   ifOnlyQualifiesFor: (changes: string, node: string, service: string) =>

@@ -50,6 +50,7 @@ export const scheduler: typeof english = {
   reservationsThere: (holders) => zh`调度器统计了那里的预留：${holders}。`,
   hostPortHeld: (port, holders) => zh`调度器发现主机端口 ${port} 被 ${holders} 占用。`,
   maxReplicasReached: (limit, nodes) => zh`调度器发现 ${nodes} 已达到每个节点 ${limit} 个的上限。`,
+  dataStaysBehind: (source, node) => zh`但 ${source} 中的数据会留在 ${node} 上。`,
   ifOnlyQualifies: (changes, node) => zh`只要${changes}，${node} 就符合条件。`,
   ifOnlyRanksFirst: (changes, node) => zh`只要${changes}，${node} 就排在最前。`,
   ifOnlyQualifiesFor: (changes, node, service) => zh`只要${changes}，${node} 就符合 ${service} 的条件。`,
