@@ -7,6 +7,7 @@ import { isRecord } from '../../simulation/model/is-record.ts';
 import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts';
 import { decodeGraph, type EncodedGraph, encodeGraph, isCompleteGraph } from '../../simulation/sim/codec.ts';
 import { ScenarioFailure } from '../base/failure.ts';
+import { bareJson, textBeforeJson } from '../base/json-text.ts';
 import { release } from '../base/release.ts';
 import type { StoryLine } from '../observe/story/story.ts';
 import type { WorldSetup } from '../setup/world-setup.ts';
@@ -76,11 +77,15 @@ function parse(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
+    const bare = bareJson(text);
+    if (bare !== text) return parse(bare);
+    const misplaced = textBeforeJson(text);
+    if (misplaced !== undefined) throw new ScenarioFailure(misplaced);
     if (!/^\s*\{\s*"swarmlab":\s*"session"/.test(text)) throw notSession();
-    const hasEnd = /"(?:checksum":\s*"\w+"|lastCommand":\s*\d+\s*\})\s*\}\s*$/.test(text);
+    const hasEnd = /"(?:checksum":\s*"\w+"|lastCommand":\s*\d+\s*\})\s*\}/.test(text.slice(-4_096));
     throw new ScenarioFailure(
       hasEnd
-        ? 'this saved session is damaged: it is not JSON'
+        ? 'this saved session is damaged: it is not JSON; remove any text after its last }, or save it again'
         : 'this saved session is cut short: its end is missing',
     );
   }

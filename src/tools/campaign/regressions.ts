@@ -5,6 +5,7 @@ import { dirname, relative, sep } from 'node:path';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { fileText } from '../../lab/base/file-text.ts';
 import { groupsOf } from '../../lab/base/groups.ts';
+import { bareJson } from '../../lab/base/json-text.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { isUpdateRace } from '../../simulation/model/races.ts';
@@ -62,7 +63,7 @@ function parse(text: string, name: string): readonly Regression[] {
   const problem = (what: string): ScenarioFailure => new ScenarioFailure(`${name}: ${what}`);
   let data: unknown;
   try {
-    data = JSON.parse(text);
+    data = JSON.parse(bareJson(text));
   } catch (error) {
     throw problem(`it is not JSON (${messageOf(error)}): repair it, or name another file`);
   }

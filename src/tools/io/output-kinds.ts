@@ -1,5 +1,7 @@
 // The kinds of file that commands write, and how to recognize earlier output, which alone may be overwritten.
 
+import { bareJson } from '../../lab/base/json-text.ts';
+
 export interface OutputKind {
   readonly name: string;
   /** A usual name for such a file. */
@@ -85,7 +87,7 @@ const otherDocument =
 
 /** Whether a file of this kind may take the place of an existing one that starts with `text`. */
 export function mayReplace(kind: OutputKind, path: string, text: string): boolean {
-  const start = text.trimStart();
-  if (start === '' || kind.content.test(start)) return true;
-  return kind.extension?.test(path) === true && !otherDocument.test(start);
+  const starts = [text.trimStart(), bareJson(text).trimStart()];
+  if (starts[0] === '' || starts.some((start) => kind.content.test(start))) return true;
+  return kind.extension?.test(path) === true && !starts.some((start) => otherDocument.test(start));
 }

@@ -45,6 +45,7 @@ export function readWorkload(file: string, kind = fileKindOf(file)): WorkloadSpe
     const plan = kind === 'script' ? embeddedPlan(text) : isPlan(text) ? text : undefined;
     if (plan !== undefined) return { file, kind: 'plan', plan: readPlan(plan) };
     if (kind === 'script') return { file, kind, text };
+    if (text.trim() === '') throw new ScenarioFailure('the file is empty: name a plan or a saved session');
     openSession(text);
     return { file, kind: 'session', text };
   } catch (error) {

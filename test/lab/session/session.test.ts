@@ -57,6 +57,15 @@ test('a loaded session continues exactly like the original', () => {
   expect(told(other)).toEqual(told(session));
 });
 
+test('a session opens with a comment, and in a Markdown fence', () => {
+  const [saved, loaded] = [
+    new Session({ seed: '2', cluster: { managers: 1 }, fresh: true }),
+    new Session(beginning),
+  ];
+  loaded.load(`\`\`\`json\n// Before the update.\n${saved.save()}\`\`\`\n`);
+  expect(loaded.swarm.world.digest).toBe(saved.swarm.world.digest);
+});
+
 describe('an invalid file is rejected with the reason', () => {
   const good = new Session({ seed: '1', cluster: { managers: 1 }, fresh: true }).save();
   const notSession = 'this is not a saved session';
@@ -69,6 +78,11 @@ describe('an invalid file is rejected with the reason', () => {
     ['the beginning of a session', good.slice(0, good.length / 2), 'cut short: its end is missing'],
     ['a session without its last character', good.trim().slice(0, -1), 'cut short: its end is missing'],
     ['a session with a hole', good.slice(0, 500) + good.slice(900), 'damaged'],
+    [
+      'a sentence before it',
+      `Here it is:\n${good}`,
+      'remove the text around the object that starts in line 2',
+    ],
     ['a changed number', good.replace('"managers":1', '"managers":2'), 'does not match its checksum'],
     ['no checksum', good.replace(/,"checksum".*/, '}'), 'does not match its checksum'],
     [

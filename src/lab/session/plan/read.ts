@@ -6,6 +6,7 @@ import { attempt } from '../../../simulation/model/failure.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import { isUpdateRace, updateRaces } from '../../../simulation/model/races.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
+import { bareJson } from '../../base/json-text.ts';
 import { release } from '../../base/release.ts';
 import { boolean, duration, list, oneOf, options, type Shape, text, time } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
@@ -56,14 +57,16 @@ const shape: Shape<RawPlan> = {
 };
 const check = options<RawPlan>(shape);
 
-/** Whether a text names itself a plan. If it starts with that name, the rest may be invalid or truncated. */
+/** Whether a text is meant as a plan. It may be invalid or truncated, which `readPlan` then reports. */
 export function isPlan(text: string): boolean {
-  const [, format] = /^\s*\{[^{}[\]]*"swarmlab"\s*:\s*"(\w+)"/.exec(text.slice(0, 4_096)) ?? [];
+  const [, format] = /^\s*\{[^{}[\]]*"swarmlab"\s*:\s*"([a-z]+)"/.exec(bareJson(text.slice(0, 4_096))) ?? [];
   if (format !== undefined) return format === 'plan';
-  // A formatter may have sorted the keys.
-  if (!/^\s*\{/.test(text) || !/"swarmlab"\s*:\s*"plan"/.test(text)) return false;
+  // A formatter may have sorted the keys, and an editor may have changed the quotes.
+  const bare = bareJson(text);
+  if (!/^\s*\{/.test(bare) || !/\b(?:swarmlab\W+plan\b|lines\W*:\s*\[)/.test(bare)) return false;
   const data = attempt(ScenarioFailure, () => parse(text));
-  return isRecord(data) && data.swarmlab === 'plan';
+  if (isRecord(data) && data.swarmlab === 'plan') return true;
+  return !/"swarmlab"\s*:\s*"session"/.test(bare) && !isInspectOutput(text);
 }
 
 /** @throws ScenarioFailure with the location of the error and a remedy */
@@ -161,19 +164,19 @@ export function timedLines({ lines }: Pick<Plan, 'lines'>, first: string): reado
     .sort((a, b) => a.at - b.at);
 }
 
-/** Parses JSON, falling back to YAML to accept trailing commas, `#` comments and unquoted strings. */
+/** Parses JSON, falling back to YAML to accept trailing commas, comments, a Markdown fence and unquoted strings. */
 function parse(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
     if (text.length > maxLenientLength)
       throw new ScenarioFailure('the plan is not valid JSON, or is truncated');
-    const document = parseDocument(text, { logLevel: 'silent' });
+    const document = parseDocument(bareJson(text), { logLevel: 'silent' });
     const [error] = document.errors;
     if (error === undefined) return document.toJS({ maxAliasCount: 0 });
     const { line = 1, col = 1 } = error.linePos?.[0] ?? {};
     throw new ScenarioFailure(
-      `the plan is not valid JSON: at line ${line}, column ${col}, or before it, a comma, a quote or a bracket is missing`,
+      `the plan is not valid JSON: at line ${line}, column ${col}, or before it, add the missing comma, quote or bracket, or remove what is not JSON`,
     );
   }
 }

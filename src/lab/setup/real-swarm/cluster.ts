@@ -5,6 +5,7 @@ import type * as api from '../../../simulation/engine/api.ts';
 import { defaultEngine, isOlder, newestEngine } from '../../../simulation/model/engine-versions.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
+import { bareJson } from '../../base/json-text.ts';
 import { listOf } from '../../base/wording.ts';
 import { type ClusterRequest, clusterShape, type MachineRequest, reservedNames } from '../cluster.ts';
 import { contentOf } from './content.ts';
@@ -53,7 +54,8 @@ function swarmOf(inspected: InspectOutput): RealSwarm {
 const defaultCluster: ClusterRequest = { managers: 3, workers: 3 };
 
 /** Parses a `ClusterRequest`, as stored in a plan or an exported script. Undefined for any other format. */
-function parseClusterRequest(text: string): ClusterRequest | undefined {
+function parseClusterRequest(file: string): ClusterRequest | undefined {
+  const text = bareJson(file);
   if (!/^\s*\{\s*"managers"/.test(text)) return undefined;
   let data: unknown;
   try {

@@ -10,6 +10,7 @@ import { JsonSyntaxError, type Parsed, parseJsonStream } from '../../../simulati
 import { decodeBase64 } from '../../../simulation/model/encoding/base64.ts';
 import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
+import { bareJson } from '../../base/json-text.ts';
 
 export interface InspectOutput {
   readonly nodes: readonly api.Node[];
@@ -27,13 +28,14 @@ type Fields = ReadonlyMap<string, Parsed>;
 
 /** Whether a string looks like the inspect output of nodes or services. */
 export function isInspectOutput(text: string): boolean {
-  if (!/^\s*[[{]/.test(text) || /^\s*\{[^{}[\]]*"swarmlab"/.test(text)) return false;
+  const start = bareJson(text.slice(0, 4_096));
+  if (!/^\s*[[{]/.test(start) || /^\s*\{[^{}[\]]*"swarmlab"/.test(start)) return false;
   return /"(?:Hostname|TaskTemplate)"\s*:/.test(text);
 }
 
 /** @throws ScenarioFailure if the text is truncated or has another format */
 export function readInspectOutput(text: string): InspectOutput {
-  const objects = [...objectsIn(valuesOf(text))];
+  const objects = [...objectsIn(valuesOf(bareJson(text)))];
   const nodes = objects.filter((each) => has(each, 'Description') && has(each, 'Spec'));
   const services = objects.filter((each) => has(fieldsOf(each, 'Spec'), 'TaskTemplate'));
   const networks = objects.filter((each) => has(each, 'Driver') && has(each, 'Scope') && has(each, 'IPAM'));

@@ -18,6 +18,10 @@ test('omitted fields get defaults', () => {
 test.each([
   ['{ "swarmlab": "plan", "lines": [', true],
   ['{ "cluster": { "managers": 1 }, "lines": [], "swarmlab": "plan" }', true],
+  ['{ "lines": [{ "at": "1s" "type": "ls" }], "swarmlab": "plan" }', true],
+  ['{ “swarmlab”: “plan” }', true],
+  ['{ "swarmlab": "Plan", "lines": [] }', true],
+  ['// A session.\n{ "swarmlab": "session" }', false],
   ['{ "plan": { "swarmlab": "plan" }, "swarmlab": "session" }', false],
 ])('%s is a plan: %s', (text, expected) => {
   expect(isPlan(text)).toBe(expected);
@@ -25,6 +29,17 @@ test.each([
 
 test('trailing commas and comments are accepted', () => {
   expect(read('[{ "at": "10s", "type": "ls" }, # twice\n],').lines).toHaveLength(1);
+});
+
+test.each([
+  '// It\'s a "plan".\nPLAN',
+  '# A plan.\r\nPLAN\r\n// The end.',
+  '/* A\n   {plan}. */ PLAN',
+  '```json\nPLAN\n```\n',
+])('a plan is found in %j', (wrapper) => {
+  const plan = '{ // first\n"swarmlab": "plan", "lines": [{ "at": "1s", "type": "ls a // b /* c */" }] }';
+  const text = wrapper.replace('PLAN', plan);
+  expect([isPlan(text), readPlan(text).lines]).toEqual([true, [{ at: '1s', type: 'ls a // b /* c */' }]]);
 });
 
 test('a plan round-trips, with one plan line per file line', () => {
@@ -59,6 +74,7 @@ describe('an invalid plan', () => {
       'the plan is not valid JSON: at line 2, column 43, or',
     ],
     ['{ "swarmlab": "plan", "lines": [', 'the plan is not valid JSON: at line 1, column 33, or before'],
+    ['```\n// A plan.\n{ "swarmlab": "plan", "lines": [', 'the plan is not valid JSON: at line 3, column 33'],
     ['{ "swarmlab": "plan", "version": 2 }', 'the plan has version 2, and this is swarmlab'],
     ['{ "swarmlab": "plan", "version": "1" }', 'plan.version must be 1, not "1"'],
     ['{ "swarmlab": "plan" }', 'plan.lines is missing: it must be a list like'],
