@@ -1,0 +1,100 @@
+// The files that release 1.0.0 wrote.
+
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import { readLink } from '../../src/lab/session/plan/link.ts';
+import { captured } from '../apps/cli/captured.ts';
+import { inProcess } from '../apps/cli/in-process.ts';
+import { filesOf, missingKeys } from './files.ts';
+
+const { released, folder, shell, swarmlab: inChild } = filesOf('1.0.0');
+cpSync(released, folder, { recursive: true });
+const swarmlab = (...args: string[]) => inProcess(args, folder);
+const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
+
+test('a session that was saved with a forced race and a failing update continues', () => {
+  const commands = [
+    "lab race; docker node inspect worker1 --format 'zone={{.Spec.Labels.zone}}'",
+    "docker config ls --format '{{.Name}}'; sleep 300",
+    "docker service inspect web --format 'update={{.UpdateStatus.State}}'",
+    "docker service ls --format '{{.Replicas}} {{.Image}}'",
+    'docker service rollback -d web; sleep 300',
+    "docker service ls --format '{{.Replicas}} {{.Image}}'",
+  ];
+  const race = expect.stringMatching(/^extra-slot always/);
+  expect(shell('mid-update.json', `${commands.join('\n')}\n`)).toEqual(
+    expect.arrayContaining([race, 'zone=a', 'motd', 'update=paused', '2/4 app:2', '4/4 app:1']),
+  );
+});
+
+test('a plan with races and entries replays as chapters', async () => {
+  const { code, out } = await swarmlab('run', 'story.json', '--chapters');
+  expect([code, out]).toEqual([0, expect.stringMatching(/app:2.*paused/s)]);
+});
+
+test('a scenario prints its Chinese chapters, and its plan has every key and race that it had', async () => {
+  const flags = ['--seed', '7', '--chapters', '--lang', 'zh', '--plan', 'now.json'];
+  const { code, out } = await swarmlab('run', 'story.ts', ...flags);
+  expect([code, out]).toEqual([0, expect.stringContaining('三个副本在运行')]);
+  expect(missingKeys(join(released, 'story.json'), read('now.json'))).toEqual([]);
+  const { races } = JSON.parse(read('story.json'));
+  expect(JSON.parse(read('now.json')).races).toEqual(expect.arrayContaining(races));
+});
+
+test('a saved counterexample with a race and no fault runs first, fails, and stays as it is', async () => {
+  const saved = read('regressions.json');
+  const flags = '--seeds 1 --fault-kinds crash --processes 1 --regressions regressions.json'.split(' ');
+  const { code, out, err } = await swarmlab('campaign', 'release.sh', ...flags);
+  expect([code, read('regressions.json')]).toEqual([1, saved]);
+  expect(out + err).toMatch(/regressions\.json|saved counterexample/i);
+  expect(out + err).toContain('extra-slot');
+  expect(out + err).not.toContain('stale');
+});
+
+test('the plan of a link forces a race, and violates its property', async () => {
+  const address = read('link.txt').trim();
+  const { plan } = await readLink(address.slice(address.indexOf('#') + 1));
+  writeFileSync(join(folder, 'linked.json'), JSON.stringify(plan));
+  const { code, out, err } = await swarmlab('run', 'linked.json');
+  expect([code, err]).toEqual([1, expect.stringContaining('"web.running >= 2 within 20s" is violated')]);
+  expect(out + err).toContain('extra-slot');
+});
+
+test('the shards of a campaign that met races merge to a pass', async () => {
+  const { code, err } = await swarmlab('campaign', 'merge', 'shard-1.jsonl', 'shard-2.jsonl');
+  expect([code, err]).toEqual([0, '']);
+});
+
+test('the step of a lesson and a started final test are kept', async ({ onTestFinished }) => {
+  cpSync(join(released, 'progress.json'), join(folder, 'swarmlab/progress.json'));
+  vi.stubEnv('XDG_STATE_HOME', folder);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  await swarmlab('learn', '--export', 'export.json');
+  expect(JSON.parse(read('export.json'))).toMatchObject({
+    lessons: { '13-rolling-updates': { step: 4 } },
+    tests: [{ seed: '7', items: { length: 10 } }],
+  });
+});
+
+test.each([[[]], [['--faults', 'race short-rollback always; race slow-joins never at 1s']]])(
+  'a script with every name and side of `lab race` passes with %j',
+  async (flags) => {
+    expect(await swarmlab('run', 'races.sh', ...flags)).toMatchObject({ code: 0 });
+  },
+);
+
+// The page is packed from the build of 'vite.web.config.ts'.
+test.each(['week1.md', 'story.json'])('%s becomes a playground in one file', (name) => {
+  const { status } = inChild(['play', name, '--html', join(folder, `${name}.html`)]);
+  expect([status, read(`${name}.html`).slice(0, 14).toLowerCase()]).toEqual([0, '<!doctype html']);
+});
+
+test.for(['events.mjs', 'limits.mjs'])('the program %s passes', async (name, { onTestFinished }) => {
+  const cwd = process.cwd();
+  process.chdir(folder);
+  onTestFinished(() => process.chdir(cwd));
+  await expect(captured(() => import(join(released, name)).then(() => 0))).resolves.toMatchObject({
+    code: 0,
+  });
+});
