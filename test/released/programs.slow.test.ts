@@ -1,5 +1,5 @@
-// Programs written against a release go on working: the scenarios, scripts and plans that came with it, as they were then. The type check of
-// the project covers them too.
+// Programs written against a release go on working: the scenarios, scripts and plans that came with it, as they were then. The step
+// `package` of `.ci/run` compiles them, and the programs in `types`.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -13,7 +13,9 @@ import { runScenario } from '../../src/tools/run/scenario.ts';
 import { runScript } from '../support/run-script.ts';
 
 const folder = fileURLToPath(new URL('programs/', import.meta.url));
-const files = readdirSync(folder).sort((a, b) => (a < b ? -1 : 1));
+const files = readdirSync(folder)
+  .filter((name) => name !== 'types')
+  .sort((a, b) => (a < b ? -1 : 1));
 
 const stepDown = 'timed out after 5s waiting for the leader to step down';
 

@@ -7,7 +7,7 @@ import type { Probe } from '../properties/conditions/probe.ts';
 import type { LabProperty } from './custom-property.ts';
 import { customProperty } from './custom-property.ts';
 import { isDeepEqual, NotEqual, valueText } from './equality.ts';
-import { type CheckResult, invariantProbe } from './invariant.ts';
+import { type InvariantCheck, invariantProbe } from './invariant.ts';
 import type { Lab } from './lab.ts';
 import { LabListeners } from './listeners.ts';
 
@@ -89,10 +89,10 @@ export class LabAssertions extends LabListeners {
    * `lab.invariant('web is up', () => lab.alive('web').length > 0)`. The run fails at the first violation.
    * @param check returns a boolean, or throws as `expect` does. It may only read
    */
-  invariant<Result = void>(
+  invariant<Result = void, Member = unknown>(
     this: Lab,
     name: string,
-    check: ((lab: Lab) => Result) & CheckResult<Result>,
+    check: InvariantCheck<Result, Member>,
   ): void {
     text('the first argument of lab.invariant', name);
     callback('the second argument of lab.invariant', check);

@@ -12,8 +12,18 @@ import type { Lab } from './lab.ts';
 import { isFailedQuery, observe, verdictOfError } from './observer.ts';
 import { unhealthyCaveat } from './task-reads.ts';
 
-/** Keeps a check from compiling if it is async, or returns a count or a list. */
-export type CheckResult<Result> = [Result] extends [never]
+/**
+ * The check of an invariant. It does not compile if it is async, or returns a count or a list.
+ * The compiler cannot evaluate `CheckResult` for a type parameter of the caller. So it applies only if the result has a
+ * `Member` of a promise, number, string or list.
+ */
+export type InvariantCheck<Result, Member> =
+  // biome-ignore lint/suspicious/noConfusingVoidType: a return type of only `void` would accept every function
+  | ((lab: Lab) => boolean | void)
+  | (((lab: Lab) => Result | { then: Member } | { toFixed: Member } | { length: Member }) &
+      ([Member] extends [number | CallableFunction] ? CheckResult<Result> : unknown));
+
+type CheckResult<Result> = [Result] extends [never]
   ? unknown
   : Result extends PromiseLike<unknown> | number | string | readonly unknown[]
     ? 'must return a boolean or throw, and must not be async'

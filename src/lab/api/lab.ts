@@ -39,6 +39,12 @@ import { type LineOptions, Operator } from './operator.ts';
 
 const checkOn = options<{ readonly on?: string }>({ on: text });
 
+/**
+ * `lines.forEach(lab.say, lab)` passes an index or a key in place of the options. The compiler accepts a number or a
+ * string for a type with only optional members once that type is intersected with an empty one.
+ */
+type SayOptionsOrKey = SayOptions & Record<never, never>;
+
 /** Runs commands, injects faults, advances virtual time and checks assertions in one simulated swarm. */
 export class Lab extends LabAssertions {
   readonly #operators = new Map<string, Operator>();
@@ -314,9 +320,10 @@ export class Lab extends LabAssertions {
   }
 
   /** Adds a line of narration to the story, and starts a chapter. */
-  say(text: string, given: SayOptions = {}): void {
-    // `lines.forEach(lab.say, lab)` passes an index.
-    if (typeof given !== 'number') checkSay('say', given);
-    this.#session.say(text, given);
+  say(text: string, given?: SayOptionsOrKey): void;
+  say(text: string, given: SayOptionsOrKey = {}, collection?: unknown): void {
+    const isCallback = typeof given === 'number' || collection !== undefined;
+    if (!isCallback) checkSay('say', given);
+    this.#session.say(text, isCallback ? {} : given);
   }
 }
