@@ -17,6 +17,7 @@ import { type ClusterRequest, clusterChecks } from '../../lab/setup/cluster.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { separateValues } from '../../tools/io/hiding/masks.ts';
+import { isResultOfPredicate } from '../../tools/io/predicate-result.ts';
 import type { Assumption } from '../../tools/project/assumptions.ts';
 import { openLab } from '../../tools/run/open-lab.ts';
 import { outcomeOfRun, type RunOptions } from '../../tools/run/scenario.ts';
@@ -103,7 +104,17 @@ export function startLab(
   // The passwords of one lab must not mask the text of another.
   const withOwnValues = separateValues();
   const { lab, ...hooks } = withOwnValues(() => assembleLab(given, creation, readProject));
-  return withBoundary(lab, { ...hooks, around: withOwnValues });
+  const created = withBoundary(lab, { ...hooks, around: withOwnValues });
+  const { finish } = lab;
+  lab.finish = () => {
+    const outcome = finish();
+    if (isResultOfPredicate(created.finish))
+      throw new ScenarioFailure(
+        'the lab has passed, but fast-check treats a returned outcome as a failure: write `lab.finish();` as a statement, without `return`',
+      );
+    return outcome;
+  };
+  return created;
 }
 
 type ProjectReader = (machines: Partial<ClusterRequest>, cluster: ClusterRequest) => LabProject;
