@@ -176,6 +176,13 @@ run_typed_examples() {
   node_modules/.bin/vitest run --reporter=tap-flat examples/ --exclude '**/sizes.*'
 }
 
+# The programs of earlier releases compile with the installed declarations, which lack the internal members of the sources.
+# Needs the packages of link_test_packages.
+compile_released_programs() {
+  cp -r "$checkout/test/released/programs" released
+  "$checkout/node_modules/.bin/tsc" released/*.ts released/types/*.ts --noEmit --strict --target es2023 --module preserve --types node --skipLibCheck
+}
+
 # Each of them fails once its setup has a flaw. Needs what run_typed_examples has left in the project.
 run_flawed_examples() {
   local failure
