@@ -31,3 +31,9 @@ test('a program with `createLab` gets each kind of event with its keys', ({ onTe
   cpSync(released, project.folder, { recursive: true });
   expect(project.run('node library.mjs')).toMatchObject({ exitCode: 0 });
 });
+
+test('a shard of a tolerance search still says which set breaks a limit only in a slow join', async () => {
+  const { out } = await inProcess(['tolerance', 'merge', 'slow-join-shard.json', '--json'], released);
+  expect(JSON.parse(out).complete).toBe(true);
+  expect(out).toContain('is broken by worker1 only when a node waits 30s');
+});

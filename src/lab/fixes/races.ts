@@ -1,26 +1,29 @@
-// The settings that can keep an update out of a race. Callers test them before they offer one.
+// The settings that can keep a service out of a race. Callers test them before they offer one.
 
 import { second } from '../../simulation/model/duration.ts';
-import type { UpdateRace } from '../../simulation/model/races.ts';
+import { type RaceName, type RaceRemedy, races } from '../../simulation/model/races.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
 import { edits, type SpecEdit } from './catalogue.ts';
 
 /** The most promising edit comes first. */
-export function editsAgainst(race: UpdateRace, { task: { container } }: ServiceSpec): readonly SpecEdit[] {
-  switch (race) {
-    case 'extra-slot':
-      // The updater sees the failure while the worker waits.
-      return [edits.update({ delay: 5 * second })];
-    case 'short-rollback': {
+export function editsAgainst(race: RaceName, spec: ServiceSpec): readonly SpecEdit[] {
+  return races[race].avoidedBy.flatMap((remedy) => editOf(remedy, spec) ?? []);
+}
+
+/** Undefined if the remedy does not suit the service. */
+function editOf(remedy: RaceRemedy, { task: { container } }: ServiceSpec): SpecEdit | undefined {
+  switch (remedy) {
+    case 'update delay':
+      return edits.update({ delay: 5 * second });
+    case 'start-first': {
       // Without a health check, the old task stops even for a release that crashes. Two tasks must not share data.
       const hasCheck = (container.healthCheck?.test[0] ?? 'NONE') !== 'NONE';
       const mayStartFirst = hasCheck && container.mounts.every(({ readOnly }) => readOnly);
-      return [
-        ...(mayStartFirst ? [edits.update({ order: 'start-first' })] : []),
-        edits.restart({ delay: 0 }),
-      ];
+      return mayStartFirst ? edits.update({ order: 'start-first' }) : undefined;
     }
-    case 'leftover-tasks':
-      return [edits.stopFirst()];
+    case 'stop-first':
+      return edits.stopFirst();
+    case 'no restart delay':
+      return edits.restart({ delay: 0 });
   }
 }

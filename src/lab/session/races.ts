@@ -8,8 +8,8 @@ import {
   type RaceName,
   raceNames,
   races as raceTable,
-  type UpdateRace,
-  updateRaces,
+  type SavedRace,
+  savedRaces,
 } from '../../simulation/model/races.ts';
 import { type RaceMeeting, type RaceMode, raceModes } from '../../simulation/sim/races.ts';
 import { formatTime } from '../base/time.ts';
@@ -48,9 +48,9 @@ export function harmText(met: MetRace): string {
   return `${met.name} at ${formatTime(met.at)}: ${harm}. Real engines take this side of the race about ${percentOf(met)}% of the time.`;
 }
 
-/** The settings with which the seed decides only these races of updates, and the others are harmless. */
-export function harmlessExcept(random: readonly UpdateRace[] = updateRaces): readonly RaceSetting[] {
-  return updateRaces.filter((name) => !random.includes(name)).map((name) => ({ name, mode: 'never' }));
+/** The settings with which the seed decides only these saved races, and the others are harmless. */
+export function harmlessExcept(random: readonly SavedRace[] = savedRaces): readonly RaceSetting[] {
+  return savedRaces.filter((name) => !random.includes(name)).map((name) => ({ name, mode: 'never' }));
 }
 
 /** A plan that lists no races was written before they existed, and so takes their harmless sides. */
@@ -61,7 +61,7 @@ export function setupOfPlan({ seed, cluster, fresh = false, races }: Plan): Worl
 /** The member with which a plan repeats the races of a world. */
 export function racesMember({
   seed,
-  races = updateRaces,
+  races = savedRaces,
 }: Pick<WorldSetup, 'seed' | 'races'>): Pick<Plan, 'races'> {
   return seed === harmlessSeed || races.length === 0 ? {} : { races };
 }

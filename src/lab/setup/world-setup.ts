@@ -1,6 +1,6 @@
 // The inputs from which a world is created.
 
-import type { UpdateRace } from '../../simulation/model/races.ts';
+import type { SavedRace } from '../../simulation/model/races.ts';
 import type { ClusterRequest } from './cluster.ts';
 
 export interface WorldSetup {
@@ -8,6 +8,6 @@ export interface WorldSetup {
   readonly cluster: ClusterRequest;
   /** If true, the machines start without a swarm. */
   readonly fresh: boolean;
-  /** The races of updates that the seed decides. The others take their harmless side. Default: all. */
-  readonly races?: readonly UpdateRace[];
+  /** The saved races that the seed decides. The others take their harmless side. Default: all. */
+  readonly races?: readonly SavedRace[];
 }

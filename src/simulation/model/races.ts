@@ -1,76 +1,143 @@
-// The table of Docker's races. Each is named after its harmful side. The recordings are in
+// The table of Docker's races. Each is named after its harmful side. A record holds everything that differs
+// between races, so other code reads its fields, and never compares names. The recordings are in
 // test/conformance/real-swarm. The odds are rough, because they depend on the load of the real machines.
 
 import type { Race } from '../sim/races.ts';
 import { syncCollisionOdds } from './measured.ts';
 
-/** The races in the update of a service. Their subject is the service, and their harm can outlast the update. */
-export const updateRaces = ['extra-slot', 'short-rollback', 'leftover-tasks'] as const;
-/** The subject of `slow-joins` is a machine, and its harm ends with the join. */
-export const raceNames = [...updateRaces, 'slow-joins'] as const;
-
-export type UpdateRace = (typeof updateRaces)[number];
+export const raceNames = ['extra-slot', 'short-rollback', 'leftover-tasks', 'slow-joins'] as const;
 export type RaceName = (typeof raceNames)[number];
 
-export interface RaceRecord extends Race {
-  readonly name: RaceName;
-  /** What happens on the harmful side, as a clause. */
-  readonly harm: (subject?: string) => string;
-  /** The ID of the caveat of a pass that has not tried the harmful side. */
-  readonly caveat: string;
-  /** The rule in docs/rules, which names the place in Docker's source. */
-  readonly rule: string;
-}
-
-/** The default seed shows the usual course of an update. */
+/** The default seed shows the usual course of events. */
 export const harmlessSeed = '1';
 
-export const races: { readonly [Name in RaceName]: RaceRecord & { readonly name: Name } } = {
+/** A setting of a service that can keep it out of a race. lab/fixes/races.ts has the edit for each. */
+export type RaceRemedy = 'update delay' | 'start-first' | 'stop-first' | 'no restart delay';
+
+/** What a search knows about the system under test before it plans the loss of a machine. */
+export interface SystemFacts {
+  readonly hasOverlay: boolean;
+}
+
+interface RaceFacts extends Race {
+  readonly name: RaceName;
+  /** What the subject of a meeting names. A race of a service is in its update, and counts for each service. */
+  readonly subjectKind: 'service' | 'machine';
+  /** What happens on the harmful side, as a clause. */
+  readonly harm: (subject?: string) => string;
+  /** Reports blame a harm for later failures while it can last, and a brief harm only if a schedule forced it. */
+  readonly harmLasts: 'briefly' | 'until a rollback' | 'indefinitely';
+  /** The rule in docs/rules, which names the place in Docker's source. */
+  readonly rule: string;
+  /** The ID of the caveat of a pass that has not tried the harmful side. */
+  readonly caveat: string;
+  /**
+   * From when a search forces the harmful side as it repeats a run. A race that delays a recovery is forced from
+   * the last fault, because an earlier delay would overlap the next fault, and take down more than the search may.
+   */
+  readonly forcedFrom: 'start' | 'last fault';
+  /**
+   * Whether a planned loss of a machine forces the harmful side at once, which saves the repeat. Only for a harm
+   * that hides no other outcome. The stack check then forces it in its slowest loss, and repeats no trial for it.
+   */
+  readonly isForcedInLosses?: (system: SystemFacts) => boolean;
+  /** The most promising remedy comes first. */
+  readonly avoidedBy: readonly RaceRemedy[];
+  /** A schedule writes `NAME at TIME` for `race NAME always at TIME`, as the runs in released shards are named. */
+  readonly hasShortForm?: true;
+}
+
+/**
+ * Plans and counterexamples list the saved races that their seed decides, so older files take the harmless side
+ * of a new one. Files with the default seed list none, so that seed must be harmless too.
+ */
+type Saving =
+  | { readonly isSaved: true; readonly harmlessSeed: typeof harmlessSeed }
+  | { readonly isSaved: false };
+
+export type RaceRecord = RaceFacts & Saving;
+
+const table = {
   // SwarmKit: update/updater.go:263. Recording: trials/slots-hit-by-a-bad-update.
   'extra-slot': {
     name: 'extra-slot',
+    subjectKind: 'service',
     harm: (service = 'a service') => `a failing update of ${service} replaces one more task before it stops`,
+    harmLasts: 'until a rollback',
     odds: { num: 1, den: 6 },
-    harmlessSeed,
-    caveat: 'extra-slot',
     rule: 'R-O129',
+    caveat: 'extra-slot',
+    forcedFrom: 'start',
+    // The updater sees the failure while the worker waits.
+    avoidedBy: ['update delay'],
+    isSaved: true,
+    harmlessSeed,
   },
   // SwarmKit: replicated/tasks.go:49 against update/updater.go:595. Recording: trials/restart-or-rollback.
   'short-rollback': {
     name: 'short-rollback',
+    subjectKind: 'service',
     harm: (service = 'a service') => `a rollback leaves ${service} a task short until the restart delay ends`,
+    harmLasts: 'until a rollback',
     odds: { num: 1, den: 3 },
-    harmlessSeed,
-    caveat: 'rollback-race',
     rule: 'R-O129',
+    caveat: 'rollback-race',
+    forcedFrom: 'start',
+    avoidedBy: ['start-first', 'no restart delay'],
+    isSaved: true,
+    harmlessSeed,
   },
   // SwarmKit: update/updater.go:55. Recording: trials/extra-task-after-update.
   'leftover-tasks': {
     name: 'leftover-tasks',
+    subjectKind: 'service',
     harm: (service = 'a service') =>
       `a completed update of ${service} leaves extra or outdated tasks running`,
+    harmLasts: 'indefinitely',
     odds: { num: 1, den: 8 },
-    harmlessSeed,
-    caveat: 'leftover-tasks',
     rule: 'R-O96',
+    caveat: 'leftover-tasks',
+    forcedFrom: 'start',
+    avoidedBy: ['stop-first'],
+    isSaved: true,
+    harmlessSeed,
   },
   // moby: libnetwork/networkdb/cluster.go, `bulkSyncNode`. Recordings: overlays/. An engine that has just
   // restarted has worse odds (agent/network/bulk-sync.ts).
   'slow-joins': {
     name: 'slow-joins',
+    subjectKind: 'machine',
     harm: (machine = 'a node') => `${machine} waits 30s to join an overlay network`,
+    harmLasts: 'briefly',
     odds: syncCollisionOdds,
-    caveat: 'slow-joins',
     rule: 'R-N27',
+    caveat: 'slow-joins',
+    forcedFrom: 'last fault',
+    isForcedInLosses: ({ hasOverlay }) => hasOverlay,
+    avoidedBy: [],
+    hasShortForm: true,
+    // Files that are older than the list of races depend on the side that their seed draws.
+    isSaved: false,
   },
-};
+} as const satisfies { readonly [Name in RaceName]: RaceRecord & { readonly name: Name } };
+
+export const races: Readonly<Record<RaceName, RaceRecord>> = table;
+
+type RaceWith<Facts> = Extract<(typeof table)[RaceName], Facts>['name'];
+export type SavedRace = RaceWith<{ isSaved: true }>;
+export type ServiceRace = RaceWith<{ subjectKind: 'service' }>;
 
 export function isRaceName(name: unknown): name is RaceName {
   return raceNames.some((each) => each === name);
 }
 
-export function isUpdateRace(name: unknown): name is UpdateRace {
-  return updateRaces.some((each) => each === name);
+export const savedRaces = raceNames.filter((name): name is SavedRace => races[name].isSaved);
+export const serviceRaces = raceNames.filter(
+  (name): name is ServiceRace => races[name].subjectKind === 'service',
+);
+
+export function isSavedRace(name: unknown): name is SavedRace {
+  return savedRaces.some((each) => each === name);
 }
 
 /** The odds as a whole percentage. */

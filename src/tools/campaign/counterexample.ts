@@ -7,7 +7,7 @@ import { type FaultSchedule, parseSchedule } from '../../lab/session/faults/sche
 import type { LostZone } from '../../lab/session/faults/zones.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
-import { updateRaces } from '../../simulation/model/races.ts';
+import { savedRaces } from '../../simulation/model/races.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
@@ -124,7 +124,7 @@ export async function withMeaning(
   const faults = fromSchedule(parseSchedule('a counterexample', saved.faults));
   const onSession = (session: Session): void => noteHits(session, saved.property, hit);
   const { run } = await checkDefinition(subject, { seed: saved.seed, faults }, { onSession });
-  const races = updateRaces.filter((name) =>
+  const races = savedRaces.filter((name) =>
     run.session.metRaces.some((met) => met.name === name && met.isHarmful),
   );
   return {

@@ -8,7 +8,7 @@ import { groupsOf } from '../../lab/base/groups.ts';
 import { bareJson } from '../../lab/base/json-text.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
-import { isUpdateRace } from '../../simulation/model/races.ts';
+import { isSavedRace } from '../../simulation/model/races.ts';
 import { OutputFile } from '../io/output-file.ts';
 import { outputKinds } from '../io/output-kinds.ts';
 import { messageOf } from '../io/session-file.ts';
@@ -100,7 +100,7 @@ function parse(text: string, name: string): readonly Regression[] {
       property: String(property),
       seed: String(seed),
       faults,
-      ...(Array.isArray(races) && { races: races.filter(isUpdateRace) }),
+      ...(Array.isArray(races) && { races: races.filter(isSavedRace) }),
       ...(services && { hit: services }),
       ...(targets !== undefined && { targets: selectors('targets', targets) }),
       ...(spare !== undefined && { spare: selectors('spare', spare) }),

@@ -25,7 +25,7 @@ import {
 import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { equalData } from '../../simulation/model/equal.ts';
-import type { UpdateRace } from '../../simulation/model/races.ts';
+import type { SavedRace } from '../../simulation/model/races.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { type RunIdentity, runName } from '../sweep/run-name.ts';
 import { type SeedOutcome, seedOutcome } from './outcome.ts';
@@ -39,8 +39,8 @@ export interface SavedCounterexample extends RunIdentity, Pick<FaultScope, 'targ
    * 0.5.0 did not save this.
    */
   readonly hit?: Readonly<Record<string, string>>;
-  /** The races of updates whose harmful side the run took. A replay takes the harmless side of the others. */
-  readonly races?: readonly UpdateRace[];
+  /** The saved races whose harmful side the run took. A replay takes the harmless side of the others. */
+  readonly races?: readonly SavedRace[];
   /** With `workers`, the size of the swarm that `plans` has generated. */
   readonly managers?: number;
   readonly workers?: number;

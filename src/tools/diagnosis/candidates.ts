@@ -7,7 +7,7 @@ import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
 import { second } from '../../simulation/model/duration.ts';
-import { isUpdateRace } from '../../simulation/model/races.ts';
+import { races } from '../../simulation/model/races.ts';
 import type { MachineCandidates } from './machine-candidates.ts';
 import {
   type Candidate,
@@ -40,7 +40,7 @@ export function dataObstacle(cause: Cause): string | undefined {
 
 export function changesAgainst({ name, subject }: MetRace, session: Session): readonly Candidate[] {
   const service = session.swarm.state()?.findByName('service', subject);
-  if (service === undefined || !isUpdateRace(name)) return [];
+  if (service === undefined || races[name].subjectKind !== 'service') return [];
   return serviceCandidates(service.spec, session)
     .against(name)
     .filter((change) => change !== false);

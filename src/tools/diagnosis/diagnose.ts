@@ -10,7 +10,7 @@ import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { MetRace } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { defaultRestartDelay } from '../../simulation/model/defaults.ts';
-import { isUpdateRace } from '../../simulation/model/races.ts';
+import { races } from '../../simulation/model/races.ts';
 import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
 import { optionalStep, type StepErrors } from '../run/optional-step.ts';
 import type { CommandError } from '../run/workload.ts';
@@ -77,18 +77,18 @@ export function causeOfFailure(
   );
 }
 
-/** The harmful sides that came before a failure, in updates of its service or because its schedule forced them. */
+/** The harmful sides that came before a failure, and can have caused it. */
 export function racesBehind(checked: CheckedRun, failure: PropertyFailure): readonly MetRace[] {
   const { metRaces, faults } = checked.run.session;
   const cause = causeOfFailure(checked, failure);
   if (failure.verdict === 'not tested' || cause?.kind === 'no quorum') return [];
   const service = cause?.service.spec.name;
   const harms = metRaces.filter(({ name, subject, isHarmful, at }) => {
-    const isRelated = isUpdateRace(name)
-      ? subject === (service ?? subject) &&
-        (name === 'leftover-tasks' || !hadRolledBack(checked.run.session, subject, failure))
-      : faults.schedule.races?.some((each) => each.name === name);
-    return isHarmful && at <= failure.at && isRelated;
+    const { subjectKind, harmLasts } = races[name];
+    if (!isHarmful || at > failure.at) return false;
+    if (subjectKind === 'service' && subject !== (service ?? subject)) return false;
+    if (harmLasts === 'briefly') return faults.schedule.races?.some((each) => each.name === name);
+    return harmLasts === 'indefinitely' || !hadRolledBack(checked.run.session, subject, failure);
   });
   return groupsOf(harms.toReversed(), ({ name }) => name).map(([latest]) => latest);
 }

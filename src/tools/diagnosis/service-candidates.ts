@@ -15,7 +15,7 @@ import { minute, second } from '../../simulation/model/duration.ts';
 import { unmountedData } from '../../simulation/model/images/known-images.ts';
 import { lookupLabel } from '../../simulation/model/labels.ts';
 import type { Node } from '../../simulation/model/objects.ts';
-import type { UpdateRace } from '../../simulation/model/races.ts';
+import type { RaceName } from '../../simulation/model/races.ts';
 import type { ContainerSpec, Labels, ServiceSpec } from '../../simulation/model/spec.ts';
 import { profileOf } from '../project/services/images.ts';
 import { type Storage, storageOf } from '../project/services/storage.ts';
@@ -94,7 +94,7 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
       delay < (task.restart?.delay ?? defaultRestartDelay) &&
       offer(`shorten the restart delay of ${name}`, edits.restart({ delay })),
     startFirst: isMovable && offer(`update ${name} start-first`, edits.update({ order: 'start-first' })),
-    against: (race: UpdateRace) =>
+    against: (race: RaceName) =>
       editsAgainst(race, spec).map((edit) => offer(`keep ${name} out of the race ${race}`, edit)),
     stopFirst: offer(`update ${name} stop-first`, edits.stopFirst()),
     oneAtATime: offer(`update one task of ${name} at a time`, edits.update({ parallelism: 1 })),

@@ -5,7 +5,7 @@
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import type { FaultSchedule, ScheduledRace } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { isUpdateRace, type RaceName, raceNames } from '../../simulation/model/races.ts';
+import { type RaceName, raceNames, races, type SystemFacts } from '../../simulation/model/races.ts';
 import {
   type CheckedRun,
   type CheckOptions,
@@ -19,12 +19,15 @@ export function luckyRaces(met: readonly SideTaken[]): readonly RaceName[] {
   return raceNames.filter((name) => met.some((each) => each.name === name && !each.isHarmful));
 }
 
-/**
- * A race of updates is forced from the start of the run. Slow joins are forced from the last fault on, because an
- * earlier one would delay a recovery into the next fault, and so take down more than the search may.
- */
+/** The races that a planned loss of a machine forces at once, from the moment of the loss. */
+export function racesOfLoss(system: SystemFacts): readonly ScheduledRace[] {
+  return raceNames
+    .filter((name) => races[name].isForcedInLosses?.(system))
+    .map((name) => ({ name, mode: 'always', start: 0 }));
+}
+
 export function withHarmfulSide(schedule: FaultSchedule, name: RaceName): FaultSchedule {
-  const start = isUpdateRace(name) ? undefined : schedule.faults.at(-1)?.start;
+  const start = races[name].forcedFrom === 'start' ? undefined : schedule.faults.at(-1)?.start;
   const race: ScheduledRace = { name, mode: 'always', ...(start !== undefined && { start }) };
   return { ...schedule, races: [...(schedule.races ?? []), race] };
 }
@@ -33,7 +36,7 @@ export function withHarmfulSide(schedule: FaultSchedule, name: RaceName): FaultS
 export function racesInReach({ metRaces, faults }: Session): readonly SideTaken[] {
   const last = faults.schedule.faults.at(-1);
   const since = last === undefined ? 0 : (faults.beganAt ?? 0) + last.start;
-  return metRaces.filter(({ name, at }) => isUpdateRace(name) || at >= since);
+  return metRaces.filter(({ name, at }) => races[name].forcedFrom === 'start' || at >= since);
 }
 
 /** The schedules with which a search repeats a run. */

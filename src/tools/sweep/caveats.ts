@@ -6,7 +6,7 @@ import { assumedTime } from '../../lab/properties/assumed-boots.ts';
 import { raceLine } from '../../lab/session/races.ts';
 import { lateRegistration } from '../../simulation/manager/dispatcher/sessions.ts';
 import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts';
-import { isUpdateRace, races } from '../../simulation/model/races.ts';
+import { races } from '../../simulation/model/races.ts';
 import type { Assumption } from '../project/assumptions.ts';
 import { notSimulatedIn, notSimulatedText } from '../run/not-simulated.ts';
 import type { PropertyEvidence } from './evidence.ts';
@@ -90,11 +90,14 @@ function caveatOfEntry({ remedy, ...entry }: NotSimulatedEntry): Caveat {
   };
 }
 
-/** One for each race whose harmful side no run has taken. A race of updates counts for each service. */
+/** One for each race whose harmful side no run has taken. A race of a service counts for each service. */
 function raceCaveats(outcomes: Evidence['outcomes']): readonly Caveat[] {
   const sides = outcomes
     .flatMap((outcome) => outcome.races ?? [])
-    .map((side) => ({ ...side, subject: isUpdateRace(side.name) ? side.subject : undefined }));
+    .map((side) => ({
+      ...side,
+      subject: races[side.name].subjectKind === 'service' ? side.subject : undefined,
+    }));
   return groupsOf(sides, ({ name, subject }) => `${name} ${subject}`)
     .filter((alike) => !alike.some(({ isHarmful }) => isHarmful))
     .map(([{ name, subject }]) => ({

@@ -103,11 +103,6 @@ export interface RunOutcome extends WithNotSimulated {
   readonly waitedForRepair?: CheckedRun['waitedForRepair'];
   /** The sides of races that the run and its repeats have taken. Absent if they met none. */
   readonly races?: readonly SideTaken[];
-  /**
-   * Only in a tolerance search. A node that joins an overlay network can lose a race, and then waits 30 s.
-   * Set if a node had such a race since the last fault: `lost` if any node lost.
-   */
-  readonly joinRace?: 'won' | 'lost';
   /** The run does not count, because it needed a file that was not sent to the process that ran it. */
   readonly lackedFiles?: true;
 }

@@ -3,32 +3,14 @@
 
 import { listOf } from '../../lab/base/wording.ts';
 import { parseSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
-import type { Session } from '../../lab/session/session.ts';
-import { isUpdateRace, type RaceName, raceNames, races } from '../../simulation/model/races.ts';
+import { type RaceName, raceNames, races } from '../../simulation/model/races.ts';
 import { readSteps, stepsText } from '../search/case.ts';
 import type { PlannedRun } from '../search/cases/named-sets.ts';
-import { luckyRaces, racesInReach, withHarmfulSide } from '../search/harmful-sides.ts';
-import type { RunOutcome, SideTaken } from '../sweep/outcome.ts';
+import { luckyRaces, withHarmfulSide } from '../search/harmful-sides.ts';
+import type { RunOutcome } from '../sweep/outcome.ts';
 import { runName } from '../sweep/run-name.ts';
 import { verdictFor } from './plan.ts';
 import type { FailureSet } from './result.ts';
-
-/** The sides that a run has taken, as far as a repeat can change them. */
-function sidesOf({ races: sides = [], joinRace }: RunOutcome): readonly SideTaken[] {
-  const ofUpdates = sides.filter(({ name }) => isUpdateRace(name));
-  if (joinRace === undefined) return ofUpdates;
-  // One node may have lost its race while another won.
-  const harms = joinRace === 'lost' ? [false, true] : [false];
-  return [
-    ...ofUpdates,
-    ...harms.map((isHarmful): SideTaken => ({ name: 'slow-joins', subject: '', isHarmful })),
-  ];
-}
-
-export function joinRaceOf(session: Session): Pick<RunOutcome, 'joinRace'> {
-  const joins = racesInReach(session).filter(({ name }) => !isUpdateRace(name));
-  return joins.length === 0 ? {} : { joinRace: joins.some(({ isHarmful }) => isHarmful) ? 'lost' : 'won' };
-}
 
 /** Appends the repeats of each run that met a race, and in which the workload or some property held. */
 export function withRaceRepeats(
@@ -39,10 +21,12 @@ export function withRaceRepeats(
     const outcome = outcomes.get(run.name);
     if (outcome === undefined) return [];
     const hasHeld = [outcome.workload, ...outcome.properties].some(({ verdict }) => verdict === 'held');
-    const names = new Set(hasHeld ? luckyRaces(sidesOf(outcome)) : []);
-    // The shards of 0.7.0 have the outcomes of such repeats, but no `joinRace`.
-    if (outcomes.has(repeatOf(run, 'slow-joins').name)) names.add('slow-joins');
-    return [...names].map((name) => repeatOf(run, name));
+    const lucky = hasHeld ? luckyRaces(outcome.races ?? []) : [];
+    return raceNames.flatMap((race) => {
+      const repeat = repeatOf(run, race);
+      // The shards of 0.7.0 have the outcomes of repeats, but do not say which races a run met.
+      return lucky.includes(race) || outcomes.has(repeat.name) ? repeat : [];
+    });
   });
   return [...runs, ...repeats];
 }
@@ -65,7 +49,7 @@ export function raceNotes(
 ): readonly string[] {
   return raceNames.flatMap((race) => {
     const isHarmed = (outcome: RunOutcome) =>
-      sidesOf(outcome).some(({ name, isHarmful }) => name === race && isHarmful);
+      outcome.races?.some(({ name, isHarmful }) => name === race && isHarmful);
     const sets = failing.flatMap(({ set, runs }) => {
       const outcomes = runs.flatMap(({ outcome }) => outcome ?? []);
       const having = (verdict: string) =>

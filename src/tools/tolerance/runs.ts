@@ -15,7 +15,6 @@ import { racesInReach } from '../search/harmful-sides.ts';
 import { CaseRunner } from '../search/runner.ts';
 import { type Failure, isOutcome, outcomeOf, type RunOutcome, sidesMember } from '../sweep/outcome.ts';
 import { type Baseline, runBaseline } from './baseline.ts';
-import { joinRaceOf } from './race-repeats.ts';
 
 export type SearchSpec = SourceSpec & {
   /** The properties besides the file's own. */
@@ -64,7 +63,6 @@ export class Runner {
     const outcome = {
       ...observed,
       ...sidesMember(racesInReach(session)),
-      ...joinRaceOf(session),
       ...(steps && { schedule: scheduleText(session.faults.schedule) }),
     };
     const last = steps?.findLast((step) => typeof step === 'string') ?? schedule;

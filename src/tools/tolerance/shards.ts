@@ -6,7 +6,14 @@ import { isRecord } from '../../simulation/model/is-record.ts';
 import { hashOf, sourceHash } from '../campaign/setup.ts';
 import { masked } from '../io/hiding/masks.ts';
 import type { ShardFormat, ShardOutcome, SummaryLine } from '../sweep/merge.ts';
-import { held, isFailure, type Observation, type RunOutcome, type RunVerdict } from '../sweep/outcome.ts';
+import {
+  held,
+  isFailure,
+  type Observation,
+  type RunOutcome,
+  type RunVerdict,
+  type SideTaken,
+} from '../sweep/outcome.ts';
 import type { Shard, ShardRecord } from '../sweep/shard.ts';
 import { type SearchPlan, verdictFor, workloadProperty } from './plan.ts';
 import type { PreparedSearch } from './prepare.ts';
@@ -26,6 +33,8 @@ interface RunJson extends Omit<RunOutcome, 'properties' | 'workload'> {
   /** One for each property of the plan. Release 0.4.0 wrote only the verdict, without the `Observation`. */
   readonly verdicts: readonly (RunVerdict & Partial<Observation>)[];
   readonly workloadFailure?: string;
+  /** Set if `races` has `slow-joins`: `lost` if any node lost. Shards before 1.0.0 have only this key. */
+  readonly joinRace?: 'won' | 'lost';
 }
 
 /** Call it before the first run, which may read further files. */
@@ -61,11 +70,19 @@ export function shardJson(
 
 function runJson(outcome: RunOutcome, plan: SearchPlan): RunJson {
   const { properties: _, workload, ...rest } = outcome;
+  const joins = rest.races?.filter(({ name }) => name === 'slow-joins') ?? [];
   return {
     ...rest,
+    ...(joins.length > 0 && { joinRace: joins.some(({ isHarmful }) => isHarmful) ? 'lost' : 'won' }),
     verdicts: plan.properties.map(({ text }) => verdictFor(outcome, text)),
     ...(isFailure(workload) && { workloadFailure: workload.cause }),
   };
+}
+
+/** The sides of a run in a shard that has no `races`. One node may have lost its race while another won. */
+function sidesOfJoins(joinRace: 'won' | 'lost'): readonly SideTaken[] {
+  const harms = joinRace === 'lost' ? [false, true] : [false];
+  return harms.map((isHarmful) => ({ name: 'slow-joins', subject: '', isHarmful }));
 }
 
 /** `search` is the place of its plan among those of the shard. */
@@ -121,7 +138,7 @@ function summaryOf({ number, of, id, searches, isUnfinished }: ShardJson): Summa
 
 function outcomesOf({ id, searches }: ShardJson): readonly SearchOutcome[] {
   return searches.flatMap(({ plan, outcomes }, search) =>
-    outcomes.map(({ verdicts, workloadFailure: cause, ...run }): SearchOutcome => {
+    outcomes.map(({ verdicts, workloadFailure: cause, joinRace, ...run }): SearchOutcome => {
       const all = plan.properties.flatMap(({ text: property, within }, i) => {
         const verdict = verdicts[i];
         const defaultObservation = {
@@ -135,6 +152,7 @@ function outcomesOf({ id, searches }: ShardJson): readonly SearchOutcome[] {
         return verdict === undefined ? [] : { ...defaultObservation, ...verdict };
       });
       return {
+        ...(joinRace && { races: sidesOfJoins(joinRace) }),
         ...run,
         campaign: id,
         search,

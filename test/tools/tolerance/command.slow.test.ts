@@ -169,7 +169,9 @@ describe('the answer of one process', () => {
     const slowJoin = 'slow-join.sh --fault daemon-restart --seeds 3..3 --up-to 1 --processes 1';
     const unsharded = await reportOf(slowJoin);
     expect(unsharded.minimalFailures).toEqual([['worker1'], ['worker2']]);
-    write('only.json', (await swarmlab(`tolerance ${slowJoin} --shard 1/1 --json`)).out.trimEnd());
+    const { out } = await swarmlab(`tolerance ${slowJoin} --shard 1/1 --json`);
+    expect(out).toContain('"joinRace":"lost"');
+    write('only.json', out.trimEnd());
     expect(await reportOf('merge only.json')).toEqual(unsharded);
   });
 

@@ -21,7 +21,7 @@ import type { Session } from '../../../lab/session/session.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { isRestarting } from '../../../simulation/faults/actions.ts';
 import { faultText, isFault } from '../../../simulation/faults/records.ts';
-import { isUpdateRace } from '../../../simulation/model/races.ts';
+import { races } from '../../../simulation/model/races.ts';
 import { masked } from '../../../tools/io/hiding/masks.ts';
 import { atMost, listRows, type Row, row } from '../../../tools/report/report.ts';
 import { entryText } from '../../../tools/report/text.ts';
@@ -39,7 +39,9 @@ const maxMachines = 8;
  */
 export function labReport(swarm: Swarm, setupLength: number, causes: readonly Row[]): string {
   const faults = faultTexts(swarm);
-  const harms = racesMetIn(swarm).filter(({ name, isHarmful }) => isHarmful && isUpdateRace(name));
+  const harms = racesMetIn(swarm).filter(
+    ({ name, isHarmful }) => isHarmful && races[name].harmLasts !== 'briefly',
+  );
   const rows = [
     ...causes,
     ...listRows('race', harms.slice(-maxServices).map(harmText)),

@@ -4,7 +4,7 @@
 import type { SwarmTypes } from '../../../simulation/cluster/types.ts';
 import { minute } from '../../../simulation/model/duration.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
-import { percentOf, races, type UpdateRace, updateRaces } from '../../../simulation/model/races.ts';
+import { percentOf, races, type ServiceRace, serviceRaces } from '../../../simulation/model/races.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
 import type { JournalEntry } from '../../../simulation/sim/event.ts';
 import type { SpecEdit } from '../../fixes/catalogue.ts';
@@ -23,7 +23,7 @@ export function withRace(record: RunRecord, service: Service, diagnosis: Diagnos
   const command = lastUpdateCommand(record, service);
   const { name } = service.spec;
   let found = diagnosis;
-  for (const race of updateRaces) {
+  for (const race of serviceRaces) {
     const harm = record.world.races.lastHarm(race, name);
     if (command === undefined || harm === undefined || harm.at < command.at) continue;
     const link = linkAt({ at: harm.at, seq: harm.event }, 'updater', msg('takesHarmfulSide', race));
@@ -70,7 +70,7 @@ function avoids(
   record: RunRecord,
   command: UpdateCommand,
   edit: SpecEdit,
-  race: UpdateRace,
+  race: ServiceRace,
   harmAt: number,
 ): boolean {
   const { journal } = record.world;

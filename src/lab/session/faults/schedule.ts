@@ -12,6 +12,7 @@ import {
   usualName,
 } from '../../../simulation/faults/kinds.ts';
 import { formatDuration, hour, second } from '../../../simulation/model/duration.ts';
+import { isRaceName, races as raceTable } from '../../../simulation/model/races.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { duration, invalidChoice } from '../../base/validate.ts';
 import { parseRace, type RaceSetting, raceLine } from '../races.ts';
@@ -91,8 +92,7 @@ export function scheduleText(
 
 export function raceText({ name, mode, start }: ScheduledRace): string {
   if (start === undefined) return `race ${name} ${mode}`;
-  // Shard files have this older form in the names of their runs.
-  const setting = name === 'slow-joins' && mode === 'always' ? name : `race ${name} ${mode}`;
+  const setting = raceTable[name].hasShortForm && mode === 'always' ? name : `race ${name} ${mode}`;
   return `${setting} at ${timeText(start)}`;
 }
 
@@ -153,7 +153,8 @@ export function parseSchedule(what: string, text: string): FaultSchedule {
 const leaderChange = /^lead (\S+)(?: at (\S+))?$/;
 
 function parseRacePart(what: string, part: string): ScheduledRace | undefined {
-  const text = part.replace(/^slow-joins$/, '$& at 0s').replace(/^slow-joins(?= at )/, 'race $& always');
+  const [, word, time = ' at 0s'] = /^(\S+)( at .*)?$/.exec(part) ?? [];
+  const text = isRaceName(word) && raceTable[word].hasShortForm ? `race ${word} always${time}` : part;
   const [, name, mode = '', start] = /^race (\S+)(?: (.+?))?(?: at (\S+))?$/.exec(text) ?? [];
   if (name === undefined) return undefined;
   return {

@@ -1,7 +1,7 @@
 // A plan: a cluster, a seed, and timed command lines to run on its machines. It is plain data that users can
 // read and edit. The same plan always gives the same run.
 
-import type { UpdateRace } from '../../../simulation/model/races.ts';
+import type { SavedRace } from '../../../simulation/model/races.ts';
 import type { ClusterRequest } from '../../setup/cluster.ts';
 import type { Narration } from './narration.ts';
 
@@ -21,8 +21,8 @@ export interface Plan {
   readonly cluster: ClusterRequest;
   /** Start without forming a swarm. Default: false. */
   readonly fresh?: boolean;
-  /** The races of updates that the seed decides. The others take their harmless side. Default: none. */
-  readonly races?: readonly UpdateRace[];
+  /** The races that the seed decides. The others, except `slow-joins`, take their harmless side. Default: none. */
+  readonly races?: readonly SavedRace[];
   readonly lines: readonly PlanLine[];
   /** The virtual time at which the run ends. Default: when every line has finished. */
   readonly until?: string;

@@ -4,7 +4,7 @@ import { parseDocument } from 'yaml';
 import { formatDuration, minute, parseDuration } from '../../../simulation/model/duration.ts';
 import { attempt } from '../../../simulation/model/failure.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
-import { isUpdateRace, updateRaces } from '../../../simulation/model/races.ts';
+import { isSavedRace, savedRaces } from '../../../simulation/model/races.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { bareJson } from '../../base/json-text.ts';
 import { release } from '../../base/release.ts';
@@ -43,7 +43,7 @@ const shape: Shape<RawPlan> = {
   // Validated by `clusterShape`.
   cluster: acceptAny,
   fresh: boolean,
-  races: list(oneOf(...updateRaces)),
+  races: list(oneOf(...savedRaces)),
   lines: list(options<PlanLine>({ at: time, on: text, type: text })),
   until: time,
   // Validated by `readNarration`.
@@ -117,7 +117,7 @@ export function checkPlan(data: unknown): Plan {
     seed: String(seed),
     cluster,
     ...(fresh === true && { fresh }),
-    ...(Array.isArray(data.races) && { races: data.races.filter(isUpdateRace) }),
+    ...(Array.isArray(data.races) && { races: data.races.filter(isSavedRace) }),
     lines,
     ...(typeof until === 'string' && { until }),
     ...(data.narration !== undefined && { narration: readNarration(data.narration) }),

@@ -5,7 +5,7 @@ import type { SwarmWorld } from '../../cluster/types.ts';
 import type { ReactorJob, States } from '../../manager/reactors.ts';
 import type { InFlight, Leadership, ManagerState } from '../../manager/state.ts';
 import type { ManagerCall, ManagerReply } from '../../model/calls.ts';
-import type { UpdateRace } from '../../model/races.ts';
+import type { ServiceRace } from '../../model/races.ts';
 import { normalRatePpm, readClock } from '../../sim/clock.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Reader } from '../../store/reader.ts';
@@ -125,7 +125,7 @@ export class WatchedLeadership {
   }
 
   /** Whether an update of the service has taken the harmful side of a race at a virtual time, or later. */
-  wasHarmed(race: UpdateRace, service: string, since: number): boolean {
+  wasHarmed(race: ServiceRace, service: string, since: number): boolean {
     return (this.#world.races.lastHarm(race, service)?.at ?? -1) >= since;
   }
 

@@ -17,6 +17,7 @@ import type { FaultKind } from '../../../simulation/faults/kinds.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { type Arrangement, type Placement, tasksOn } from '../arrangement.ts';
 import { firstTargets, maxPicksOf, mayFailTogether } from '../fault-targets.ts';
+import { racesOfLoss } from '../harmful-sides.ts';
 import { kindsOf } from '../random/rounds.ts';
 import { leadersFor } from './failure-sets.ts';
 
@@ -173,9 +174,6 @@ export function lossSteps(
   const faults = takesRegistry ? [outage, fault] : [fault];
   return [
     ...(leader === leaders[0] ? [] : [`lead ${leader}`]),
-    scheduleText({
-      faults,
-      ...(hasOverlay && { races: [{ name: 'slow-joins', mode: 'always', start: 0 }] }),
-    }),
+    scheduleText({ faults, races: racesOfLoss({ hasOverlay }) }),
   ];
 }

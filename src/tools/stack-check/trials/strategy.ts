@@ -1,11 +1,11 @@
 // Decides which trials the stack check runs. Each planned trial runs once. Then it crashes each machine on
 // which rolling reboots have gathered all replicas of a service, and repeats the engine restarts for services
-// that may have survived one by chance. A trial that met a race of updates is repeated with its harmful side.
+// that may have survived one by chance. A trial that met a race is repeated with its harmful side.
 
 import { ContainerTracker } from '../../../lab/observe/running.ts';
 import type { Property } from '../../../lab/properties/conditions/condition.ts';
 import type { Session } from '../../../lab/session/session.ts';
-import { isUpdateRace } from '../../../simulation/model/races.ts';
+import { races } from '../../../simulation/model/races.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import { mayStayStopped } from '../../project/services/behaviour.ts';
 import type { StackService } from '../../project/services/services.ts';
@@ -92,8 +92,8 @@ export class EveryTrial implements Strategy<TrialResult> {
     if (observed === undefined || checked.run.error !== undefined) throw checked.run.error;
     if (trial.isPreparation) this.#rebooted = checked.run.session;
     if (trial.group === 'engine restart') this.#restartAgain(trial, observed, checked.run.session);
-    // worst-loss.ts tries slow joins.
-    const lucky = luckyRaces(checked.run.session.metRaces).filter(isUpdateRace);
+    // worst-loss.ts forces the other races.
+    const lucky = luckyRaces(checked.run.session.metRaces).filter((name) => !races[name].isForcedInLosses);
     if (this.#plan.trials.includes(trial))
       this.#harmfulSides.push(...lucky.map((race) => onHarmfulSide(trial, race)));
     return { ...outcomeOf(name, checked), trial, observed };

@@ -6,7 +6,7 @@ import type { PlanLine } from '../../../lab/session/plan/plan.ts';
 import { raceLine } from '../../../lab/session/races.ts';
 import { programLine } from '../../../lab/setup/program.ts';
 import { second } from '../../../simulation/model/duration.ts';
-import type { UpdateRace } from '../../../simulation/model/races.ts';
+import type { RaceName } from '../../../simulation/model/races.ts';
 import { pushLine } from '../../project/deploy/lines.ts';
 import type { ProjectAddress } from '../../project/routes/addresses.ts';
 import { programOf } from '../../project/services/behaviour.ts';
@@ -151,7 +151,7 @@ function badImage(topology: Topology): Trial {
   };
 }
 
-export function onHarmfulSide(trial: Trial, name: UpdateRace): Trial {
+export function onHarmfulSide(trial: Trial, name: RaceName): Trial {
   const [first = [], ...later] = trial.steps;
   return {
     ...trial,

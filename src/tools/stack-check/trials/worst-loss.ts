@@ -2,8 +2,10 @@
 // task of every service that may run there. The other trials may miss this case, because chance decides which
 // manager leads and where tasks run.
 
+import { scheduleText } from '../../../lab/session/faults/schedule.ts';
 import type { ProjectAddress } from '../../project/routes/addresses.ts';
 import type { StackService } from '../../project/services/services.ts';
+import { racesOfLoss } from '../../search/harmful-sides.ts';
 import { msg } from '../catalogue/message.ts';
 import { lost, named, type Topology, type Trial } from './trials.ts';
 
@@ -23,6 +25,7 @@ export function worstLosses(topology: Topology, addresses: readonly ProjectAddre
   const moved = allowed.filter(
     ({ spec, hosts }) => spec.mode.kind === 'replicated' && !hosts.includes(leader),
   );
+  const harmfulSides = scheduleText({ faults: [], races: racesOfLoss({ hasOverlay: true }) });
   return [
     {
       ...lost(leader),
@@ -30,7 +33,7 @@ export function worstLosses(topology: Topology, addresses: readonly ProjectAddre
       ...(leader !== topology.leader && { leader }),
       arrangement: [
         moved.map((each) => ({ on: leader, type: pinLine(each, leader) })),
-        [...moved.map((each) => ({ on: leader, type: unpinLine(each, leader) })), { faults: 'slow-joins' }],
+        [...moved.map((each) => ({ on: leader, type: unpinLine(each, leader) })), { faults: harmfulSides }],
       ],
       judges: [],
     },

@@ -1,6 +1,6 @@
 // English messages for rolling updates and rollbacks.
 
-import type { UpdateRace } from '../../../../simulation/model/races.ts';
+import type { ServiceRace } from '../../../../simulation/model/races.ts';
 
 export const updates = {
   updateBlocked: (service: string, task: string, error: string) =>
@@ -87,7 +87,7 @@ export const updates = {
     'A new leader resumes an update, and completes it at once if no slot is left to replace.',
   updateAwaitsDelay: (service: string, done: number, slots: number, delay: string) =>
     `The updater of ${service} has replaced ${done} of ${slots} tasks, and waits for its delay of ${delay}.`,
-  takesHarmfulSide: (race: UpdateRace) =>
+  takesHarmfulSide: (race: ServiceRace) =>
     ({
       'extra-slot': 'The updater loses a race: it replaces one more task before it sees the failure.',
       'short-rollback':

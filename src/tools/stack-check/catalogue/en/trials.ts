@@ -1,7 +1,7 @@
 // English messages for trials, why one allows no verdict, and the notes on them.
 
 import { listOf } from '../../../../lab/base/wording.ts';
-import { percentOf, races, type UpdateRace } from '../../../../simulation/model/races.ts';
+import { percentOf, type RaceName, races } from '../../../../simulation/model/races.ts';
 import { seconds } from '../../report/format.ts';
 
 export const trials = {
@@ -15,7 +15,7 @@ export const trials = {
   rebooted: () => 'every machine is rebooted in turn',
   lostAfterReboots: (machine: string) => `every machine has been rebooted in turn, and ${machine} is lost`,
   engineRestarts: (machine: string) => `the engine of ${machine} restarts`,
-  onHarmfulSide: (trial: string, race: UpdateRace) =>
+  onHarmfulSide: (trial: string, race: RaceName) =>
     `${trial}, and ${races[race].harm()} (the race ${race}, about ${percentOf(races[race])}% of real runs)`,
   engineRestartsAgain: (before: string) => `${before} twice`,
   nextEngineRestarts: (before: string, machine: string) => `${before}, then that of ${machine}`,

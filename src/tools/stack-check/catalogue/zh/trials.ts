@@ -20,6 +20,7 @@ export const trials: typeof english = {
       'extra-slot': '失败的更新在停止之前又替换了一个任务',
       'short-rollback': '回滚之后缺少一个任务，直到重启延迟结束',
       'leftover-tasks': '更新完成后仍有多余或过时的任务在运行',
+      'slow-joins': '节点要等待 30 秒才能加入 overlay 网络',
     }[race];
     return zh`${trial}，并且${harm}（竞态 ${race}，约占真实运行的 ${percentOf(races[race])}%）`;
   },
