@@ -125,14 +125,14 @@ function* callControlApi(engine: Engine, call: WithoutId<ControlCall>): Fiber<Co
 }
 
 /**
- * Reads tables directly from the leader that this node's manager can reach, in no virtual time.
- * @throws RequestFailure if there is no such leader
+ * Reads tables directly from the manager that this node's manager takes for the leader, in no virtual time (R-R31).
+ * @throws RequestFailure if it reaches none
  */
 function readFromLeader({ swarm, host }: Engine, kinds: readonly Kind[]): ControlResult {
   const manager = swarm.managerOf(host);
   const reached = manager && reachableLeader(manager);
   const leader = manager?.raft.role === 'leader' ? manager : reached && swarm.managerOf(reached.host);
-  if (leader?.raft.role !== 'leader') throw managerFailure({ code: 'Unknown', message: noLeader });
+  if (leader === undefined) throw managerFailure({ code: 'Unknown', message: noLeader });
   return readTables(leader, kinds);
 }
 

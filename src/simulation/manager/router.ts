@@ -1,5 +1,5 @@
 // Call routing: the leader serves a call; any other manager forwards it once to the leader, or holds it while
-// no leader is known (R-R29 to R-R31).
+// no leader is known. The receiver of a forwarded command serves it, even if it no longer leads (R-R29 to R-R31).
 
 import type {
   CloseLogsCall,
@@ -95,7 +95,7 @@ export function reachableLeader({ raft, members, peers }: ManagerState): Member 
 
 /** Serves or forwards a call; false when no leader is known or reachable. */
 function tryCall(context: ManagerContext, manager: ManagerState, message: CallMessage<ManagerCall>): boolean {
-  if (manager.raft.role === 'leader') {
+  if (manager.raft.role === 'leader' || (message.forwarded && !hasRemoteProxy(message.call))) {
     serve(context, manager, message);
     return true;
   }
@@ -119,6 +119,29 @@ function tryCall(context: ManagerContext, manager: ManagerState, message: CallMe
     peer.queued = [...unexpired(context, peer), { message, deadline }];
   }
   return true;
+}
+
+/**
+ * Whether a call from another machine passes SwarmKit's Raft proxy, which looks for the leader. The Control API and
+ * the subscriptions to logs have that proxy only on the local socket (R-R31).
+ */
+function hasRemoteProxy({ method }: ManagerCall): boolean {
+  switch (method) {
+    case 'dispatcher.session':
+    case 'dispatcher.heartbeat':
+    case 'dispatcher.assignments':
+    case 'dispatcher.report':
+    case 'dispatcher.publish':
+    case 'swarm.root':
+    case 'swarm.join':
+    case 'swarm.renew':
+    case 'raft.join':
+    case 'network.attach':
+    case 'network.detach':
+      return true;
+    default:
+      return false;
+  }
 }
 
 /** A forwarded call shares the connection with Raft's messages (R-R235). */
@@ -146,7 +169,7 @@ function unexpired(context: ManagerContext, { queued = [] }: Peer): readonly Wai
   return queued.filter(({ deadline }) => context.now() < deadline);
 }
 
-/** Serves a call as leader. Until the leadership has started, it can read but not write (R-R28). */
+/** Serves a call. A manager without a running leadership can read but not write (R-R28, R-R31). */
 function serve(context: ManagerContext, manager: ManagerState, message: CallMessage<ManagerCall>): void {
   const { call, route } = message;
   if (isOwnCall(call) && isBlacklisted(manager, call.nodeId)) {

@@ -97,7 +97,7 @@ export type ControlChange = WithCallId &
     | { readonly method: 'swarm.renew'; readonly nodeId: string }
   );
 
-/** A read of the leader's committed state. The leader does not consult a quorum (R-R27). */
+/** A read of the committed state. The manager that answers does not consult a quorum (R-R27, R-R31). */
 export type ControlQuery = WithCallId &
   (
     | { readonly method: 'get'; readonly kind: Kind; readonly recordId: string }

@@ -50,14 +50,31 @@ test('R-R29: a manager that does not lead forwards, and answers as the leader do
   );
 });
 
-test('R-R31: a call is forwarded once only', () => {
+test('R-R31: a leader that has restarted before the election answers a forwarded read, and refuses a write', () => {
+  const swarm = assembledSwarm(3, 0);
+  const follower = new Client(swarm, 'manager2');
+  const id = follower.createService(web);
+  swarm.advance(second);
+  swarm.fault({ kind: 'crash', host: 'manager1' });
+  swarm.fault({ kind: 'restart', host: 'manager1' });
+  swarm.advance(6 * second);
+  expect(follower.service('web').id).toBe(id);
+  expect([...follower.nodes().managers.values()].map(({ leader }) => leader)).toEqual([false, false, false]);
+  expect(refusal(() => follower.createService({ ...web, name: 'api' }))).toBe(lostLeadership);
+  expect(leaders(swarm)).toEqual([]);
+});
+
+test('R-R31: a former leader serves a forwarded call of the Control API, and passes no other call on', () => {
   const swarm = assembledSwarm(5, 0);
+  const { id: nodeId } = new Client(swarm, 'manager2').node('manager2');
   swarm.fault({ kind: 'pause', host: 'manager2' });
-  // It is queued ahead of everything that manager2 has yet to receive.
-  const command = swarm.sendCommand('manager2', {
-    kind: 'node.call',
-    call: { method: 'list', kind: 'node' },
-  });
+  // They are queued ahead of everything that manager2 has yet to receive.
+  const calls = [
+    { method: 'list', kind: 'node' },
+    { method: 'service.create', spec: web },
+    { method: 'network.detach', nodeId, taskId: 'none' },
+  ] as const;
+  const commands = calls.map((call) => swarm.sendCommand('manager2', { kind: 'node.call', call }));
   swarm.advance(second);
   swarm.fault({ kind: 'crash', host: 'manager1' });
   awaitLeader(swarm);
@@ -67,12 +84,15 @@ test('R-R31: a call is forwarded once only', () => {
   expect(leaders(swarm)).not.toContain('manager1');
   swarm.fault({ kind: 'resume', host: 'manager2' });
   swarm.advance(100 * millisecond);
-  expect(swarm.answerTo(command)).toMatchObject({
-    reply: {
-      method: 'control.failed',
-      error: { code: 'ResourceExhausted', message: 'more than one redirect to leader from: manager2' },
+  expect(commands.map((command) => swarm.answerTo(command))).toMatchObject([
+    { reply: { method: 'control.done' } },
+    { reply: { error: { code: 'Unknown', message: expect.stringContaining('node lost leader status') } } },
+    {
+      reply: {
+        error: { code: 'ResourceExhausted', message: 'more than one redirect to leader from: manager2' },
+      },
     },
-  });
+  ]);
 });
 
 test('R-R27, R-R26: a leader that is cut off reads stale data and cannot write, until it steps down', () => {

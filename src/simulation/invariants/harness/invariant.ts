@@ -126,7 +126,7 @@ export interface Checks {
   /** A leadership has begun. Returns the checks to run until it ends. */
   leadership?(leader: LeadershipView): LeadershipChecks;
   /** A manager has received a control call, over the network or from an operator at its own machine. */
-  controlCall?(call: ControlCall, manager: ManagerState): void;
+  controlCall?(call: ControlCall, manager: ManagerState, isForwarded: boolean): void;
   /** A manager has answered a control call itself. Replies that it only passes on do not count. */
   controlAnswer?(reply: ControlReply, manager: ManagerState, host: string): void;
   /** An operator has received the reply to a call. */

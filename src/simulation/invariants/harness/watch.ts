@@ -218,7 +218,7 @@ class Watch implements Watcher<SwarmTypes> {
       else {
         const watcher = this.#watcherFor(body, host, manager);
         const call = controlCallOf(body, node);
-        if (call !== undefined) watcher.receivedControlCall(call);
+        if (call !== undefined) watcher.receivedControlCall(call, body.kind === 'call' && body.forwarded);
         watcher.handled(body, this.#output);
       }
     }

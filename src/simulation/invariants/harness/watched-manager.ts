@@ -79,8 +79,8 @@ export class WatchedManager {
   }
 
   /** Called before `handled` if the event was a control call. */
-  receivedControlCall(call: ControlCall): void {
-    for (const check of this.cluster.observers.byHook.controlCall) check(call, this.manager);
+  receivedControlCall(call: ControlCall, isForwarded: boolean): void {
+    for (const check of this.cluster.observers.byHook.controlCall) check(call, this.manager, isForwarded);
   }
 
   /** Called after the manager has handled any other event. */

@@ -1,7 +1,7 @@
 // The control API behaves like its reference model. A change is accepted only if no rule rejects it, and its
 // effect is in the store when it is acknowledged (I-29, R-R201). It is rejected only by a rule, or because the
-// manager cannot write. A read returns what the store has. A leader answers every call, at the latest when
-// its leadership ends (R-R26).
+// manager cannot write. A read returns what the store has, and only a leader or the receiver of a forwarded read
+// answers it (R-R31). A leader answers every call, at the latest when its leadership ends (R-R26).
 
 import { lostLeadership, proposalDropped } from '../../manager/error-messages.ts';
 import type { ManagerState } from '../../manager/state.ts';
@@ -31,16 +31,19 @@ export const controlApi: Invariant = {
      * forwards the rest.
      */
     const taken = new WeakSet<Call>();
+    /** The reads that a manager must answer from its own store, whether it leads or not. */
+    const forwardedReads = new WeakSet<Call>();
     /** The change that each leader has in flight. */
     const inFlight = new WeakMap<
       ManagerState,
       { readonly id: number; readonly actions: readonly StoreEvent[] }
     >();
     return {
-      controlCall(call, manager) {
+      controlCall(call, manager, isForwarded) {
         if (call.method === 'raft.join') return;
         openAt(manager).set(call.id, call);
         if (manager.raft.role === 'leader') taken.add(call);
+        if (isForwarded && (call.method === 'get' || call.method === 'list')) forwardedReads.add(call);
       },
       controlAnswer(reply, manager, host) {
         const write = inFlight.get(manager);
@@ -49,14 +52,19 @@ export const controlApi: Invariant = {
         const call = openAt(manager).get(reply.id);
         if (call === undefined) return;
         openAt(manager).delete(reply.id);
+        const isResponsible = manager.raft.role === 'leader' || forwardedReads.has(call);
         if (reply.method === 'control.failed') {
           const { error } = reply;
           assert(
-            isJustified(error, call, manager),
+            !isResponsible || isJustified(error, call, manager),
             () => `${host} rejects ${call.method} without a reason: ${error.code}: ${error.message}`,
           );
           return;
         }
+        assert(
+          isResponsible || !isQuery(call),
+          () => `${host} has answered ${call.method}, but is not the leader`,
+        );
         const wrong = isQuery(call)
           ? findWrongRead(call, reply.result, manager)
           : findMissingEffect(call, reply.result, manager.store.tables, actions);
@@ -96,7 +104,6 @@ function isQuery(call: Call): call is ControlQuery {
 
 function isJustified({ code, message }: CallError, call: Call, manager: ManagerState): boolean {
   const { raft, store, leadership, peers } = manager;
-  if (raft.role !== 'leader') return true;
   if (call.method === 'get') return !store.tables[call.kind].has(call.recordId);
   if (call.method === 'list') return false;
   if (leadership === undefined || (call.method === 'swarm.root' && call.port !== undefined)) return true;
@@ -117,7 +124,6 @@ function isJustified({ code, message }: CallError, call: Call, manager: ManagerS
 
 function findWrongRead(call: ControlQuery, result: ControlResult, manager: ManagerState): string | undefined {
   const { store, members, raft } = manager;
-  if (raft.role !== 'leader') return 'it is the leader';
   if (call.method === 'swarm.root') {
     const [cluster] = store.tables.cluster.values();
     const isRight = result.kind === 'root' && result.caDigest === (cluster?.rootCaDigest ?? '');
@@ -134,6 +140,6 @@ function findWrongRead(call: ControlQuery, result: ControlResult, manager: Manag
   }
   const leaders = result.managers.filter(([, { leader }]) => leader).map(([nodeId]) => nodeId);
   const isRight =
-    result.managers.length === members.size && `${leaders}` === (members.get(raft.id)?.nodeId ?? '');
+    result.managers.length === members.size && `${leaders}` === (members.get(raft.leader)?.nodeId ?? '');
   return isRight || !wanted.includes('node') ? undefined : 'it lists the managers and their leader';
 }

@@ -1,5 +1,6 @@
 // Control API: reads of the committed state. A manager that believes it is the leader responds without
-// checking its quorum, so a partitioned leader returns stale data (R-R27).
+// checking its quorum, so a partitioned leader returns stale data (R-R27). So does a former leader that
+// receives a forwarded read (R-R31).
 
 import type { ControlQuery, ControlResult, ManagerView, RecordTables } from '../../model/calls.ts';
 import type { Kind, Records } from '../../model/objects.ts';
