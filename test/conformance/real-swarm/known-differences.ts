@@ -217,13 +217,6 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     script: 'leader-returns',
-    cause: 'a real leader that returned at once was shown as ready sooner',
-    observations: ['engine-restart', 'orderly-reboot 5', 'power-cut 5'].map(
-      (round) => `${round} | ready after`,
-    ),
-  },
-  {
-    script: 'leader-returns',
     cause: 'the time in which tasks are rejected varies more on real engines',
     observations: ['orderly-reboot 120', 'power-cut 5'].map((round) => `${round} | rejected overlay tasks`),
   },
