@@ -5,7 +5,13 @@
 import type { Race } from '../sim/races.ts';
 import { syncCollisionOdds } from './measured.ts';
 
-export const raceNames = ['extra-slot', 'short-rollback', 'leftover-tasks', 'slow-joins'] as const;
+export const raceNames = [
+  'extra-slot',
+  'short-rollback',
+  'leftover-tasks',
+  'slow-joins',
+  'early-agent',
+] as const;
 export type RaceName = (typeof raceNames)[number];
 
 /** The default seed shows the usual course of events. */
@@ -49,7 +55,8 @@ interface RaceFacts extends Race {
 
 /**
  * Plans and counterexamples list the saved races that their seed decides, so older files take the harmless side
- * of a new one. Files with the default seed list none, so that seed must be harmless too.
+ * of a new one. Files with the default seed list none, so that seed must be harmless too. A race is not saved if
+ * released files depend on the side that their seed draws.
  */
 type Saving =
   | { readonly isSaved: true; readonly harmlessSeed: typeof harmlessSeed }
@@ -116,7 +123,20 @@ const table = {
     isForcedInLosses: ({ hasOverlay }) => hasOverlay,
     avoidedBy: [],
     hasShortForm: true,
-    // Files that are older than the list of races depend on the side that their seed draws.
+    isSaved: false,
+  },
+  // SwarmKit: node/node.go, `runAgent` against `superviseManager`. Recordings: scripts/wrong-advertised-address, 1 of 2.
+  'early-agent': {
+    name: 'early-agent',
+    subjectKind: 'machine',
+    harm: (machine = 'a node') =>
+      `${machine} is listed as ready for a while after its join as a manager has failed`,
+    harmLasts: 'briefly',
+    odds: { num: 1, den: 2 },
+    rule: 'R-R120',
+    caveat: 'early-agent',
+    forcedFrom: 'start',
+    avoidedBy: [],
     isSaved: false,
   },
 } as const satisfies { readonly [Name in RaceName]: RaceRecord & { readonly name: Name } };

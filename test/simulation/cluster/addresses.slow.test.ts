@@ -76,3 +76,14 @@ test('R-R128: --force-new-cluster forgets the address that the node joined throu
     docker --context manager2 info -f '{{.Swarm.LocalNodeState}} {{.Swarm.ControlAvailable}}'`);
   expect(out).toContain('\nactive true\n');
 });
+
+test.each([
+  ['always', 'Ready'],
+  ['never', 'Unknown'],
+])('R-R120: with the race early-agent set to %s, a refused manager is listed as %s', async (mode, status) => {
+  const { out } = await runWith(`lab cluster --managers 2 --workers 1 --fresh; lab race early-agent ${mode}
+    docker swarm init --advertise-addr eth0
+    docker -c manager2 swarm join --token $(docker swarm join-token -q manager) --advertise-addr 192.168.99.102 192.168.99.100:2377
+    sleep 2; docker node ls --format '{{.Self}} {{.Status}}'`);
+  expect(out).toContain(`false ${status}\n`);
+});

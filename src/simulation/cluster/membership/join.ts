@@ -10,6 +10,7 @@ import { defaultListenPort } from '../../model/defaults.ts';
 import { second } from '../../model/duration.ts';
 import { digestInHex, parseJoinToken } from '../../model/ids.ts';
 import type { CallError, CallMessage } from '../../model/messages.ts';
+import { races } from '../../model/races.ts';
 import type { Certificate, Identity, Joining, NodeCommand, NodeConfig, NodeMemory } from '../types.ts';
 import { advertisedAddress, knownPeer } from './address.ts';
 import { isValidAt, ownCertificateError, rootValidity, validityFrom, x509Error } from './certificate.ts';
@@ -292,7 +293,7 @@ function handleRejection(
 /**
  * A real node starts its agent beside its manager. If the agent registers before the Raft join fails, the swarm
  * lists the node by name, as ready and then as down. Otherwise the node stays unknown and nameless (R-R120).
- * The agent is always faster than a timeout, and about as fast as a refusal.
+ * The agent is always faster than a timeout, and races with a refusal.
  */
 function registerBriefly(
   context: NodeContext,
@@ -301,7 +302,8 @@ function registerBriefly(
   { certificate, manager, managerAddr }: Joining,
   { code }: CallError,
 ): void {
-  const isAgentFaster = code === 'DeadlineExceeded' || context.random(`agent-start/${context.host}`, 2) === 0;
+  const race = { ...races['early-agent'], stream: `agent-start/${context.host}` };
+  const isAgentFaster = code === 'DeadlineExceeded' || context.race(race, context.host);
   if (certificate === undefined || !isAgentFaster) return;
   const session = { id: nextCallId(memory), nodeId: certificate.nodeId, sessionId: '' };
   const call = { method: 'dispatcher.session', description, addr, ...session } as const;

@@ -21,6 +21,7 @@ export const trials: typeof english = {
       'short-rollback': '回滚之后缺少一个任务，直到重启延迟结束',
       'leftover-tasks': '更新完成后仍有多余或过时的任务在运行',
       'slow-joins': '节点要等待 30 秒才能加入 overlay 网络',
+      'early-agent': '节点以管理节点身份加入失败之后，仍暂时显示为就绪',
     }[race];
     return zh`${trial}，并且${harm}（竞态 ${race}，约占真实运行的 ${percentOf(races[race])}%）`;
   },
