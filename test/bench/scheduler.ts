@@ -180,7 +180,8 @@ function schedule(store: Store): number {
     cancel: () => {},
     random: () => 0,
     endedLeaderships: 0,
-    race: () => false,
+    // No dispatcher runs, so the scheduler starts first (R-S47).
+    race: () => true,
     simplified: () => {},
     mapOrder: () => () => 0,
     newId: () => '',

@@ -11,6 +11,7 @@ export const raceNames = [
   'leftover-tasks',
   'slow-joins',
   'early-agent',
+  'early-scheduler',
 ] as const;
 export type RaceName = (typeof raceNames)[number];
 
@@ -136,6 +137,20 @@ const table = {
     rule: 'R-R120',
     caveat: 'early-agent',
     forcedFrom: 'start',
+    avoidedBy: [],
+    isSaved: false,
+  },
+  // SwarmKit: manager/manager.go, `becomeLeader`. Recording: returns/only-manager-restarts, 2 of 10.
+  'early-scheduler': {
+    name: 'early-scheduler',
+    subjectKind: 'machine',
+    harm: (machine = 'a manager') =>
+      `${machine}, as a new leader, assigns pending tasks to nodes that may be lost`,
+    harmLasts: 'briefly',
+    odds: { num: 1, den: 5 },
+    rule: 'R-S47',
+    caveat: 'early-scheduler',
+    forcedFrom: 'last fault',
     avoidedBy: [],
     isSaved: false,
   },

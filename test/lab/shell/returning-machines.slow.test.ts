@@ -83,6 +83,26 @@ test('R-S47: a restart of the manager seldom places an outdated pending task', a
   expect(count(all, '2/2')).toBeGreaterThan(0);
 });
 
+test.each([
+  ['always', 'Assigned', 'harmful'],
+  ['never', 'Pending', 'harmless'],
+])(
+  'R-S47: with the race early-scheduler set to %s, a pending task that fits only on the lost leader is %s',
+  async (mode, state, side) => {
+    const [out] = await outputs(
+      1,
+      `lab cluster --managers 3 --workers 0; lab race early-scheduler ${mode}
+    docker node update --availability pause manager1 >/dev/null
+    docker service create -d --name db --constraint node.hostname==manager1 nginx >/dev/null; sleep 2
+    docker service scale -d db=2 >/dev/null; sleep 2
+    docker node update --availability active manager1 >/dev/null; sleep 5
+    lab crash manager1; sleep 25; docker -c manager2 service ps db --format '{{.CurrentState}}'; lab race`,
+    );
+    expect(out).toContain(state);
+    expect(out).toMatch(new RegExp(`early-scheduler +${mode} +${side}`));
+  },
+);
+
 test('R-R154: a promoted worker behind a firewall goes down with its containers running, until the port opens', async () => {
   const all = await outputs(
     2,

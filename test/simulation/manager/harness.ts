@@ -112,7 +112,7 @@ export function createReactorHarness(
         timers = timers.filter((timer) => timer.id !== timerId);
       },
       random,
-      race: () => false,
+      race: ({ stream }) => stream === 'leader-start',
       simplified: () => {},
       mapOrder: () =>
         seed === undefined ? keepOrder : createMapOrder((bound) => random(`map-order/${seed}`, bound)),

@@ -3,8 +3,10 @@
 
 import { millisecond, second } from '../../model/duration.ts';
 import { changedIn } from '../../model/engine-versions.ts';
+import { races } from '../../model/races.ts';
 import { assert } from '../../sim/assert.ts';
 import type { Reactor, ReactorContext } from '../reactor.ts';
+import { demandOf, firstRejection } from './filter.ts';
 import { putNode } from './nodes.ts';
 import { commitDecision, decide, type SchedulerJob, undoDecisions } from './pass.ts';
 import { handleEvent, loadState, type SchedulerState } from './state.ts';
@@ -27,7 +29,7 @@ const longestBurst = second;
 export const schedulerReactor: Reactor<SchedulerState, SchedulerTimer, SchedulerJob> = {
   start(context) {
     const state = loadState(context.store);
-    if (state.queue.size + state.preassigned.size > 0 && startsAfterDispatcher(context)) {
+    if (state.queue.size + state.preassigned.size > 0 && !startsBeforeDispatcher(context, state)) {
       for (const node of context.store.list('node')) {
         if (node.status.state === 'ready')
           putNode(state.nodes, { ...node, status: { ...node.status, state: 'unknown' } });
@@ -90,11 +92,20 @@ export const schedulerReactor: Reactor<SchedulerState, SchedulerTimer, Scheduler
 };
 
 /**
- * Whether the dispatcher has marked the nodes as unknown before the scheduler reads them. Both start at once and take
- * the store's lock; the odds are those of recorded restarts (R-S47).
+ * Whether the scheduler reads the nodes before the dispatcher has marked them as unknown. Both start at once and take
+ * the store's lock (R-S47).
  */
-function startsAfterDispatcher(context: SchedulerContext): boolean {
-  return context.random('leader-start', 5) > 0;
+function startsBeforeDispatcher(context: SchedulerContext, state: SchedulerState): boolean {
+  const { store, nodeId } = context;
+  const race = { ...races['early-scheduler'], stream: 'leader-start' };
+  const nodes = [...state.nodes.values()];
+  const hasPlaceableTask = [...state.queue.values()].some((task) => {
+    const demand = demandOf(task, store, state.volumes);
+    return nodes.some((node) => firstRejection(demand, node) < 0);
+  });
+  // If no queued task fits anywhere, the order cannot send one to a lost node, so a search need not try both.
+  if (!hasPlaceableTask) return context.random(race.stream, race.odds.den) < race.odds.num;
+  return context.race(race, store.get('node', nodeId)?.description?.hostname ?? nodeId);
 }
 
 /** Debounces a commit (R-S5). */

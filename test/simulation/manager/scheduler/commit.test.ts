@@ -23,7 +23,8 @@ function createLeader() {
     nodeId: 'leader',
     endedLeaderships: 0,
     mapOrder: () => keepOrder,
-    race: () => false,
+    // No dispatcher runs, so the scheduler starts first (R-S47).
+    race: () => true,
     simplified: () => {},
     store: reader(store),
     now: () => 0,

@@ -22,6 +22,7 @@ export const trials: typeof english = {
       'leftover-tasks': '更新完成后仍有多余或过时的任务在运行',
       'slow-joins': '节点要等待 30 秒才能加入 overlay 网络',
       'early-agent': '节点以管理节点身份加入失败之后，仍暂时显示为就绪',
+      'early-scheduler': '新的领导者把等待中的任务分配给可能已经宕机的节点',
     }[race];
     return zh`${trial}，并且${harm}（竞态 ${race}，约占真实运行的 ${percentOf(races[race])}%）`;
   },
