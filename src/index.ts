@@ -60,5 +60,6 @@ export type { LinkOptions } from './lab/setup/link.ts';
 export type { LoadBalancer, LoadBalancerOptions } from './lab/setup/load-balancer.ts';
 export type { ProgramScript } from './lab/setup/program.ts';
 export { type RealSwarm, readRealSwarm } from './lab/setup/real-swarm/cluster.ts';
+export type { TickOptions } from './lab/setup/ticks.ts';
 export type { Availability, NodeState, TaskStateName, UpdateState } from './simulation/model/state.ts';
 export { type RunOptions, runScenario } from './tools/run/scenario.ts';

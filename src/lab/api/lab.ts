@@ -32,6 +32,7 @@ import { Session } from '../session/session.ts';
 import type { CheckedPull, ImageScript } from '../setup/image.ts';
 import type { LoadBalancer, LoadBalancerOptions } from '../setup/load-balancer.ts';
 import type { ProgramScript } from '../setup/program.ts';
+import { tickFlags } from '../setup/ticks.ts';
 import { LabAssertions } from './assertions.ts';
 import type { LabProperty } from './custom-property.ts';
 import { customProperty } from './custom-property.ts';
@@ -228,7 +229,7 @@ export class Lab extends LabAssertions {
     const { driver } = this;
     const { role = 'none', engineLabels = {} } = given;
     const labels = Object.entries(engineLabels).flatMap((label) => ['--engine-label', label.join('=')]);
-    driver.recordAs(['node', 'add', '--role', role, ...labels, name], () =>
+    driver.recordAs(['node', 'add', '--role', role, ...labels, ...tickFlags(given), name], () =>
       driver.run(addMachine, name, given, driver),
     );
   }

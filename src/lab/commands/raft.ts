@@ -55,7 +55,7 @@ export const raftCommands = [
     name: 'timeout',
     usage: 'MANAGER [MANAGER...]',
     short: 'Make the election timeouts of managers expire now',
-    long: 'Each starts an election. Two at once can split the vote. A manager ignores vote requests for 10 s after it has heard from a leader.',
+    long: 'Each starts an election. Two at once can split the vote. A manager ignores vote requests for its election tick, by default 10 s, after it has heard from a leader.',
     arity: atLeast(1),
     run: ({ args, session }) => raft.timeout(session, args),
   },

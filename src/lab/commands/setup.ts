@@ -12,13 +12,14 @@ import { bool, string, strings } from '../../simulation/docker/command-line/flag
 import type { Flags } from '../../simulation/docker/command-line/flags.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { defaultEngine, parseEngine } from '../../simulation/model/engine-versions.ts';
+import { maxTick } from '../../simulation/model/raft-ticks.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { invalidChoice, isNonNegativeInteger } from '../base/validate.ts';
 import { registry as setRegistry } from '../operations/machine-faults.ts';
 import { addLoadBalancer, addMachine, joinRoles, removeMachine } from '../operations/setup.ts';
 import { flagLimits } from '../session/export/cluster-line.ts';
 import type { Terminal } from '../session/terminal.ts';
-import { type ClusterRequest, type MachineRequest, withEngine } from '../setup/cluster.ts';
+import { type ClusterRequest, type MachineRequest, withEngine, withMachines } from '../setup/cluster.ts';
 import { type RealSwarm, readRealSwarm } from '../setup/real-swarm/cluster.ts';
 import { argument, type LabCall, type LabCommand } from './command.ts';
 import { readFrom } from './files.ts';
@@ -56,6 +57,16 @@ const cluster = {
     { name: 'fresh', kind: bool, usage: 'Do not form a swarm' },
     { name: 'seed', kind: seedText, usage: 'Seed for all random choices (default: the current seed)' },
     { name: 'pre-vote', kind: bool, usage: "Enable Raft's pre-vote phase on managers" },
+    {
+      name: 'election-tick',
+      kind: strings,
+      usage: "Raft's election tick in seconds: 3, or manager1=3 for one machine (default 10 heartbeat ticks)",
+    },
+    {
+      name: 'heartbeat-tick',
+      kind: strings,
+      usage: "Raft's heartbeat tick in seconds: 2, or manager1=2 for one machine (default 1)",
+    },
     { name: 'label', kind: strings, usage: 'Node label: worker1:zone=a' },
     { name: 'engine-label', kind: strings, usage: 'Engine label: worker1:disk=ssd' },
     { name: 'cpus', kind: strings, usage: 'CPUs of a machine: worker1=8 (default 4)' },
@@ -75,7 +86,7 @@ const cluster = {
       file === undefined ? { cluster: clusterOf(flags), notes: [] } : realSwarm(file, flags, terminal);
     session.reset({
       seed: flags.ifGiven('seed', flags.text) ?? session.beginning.seed,
-      cluster: withEngine(cluster, flags.ifGiven('engine', flags.text)),
+      cluster: withTicks(withEngine(cluster, flags.ifGiven('engine', flags.text)), flags),
       fresh: flags.on('fresh'),
     });
     for (const note of notes) terminal.err(`note: ${note}\n`);
@@ -83,7 +94,7 @@ const cluster = {
 } as const satisfies LabCommand;
 
 /** The flags that can be combined with `--from`. */
-const allowedWithFrom = ['from', 'seed', 'fresh', 'engine'];
+const allowedWithFrom = ['from', 'seed', 'fresh', 'engine', 'election-tick', 'heartbeat-tick'];
 
 function realSwarm(file: string, flags: Flags, terminal: Terminal): RealSwarm {
   const other = cluster.flags?.find(({ name }) => !allowedWithFrom.includes(name) && flags.changed(name));
@@ -153,6 +164,31 @@ function clusterOf(flags: Flags): ClusterRequest {
   };
 }
 
+const tickOptions = [
+  ['election-tick', 'electionTick'],
+  ['heartbeat-tick', 'heartbeatTick'],
+] as const;
+
+function withTicks(given: ClusterRequest, flags: Flags): ClusterRequest {
+  let cluster = given;
+  for (const [flag, option] of tickOptions) {
+    for (const text of flags.slice(flag)) {
+      const [, name, value] = /^(?:([^=]+)=)?(\d+)$/.exec(text) ?? [];
+      if (value === undefined || Number(value) > maxTick) {
+        throw new ScenarioFailure(
+          `--${flag} must be like 3 or manager1=3, at most ${maxTick}, not ${JSON.stringify(text)}`,
+        );
+      }
+      const tick = { [option]: Number(value) };
+      cluster = withMachines(
+        cluster,
+        name === undefined ? tick : { nodes: { [name]: { ...cluster.nodes?.[name], ...tick } } },
+      );
+    }
+  }
+  return cluster;
+}
+
 function labelParts(flag: string, text: string): readonly [machine: string, key: string, value: string] {
   const [, machine, key, value = ''] = /^([^:=]+):([^=]+)(?:=(.*))?$/.exec(text) ?? [];
   if (machine !== undefined && key !== undefined) return [machine, key, value];
@@ -183,6 +219,16 @@ const node = {
           defaultValue: 'worker',
         },
         { name: 'engine-label', kind: strings, usage: 'Engine label: disk=ssd' },
+        {
+          name: 'election-tick',
+          kind: integerRange(0, maxTick),
+          usage: "Raft's election tick in seconds (default: the cluster's)",
+        },
+        {
+          name: 'heartbeat-tick',
+          kind: integerRange(0, maxTick),
+          usage: "Raft's heartbeat tick in seconds (default: the cluster's)",
+        },
       ],
       run: (call) => addNode(call),
     },
@@ -204,7 +250,14 @@ function addNode({ args: [name = ''], flags, session, terminal }: LabCall): Fibe
     const [key = '', ...value] = label.split('=');
     return [key, value.join('=')] as const;
   });
-  const settings = { role, ...(labels.length > 0 && { engineLabels: Object.fromEntries(labels) }) };
+  const ticks = tickOptions.flatMap(([flag, option]) =>
+    flags.changed(flag) ? [[option, flags.number(flag)] as const] : [],
+  );
+  const settings = {
+    role,
+    ...Object.fromEntries(ticks),
+    ...(labels.length > 0 && { engineLabels: Object.fromEntries(labels) }),
+  };
   return addMachine(session, name, settings, terminal);
 }
 

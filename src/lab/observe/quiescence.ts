@@ -3,6 +3,7 @@
 import type { Container } from '../../simulation/agent/container.ts';
 import { longestCheckTime } from '../../simulation/agent/proxy/health.ts';
 import type { ProxyState } from '../../simulation/agent/proxy/state.ts';
+import { slowestTicks } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { Program } from '../../simulation/container/state.ts';
 import { mainSession } from '../../simulation/container/system.ts';
@@ -112,9 +113,11 @@ export class Quiescence {
         .reduce((latest, until) => (until > now + longestSleep ? latest : Math.max(latest, until)), 0);
     }
     const quietFor = now - this.#quietSince;
+    // A leader without a quorum steps down only after up to two election timeouts.
+    const stepDownTime = 2 * slowestTicks(swarm.machines).electionTick * second;
     // A health check notices a change only at its next run.
     return (
-      quietFor >= quietPeriod + pause &&
+      quietFor >= Math.max(quietPeriod, stepDownTime) + pause &&
       now > this.#wakeAt + second &&
       containers.every(({ proxy }) => proxy === undefined || quietFor > catchUpTime(proxy)) &&
       containers.every(

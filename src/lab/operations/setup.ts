@@ -15,18 +15,23 @@ import { checkNewMachine } from '../setup/limits.ts';
 import type { LoadBalancerOptions } from '../setup/load-balancer.ts';
 import { balancerConfig, LoadBalancer } from '../setup/load-balancer.ts';
 import { type ProgramScript, serviceProgram } from '../setup/program.ts';
+import { type TickOptions, tickChecks, tickShape } from '../setup/ticks.ts';
 import { crash, wipe } from './machine-faults.ts';
 import { checkPort } from './network-faults.ts';
 import type { Caller } from './wait.ts';
 
 export const joinRoles = ['worker', 'manager', 'none'] as const;
 
-export interface NewMachineOptions extends Pick<MachineRequest, 'engineLabels'> {
+export interface NewMachineOptions extends Pick<MachineRequest, 'engineLabels'>, TickOptions {
   /** The role in which it joins the swarm. Default: `none`, which does not join. */
   readonly role?: (typeof joinRoles)[number];
 }
 
-const checkMachine = options<NewMachineOptions>({ role: oneOf(...joinRoles), engineLabels: mapOf(text) });
+const checkMachine = options<NewMachineOptions>({
+  role: oneOf(...joinRoles),
+  engineLabels: mapOf(text),
+  ...tickChecks,
+});
 
 export function* addMachine(
   session: Session,
@@ -51,6 +56,7 @@ export function* addMachine(
   const engineVersion = swarm.machines[0]?.engineVersion;
   swarm.addMachine({
     ...(engineVersion !== undefined && { engineVersion }),
+    ...tickShape(name, session.beginning.cluster, given),
     name,
     role: 'worker',
     ...(engineLabels && { engineLabels: makeLabels(Object.entries(engineLabels)) }),

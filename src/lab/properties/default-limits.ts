@@ -1,25 +1,36 @@
 // The limits of default properties, from Docker's timers. All are in microseconds.
 
+import { type MachineShape, slowestTicks } from '../../simulation/cluster/shape.ts';
 import { maxReconnectDelay } from '../../simulation/manager/connection.ts';
 import { defaultClusterSpec, defaultRestartDelay } from '../../simulation/model/defaults.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
+import { defaultTicks } from '../../simulation/model/raft-ticks.ts';
 
-/** A follower asks for votes after 10 to 19 ticks of 1 s (R-R3). */
-const electionRound = 20 * second;
 /** A new leader waits twice as long for a node to register as for a heartbeat. */
 const registrationGrace = 2 * detectionLimit(defaultClusterSpec.dispatcherHeartbeat);
 
+/** A slower election tick than Docker's default raises the limits. A faster one does not lower them. */
+function electionRound(machines: readonly MachineShape[]): number {
+  return 2 * slowestTicks(machines).electionTick * second;
+}
+
 /** After the loss of a leader. A split vote costs a round. */
-export const electionLimit = wholeMinutes(3 * electionRound);
+export function electionLimit(machines: readonly MachineShape[]): number {
+  return wholeMinutes(3 * electionRound(machines));
+}
 
 /**
  * After a manager has come back from a network fault. It disrupts the others until TCP has reconnected it. Then each
  * candidate with an outdated log costs a round, and among five managers most may have one.
  */
-export const quorumLimit = wholeMinutes(maxReconnectDelay + 6 * electionRound);
+export function quorumLimit(machines: readonly MachineShape[]): number {
+  return wholeMinutes(maxReconnectDelay + 6 * electionRound(machines));
+}
 
 /** For a task that is lost together with the leader. */
-export const replacementLimit = wholeMinutes(electionLimit + registrationGrace + defaultRestartDelay);
+export function replacementLimit(machines: readonly MachineShape[]): number {
+  return wholeMinutes(electionLimit(machines) + registrationGrace + defaultRestartDelay);
+}
 
 /** Until the leader marks a silent node down: three heartbeats, each with up to 0.5 s of jitter. */
 export function detectionLimit(heartbeat: number): number {
@@ -27,8 +38,9 @@ export function detectionLimit(heartbeat: number): number {
 }
 
 /** The same for the leader itself, without a split vote. */
-export function leaderDetectionLimit(heartbeat: number): number {
-  return electionRound + 2 * detectionLimit(heartbeat);
+export function leaderDetectionLimit(heartbeat: number, machines: readonly MachineShape[]): number {
+  const ticks = machines.map(({ ticks = defaultTicks }) => ticks.electionTick);
+  return 2 * Math.max(...ticks) * second + 2 * detectionLimit(heartbeat);
 }
 
 function wholeMinutes(time: number): number {

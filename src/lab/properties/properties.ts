@@ -2,6 +2,7 @@
 // condition over time, such as `always web responds` (docs/reference/properties.md). A test *states* a
 // property to start monitoring it, and the property is *closed* when it gets its verdict.
 
+import type { MachineShape } from '../../simulation/cluster/shape.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 import { equalData } from '../../simulation/model/equal.ts';
@@ -93,7 +94,6 @@ export interface FinishOptions {
 /** Defaults of `within`. A swarm of healthy services stays inside them when it loses a machine. */
 const defaultWithin: Partial<Record<Condition['kind'], number>> = {
   responds: 10 * second,
-  'has quorum': electionLimit,
   'all settled': 15 * minute,
 };
 const defaultEventually = 5 * minute;
@@ -219,7 +219,8 @@ export class Properties {
     if (this.isMonitored?.(text) === false) return;
     const condition = conditionOf(property);
     const service = condition && serviceOf(condition);
-    const within = limitOf(property);
+    const { machines } = this.#host.swarm;
+    const within = limitOf(property, machines);
     const budget = condition?.kind === 'success' && { errorBudget: errorBudgetOf(condition) };
     // Only the default limit of `has quorum` may be extended (`extendsTo`), never a limit set by the user.
     const waitsForElection = condition?.kind === 'has quorum' && property.within === undefined && within > 0;
@@ -229,7 +230,7 @@ export class Properties {
       ...(condition && { condition }),
       within,
       ...budget,
-      ...(waitsForElection && { extendsTo: quorumLimit }),
+      ...(waitsForElection && { extendsTo: quorumLimit(machines) }),
       ...(service && { service }),
       wasTrue: false,
       outages: [],
@@ -531,12 +532,17 @@ export class Properties {
 }
 
 /** A property's time limit in microseconds: its `within`, or the default for its operator and condition. */
-export function limitOf(property: Property | CustomProperty): number {
-  return property.within ?? defaultWithinOf(property.operator, conditionOf(property));
+export function limitOf(property: Property | CustomProperty, machines: readonly MachineShape[]): number {
+  return property.within ?? defaultWithinOf(property.operator, conditionOf(property), machines);
 }
 
-function defaultWithinOf(operator: Operator, condition: Condition | undefined): number {
+function defaultWithinOf(
+  operator: Operator,
+  condition: Condition | undefined,
+  machines: readonly MachineShape[],
+): number {
   if (operator === 'never' || operator === 'sometimes') return 0;
+  if (condition?.kind === 'has quorum') return electionLimit(machines);
   const limit = condition && defaultWithin[condition.kind];
   if (operator === 'always') return limit ?? 0;
   // Skip the short limit of `responds`, which is for a failover: after a repair, tasks may have to start.

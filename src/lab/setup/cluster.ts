@@ -27,9 +27,10 @@ import {
 } from '../base/validate.ts';
 import { parseTopology } from './cluster-volume.ts';
 import { checkProgram, type ProgramScript } from './program.ts';
+import { type TickOptions, tickChecks, tickShape } from './ticks.ts';
 
 /** The settings in which one machine differs from the defaults. */
-export interface MachineRequest {
+export interface MachineRequest extends TickOptions {
   /** Node labels, as `docker node update --label-add` sets them. */
   readonly labels?: Readonly<Record<string, string>>;
   /** Engine labels, as the daemon's configuration sets them. */
@@ -77,7 +78,7 @@ export interface SwarmContent {
 
 export type ApiObject = Readonly<Record<string, unknown>>;
 
-export interface ClusterRequest {
+export interface ClusterRequest extends TickOptions {
   /** `manager1`, `manager2` ...: at least 1. */
   readonly managers: number;
   /** `worker1`, `worker2` ...; default 0. */
@@ -105,6 +106,7 @@ export const clusterChecks = {
   workers: number,
   engine: checkEngine,
   preVote: boolean,
+  ...tickChecks,
   nodes: mapOf(
     options<MachineRequest>({
       labels: mapOf(text),
@@ -119,6 +121,7 @@ export const clusterChecks = {
       engine: text,
       plugins: list(text),
       off: boolean,
+      ...tickChecks,
     }),
   ),
   names: options<NonNullable<ClusterRequest['names']>>({ managers: list(text), workers: list(text) }),
@@ -182,7 +185,12 @@ export function clusterShape(request: ClusterRequest): ClusterShape {
   const engine = request.engine !== undefined && { engineVersion: fullVersion(String(request.engine)) };
   const requests = new Map(Object.entries(nodes));
   return {
-    machines: names.map((machine) => ({ ...machine, ...engine, ...machineShape(machine.name, requests) })),
+    machines: names.map((machine) => ({
+      ...machine,
+      ...engine,
+      ...machineShape(machine.name, requests),
+      ...tickShape(machine.name, request, requests.get(machine.name) ?? {}),
+    })),
     preVote: request.preVote ?? false,
   };
 }

@@ -2,6 +2,7 @@
 
 import { defaultEngine } from '../model/engine-versions.ts';
 import type { NodeDescription } from '../model/objects.ts';
+import { defaultTicks, type RaftTicks } from '../model/raft-ticks.ts';
 import type { GenericResource, Labels, Platform } from '../model/spec.ts';
 import type { Availability, NodeRole } from '../model/state.ts';
 
@@ -27,6 +28,8 @@ export interface MachineShape {
   readonly engineVersion?: string;
   /** Plugins besides the built-in ones. */
   readonly plugins?: NodeDescription['plugins'];
+  /** The Raft timers of its daemon. Absent if they are Docker's defaults. */
+  readonly ticks?: RaftTicks;
 }
 
 export interface ClusterShape {
@@ -76,6 +79,16 @@ export function outsideAddressOf(number: number): string {
 /** The IP address of the `number`th machine, counted from 0. */
 export function addressOf(number: number): string {
   return `192.168.${99 + Math.floor(number / 100)}.${100 + (number % 100)}`;
+}
+
+/** The longest of each Raft timer on these machines, and at least its default. Any machine can become a manager. */
+export function slowestTicks(machines: readonly MachineShape[]): RaftTicks {
+  let { electionTick, heartbeatTick } = defaultTicks;
+  for (const { ticks = defaultTicks } of machines) {
+    electionTick = Math.max(electionTick, ticks.electionTick);
+    heartbeatTick = Math.max(heartbeatTick, ticks.heartbeatTick);
+  }
+  return { electionTick, heartbeatTick };
 }
 
 /** The version that the engine of a machine reports. */

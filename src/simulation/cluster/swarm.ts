@@ -230,7 +230,7 @@ export class Swarm extends NodeCommands {
       role: 'node',
       addr: this.#freeAddress(),
       description: describeMachine(machine),
-      raft: { preVote: this.#preVote },
+      raft: { preVote: this.#preVote, ...(machine.ticks && { ticks: machine.ticks }) },
       images: isFirst ? createBehaviours() : copyBehaviours(this.#registry.images),
       registry: registryHost,
       ...(machine.bootTime !== undefined && { bootTime: machine.bootTime }),

@@ -31,6 +31,7 @@ import type {
 } from '../model/messages.ts';
 import type { GossipMessage, TrafficMessage } from '../model/networking/traffic.ts';
 import type { NodeDescription } from '../model/objects.ts';
+import type { RaftTicks } from '../model/raft-ticks.ts';
 import type { Labels, Platform } from '../model/spec.ts';
 import type { Availability, NodeRole } from '../model/state.ts';
 import type { RecordedPeer } from '../sim/addresses.ts';
@@ -51,8 +52,12 @@ export interface NodeConfig {
   /** Its IP address. */
   readonly addr: string;
   readonly description: NodeDescription;
-  /** Whether its manager uses pre-votes (thesis 9.6); SwarmKit does not (R-R4). */
-  readonly raft: { readonly preVote: boolean };
+  readonly raft: {
+    /** Whether its manager uses pre-votes (thesis 9.6); SwarmKit does not (R-R4). */
+    readonly preVote: boolean;
+    /** Default: Docker's. */
+    readonly ticks?: RaftTicks;
+  };
   /** The scripts of images on this machine. */
   readonly images: ImageBehaviours;
   /** The host of the registry. */

@@ -24,7 +24,7 @@ export type VoteRefusal =
   /** That term has been won. */
   | { readonly reason: 'has leader'; readonly leader: string }
   /** It has heard from the leader within the base election timeout, and sends no response (R-R58). */
-  | { readonly reason: 'lease'; readonly leader: string }
+  | { readonly reason: 'lease'; readonly leader: string; readonly seconds: number }
   /** It sends no response (R-R59). */
   | { readonly reason: 'later term'; readonly term: number };
 

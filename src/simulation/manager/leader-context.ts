@@ -9,6 +9,7 @@ import { formatId } from '../model/ids.ts';
 import type { ManagerPeer } from '../model/messages.ts';
 import { isLoopback } from '../model/networking/ip.ts';
 import type { Simplification } from '../model/not-simulated.ts';
+import type { RaftTicks } from '../model/raft-ticks.ts';
 import { NONE, proposeConfigurationChange, transferLeadership } from '../raft/index.ts';
 import type { Race } from '../sim/races.ts';
 import type { Reader } from '../store/reader.ts';
@@ -22,13 +23,14 @@ import { raftEnvironment } from './raft-environment.ts';
 import type { ReactorContext } from './reactor.ts';
 import { type JobOf, type ReactorName, reactors, type TimerOf } from './reactors.ts';
 import { sendReply } from './reply.ts';
-import type { ClusterSeed, Leadership, ManagerState } from './state.ts';
+import { type ClusterSeed, type Leadership, type ManagerState, ticksOf } from './state.ts';
 
 /** A ReactorContext with access to the Raft members and to responses. */
 export interface LeaderContext<Timer, Job> extends ReactorContext<Timer, Job> {
   readonly self: Member;
   /** The settings that a new swarm starts with. */
   readonly seed: ClusterSeed;
+  readonly ticks: RaftTicks;
   /** Members of the Raft group, by ascending Raft ID. */
   members(): readonly Member[];
   /** Whether a change that makes this node a member is proposed and not applied yet. */
@@ -84,6 +86,10 @@ export class HostLeaderContext<Name extends ReactorName>
 
   get seed(): ClusterSeed {
     return this.#manager.seed ?? {};
+  }
+
+  get ticks(): RaftTicks {
+    return ticksOf(this.#manager);
   }
 
   now(): number {

@@ -4,6 +4,7 @@
 import type { ManagerCall, Member } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
 import type { CallMessage } from '../model/messages.ts';
+import { defaultTicks } from '../model/raft-ticks.ts';
 import { awaitElection, type DurableState, restart, SWARM_CONFIG, tick } from '../raft/index.ts';
 import { unreachable } from '../sim/assert.ts';
 import { createStore, restore } from '../store/store.ts';
@@ -163,11 +164,16 @@ function committedMembers({ raft, store }: ManagerState): number[] {
 function start(
   context: ManagerContext,
   stored: StoredManager,
-  { preVote, life, seed }: ManagerOptions,
+  { preVote, ticks = defaultTicks, life, seed }: ManagerOptions,
 ): ManagerState {
   const durable: DurableState<EntryData, SnapshotData> = {
     id: stored.member.raftId,
-    config: { ...SWARM_CONFIG, preVote },
+    config: {
+      ...SWARM_CONFIG,
+      preVote,
+      electionTimeout: ticks.electionTick,
+      heartbeatInterval: ticks.heartbeatTick,
+    },
     hardState: stored.hardState,
     snapshot: stored.snapshot,
     entries: stored.entries,
@@ -292,6 +298,10 @@ export function callManager(
   message: CallMessage<ManagerCall>,
 ): void {
   if (manager.expelled) return;
+  // A heartbeat each second stands in for TCP's acknowledgement of a forwarded call. Rarer ones come too late.
+  const sender = message.route.at(-1);
+  if (message.forwarded && sender !== undefined && manager.raft.config.heartbeatInterval > 1)
+    context.send(sender, { kind: 'raft.delivered', raftId: manager.self.raftId });
   routeCall(context, manager, message);
   runRounds(context, manager);
 }

@@ -40,7 +40,8 @@ export type PeerMessage =
   /** The response to a message from a removed member (R-R42). */
   | { readonly kind: 'raft.removed'; readonly raftId: number }
   /**
-   * A message reached a manager with another Raft ID: the machine at that address is now a different member.
+   * TCP's acknowledgement, where no Raft message stands in for it: of a message that reached a manager with another
+   * Raft ID, or of a forwarded call.
    */
   | { readonly kind: 'raft.delivered'; readonly raftId: number }
   /**

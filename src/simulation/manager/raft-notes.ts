@@ -44,7 +44,8 @@ function endangeredBy(
 function refusalOf(manager: ManagerState, request: VoteRequest): VoteRefusal | undefined {
   const { term, vote, leader, log } = manager.raft;
   if (term > request.term) return { reason: 'later term', term };
-  if (term < request.term) return { reason: 'lease', leader: hostOf(manager, leader) };
+  if (term < request.term)
+    return { reason: 'lease', leader: hostOf(manager, leader), seconds: manager.raft.config.electionTimeout };
   if (vote !== NONE && vote !== request.from) return { reason: 'voted', for: hostOf(manager, vote) };
   if (vote === request.from) return undefined;
   if (leader !== NONE) return { reason: 'has leader', leader: hostOf(manager, leader) };

@@ -3,6 +3,7 @@
 
 import type { ManagerCall, Member } from '../model/calls.ts';
 import type { CallMessage } from '../model/messages.ts';
+import type { RaftTicks } from '../model/raft-ticks.ts';
 import type { Availability } from '../model/state.ts';
 import type { RaftState, Ready } from '../raft/index.ts';
 import type { Store } from '../store/store.ts';
@@ -82,6 +83,8 @@ export interface ClusterSeed {
 export interface ManagerOptions {
   /** Whether it uses pre-votes (thesis 9.6). SwarmKit does not (R-R4). */
   readonly preVote: boolean;
+  /** Default: Docker's. */
+  readonly ticks?: RaftTicks;
   /**
    * The incarnation number, unique on this host: events that were meant for an earlier manager do not reach
    * this one.
@@ -124,4 +127,9 @@ export interface ManagerState {
   snapshotIndex: number;
   /** Whether it has learned that it was removed from the Raft group; the manager has stopped then (R-R44). */
   expelled: boolean;
+}
+
+/** The Raft timers with which a manager runs. */
+export function ticksOf({ raft: { config } }: ManagerState): RaftTicks {
+  return { electionTick: config.electionTimeout, heartbeatTick: config.heartbeatInterval };
 }

@@ -177,13 +177,13 @@ function isLabel(selector: string): boolean {
 }
 
 /** By how much the limit of a property has grown since it was saved, in microseconds. */
-function raiseOfLimit(savedProperty: Property, { properties }: Session): number {
+function raiseOfLimit(savedProperty: Property, { properties, swarm: { machines } }: Session): number {
   const limits = properties.inForce.flatMap(({ property }) => {
     const condition = conditionOf(property);
     const current = condition && { ...property, condition };
-    return current && isSameClaim(current, savedProperty) ? limitOf(current) : [];
+    return current && isSameClaim(current, savedProperty) ? limitOf(current, machines) : [];
   });
-  return limits.length === 0 ? 0 : Math.max(0, Math.min(...limits) - limitOf(savedProperty));
+  return limits.length === 0 ? 0 : Math.max(0, Math.min(...limits) - limitOf(savedProperty, machines));
 }
 
 /** Whether two properties are the same apart from their time limits. */

@@ -62,11 +62,19 @@ export function sizeNotes(machines: readonly MachineShape[]): readonly string[] 
     [cpus, memoryBytes, platform, generic, plugins, csi].some((each) => each !== undefined),
   );
   const engines = [...new Set(machines.flatMap(({ engineVersion }) => engineVersion ?? []))];
+  const ticks = machines.flatMap(({ name, ticks }) =>
+    ticks ? `${ticks.electionTick} and ${ticks.heartbeatTick} on ${name}` : [],
+  );
   const own = sized.length === 0 ? '' : `, except as set for ${listOf(sized.map(({ name }) => name))}`;
   return [
     `the sizes, platforms and plugins of the machines are not checked: swarmlab's have 4 CPUs and 8 GiB${own}`,
     ...(engines.length === 0
       ? []
       : [`the versions of the engines are not checked: the prediction is for ${listOf(engines)}`]),
+    ...(ticks.length === 0
+      ? []
+      : [
+          `the Raft ticks are not set or checked: swarm-raft-election-tick and swarm-raft-heartbeat-tick in daemon.json must be ${ticks.join(', ')}`,
+        ]),
   ];
 }

@@ -7,6 +7,7 @@ import { type Property, serviceOf } from '../../lab/properties/conditions/condit
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { electionLimit, replacementLimit } from '../../lab/properties/default-limits.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
+import type { MachineShape } from '../../simulation/cluster/shape.ts';
 import type { Settings } from './load/settings.ts';
 import { addressesOf, ifRouted, isPlainPort } from './routes/addresses.ts';
 import { dataPaths } from './services/behaviour.ts';
@@ -14,13 +15,16 @@ import { serviceCalled } from './services/names.ts';
 import type { StackService } from './services/services.ts';
 import { isLongRunning } from './services/services.ts';
 
-/** For machines that stay away, or restart. */
-export const quorumProperty = `has quorum within ${timeText(electionLimit)}`;
+/** For machines that stay away, or restart. Without `machines`, the limits here are for Docker's default ticks. */
+export function quorumProperty(machines: readonly MachineShape[] = []): string {
+  return `has quorum within ${timeText(electionLimit(machines))}`;
+}
+
 /** For random faults, which also let a manager come back from a network fault. The default limit allows for that. */
 export const rejoinProperty = 'has quorum';
 
-export function runningProperty(service: string, count = 1): string {
-  return `${service}.running >= ${count} within ${timeText(replacementLimit)}`;
+export function runningProperty(service: string, count = 1, machines: readonly MachineShape[] = []): string {
+  return `${service}.running >= ${count} within ${timeText(replacementLimit(machines))}`;
 }
 
 /**
@@ -30,6 +34,7 @@ export function runningProperty(service: string, count = 1): string {
 export function projectProperties(
   services: readonly StackService[],
   { accept }: Settings,
+  machines: readonly MachineShape[],
 ): readonly string[] {
   const running = services.filter(isLongRunning).sort((a, b) => compareNames(a.name, b.name));
   const mayLoseData = ({ name }: StackService): boolean =>
@@ -45,9 +50,9 @@ export function projectProperties(
     ...addressesOf(services).flatMap((each) =>
       isPlainPort(each)
         ? []
-        : `${each.address} responds${ifRouted(each)} within ${timeText(replacementLimit)}`,
+        : `${each.address} responds${ifRouted(each)} within ${timeText(replacementLimit(machines))}`,
     ),
-    ...running.map(({ name }) => runningProperty(name)),
+    ...running.map(({ name }) => runningProperty(name, 1, machines)),
     ...withData.map(({ name }) => `${name} keeps its data`),
   ];
 }

@@ -6,6 +6,8 @@ import { propertyLine } from '../../lab/properties/lines.ts';
 import type { CustomProperty } from '../../lab/properties/properties.ts';
 import type { ServiceAmendment, Session } from '../../lab/session/session.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
+import { clusterShape } from '../../lab/setup/cluster.ts';
+import type { MachineShape } from '../../simulation/cluster/shape.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import type { Execution, Workload } from '../run/workload.ts';
 import { type Assumption, assumptionInEnglish } from './assumptions.ts';
@@ -122,7 +124,13 @@ export class Deployments {
   /** Empty if `swarmlab.yml` has properties. */
   defaultProperties(): readonly string[] {
     const { settings } = this.#project;
-    return settings.properties.length > 0 ? [] : projectProperties(this.services(), settings);
+    return settings.properties.length > 0
+      ? []
+      : projectProperties(this.services(), settings, this.machines());
+  }
+
+  machines(): readonly MachineShape[] {
+    return clusterShape(this.#project.setup.cluster).machines;
   }
 
   guesses(seed = '1'): readonly Assumption[] {

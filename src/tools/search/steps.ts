@@ -61,9 +61,11 @@ export function* recovery(
   const since = world.now;
   const isRecovering = (): boolean => {
     const waited = world.now - since;
-    if (!haveRejoined(swarm, hit)) return waited < quorumLimit;
+    if (!haveRejoined(swarm, hit)) return waited < quorumLimit(swarm.machines);
     return (
-      waited < replacementLimit && !inspector.converged() && !(isUsingUpAttempts && runsWantedTasks(swarm))
+      waited < replacementLimit(swarm.machines) &&
+      !inspector.converged() &&
+      !(isUsingUpAttempts && runsWantedTasks(swarm))
     );
   };
   yield* sleepUntil(world.now + minRecovery);

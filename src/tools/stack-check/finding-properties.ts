@@ -11,7 +11,7 @@ export function findingProperties(
   { services }: Pick<StackResult, 'services'>,
 ): readonly string[] {
   if (finding.property !== undefined) return userProperties([finding.property], services).map(fullText);
-  if (finding.concern === 'commands') return [quorumProperty];
+  if (finding.concern === 'commands') return [quorumProperty()];
   const service = services.find(({ name }) => name === finding.service);
   if (service === undefined) return [];
   const { name, fullName, replicas, probe } = service;

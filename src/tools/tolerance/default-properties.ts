@@ -14,7 +14,7 @@ import type { ToleranceFault } from './result.ts';
 export function defaultsOfProject(deployments: Deployments, fault: ToleranceFault): readonly string[] {
   const defaults = deployments
     .defaultProperties()
-    .map((text) => (text === rejoinProperty ? quorumProperty : text));
+    .map((text) => (text === rejoinProperty ? quorumProperty(deployments.machines()) : text));
   const services = deployments.services().filter(isLongRunning);
   return defaults.length === 0 ? [] : [...defaults, ...requestProperties(services, fault)];
 }
@@ -23,8 +23,8 @@ export function defaultsOfProject(deployments: Deployments, fault: ToleranceFaul
 export function defaultsOfWorkload(session: Session, fault: ToleranceFault): readonly string[] {
   const services = longRunningIn(session).toSorted((a, b) => compareNames(a.name, b.name));
   return [
-    quorumProperty,
-    ...services.map(({ name }) => runningProperty(name)),
+    quorumProperty(session.swarm.machines),
+    ...services.map(({ name }) => runningProperty(name, 1, session.swarm.machines)),
     ...requestProperties(services, fault),
   ];
 }

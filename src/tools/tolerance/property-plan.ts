@@ -48,7 +48,8 @@ function replayFlags(
   const stated = standsAlone ? [text] : added;
 
   // `swarmlab run` allows the quorum more time, which makes no difference if the managers never return.
-  const needsOwnLimit = text === quorumProperty && (fault !== 'crash' || inTurn !== undefined);
+  const isQuorum = text === quorumProperty(baselines[0]?.checked.run.session.swarm.machines);
+  const needsOwnLimit = isQuorum && (fault !== 'crash' || inTurn !== undefined);
   const isImplied = equalData(stated, implied) && !needsOwnLimit;
 
   // Another property, or the workload itself, could fail first and end the replay.

@@ -2,7 +2,6 @@
 // election timer expired first, and who voted.
 
 import { second } from '../../../simulation/model/duration.ts';
-import { SWARM_CONFIG } from '../../../simulation/raft/index.ts';
 import { quorumFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';
@@ -25,6 +24,7 @@ import {
   type RaftNote,
   raftNotes,
   rootBefore,
+  timeoutRange,
   timeoutTicks,
   votersFor,
 } from './raft-facts.ts';
@@ -146,9 +146,6 @@ function describeElection(
   return [withLongOutage(record, won, managers, withFailedVotes(record, election, explanation)), because];
 }
 
-/** The longest election timeout. A longer time without a leader must have another cause. */
-const maxTimeout = 2 * SWARM_CONFIG.electionTimeout * second;
-
 /** If the election has ended a longer outage, starts the chain at its cause and gives its whole length. */
 function withLongOutage(
   record: RunRecord,
@@ -157,7 +154,9 @@ function withLongOutage(
   explanation: Diagnosis,
 ): Diagnosis {
   const outage = quorumGapBefore(record, won, managers);
-  if (outage === undefined || outage.length <= maxTimeout) return explanation;
+  // A longer time without a leader than any election timeout must have another cause.
+  const [, longest] = timeoutRange(record, [won.host, ...managers]);
+  if (outage === undefined || outage.length <= (longest + 1) * second) return explanation;
   const start = outage.links[0]?.at ?? 0;
   return {
     ...explanation,
@@ -197,8 +196,7 @@ function timeoutLinks(record: RunRecord, { won: { host }, start }: Election): Ch
   const draw = drawBefore(record, host, start.seq);
   if (draw === undefined) return [];
   const others = electionTimeoutsOfOthers(record, host, start.seq);
-  const { electionTimeout } = SWARM_CONFIG;
-  const range = `${electionTimeout}–${2 * electionTimeout - 1}`;
+  const range = timeoutRange(record, [host]).join('–');
   const otherTimeouts = list(others.map(([name, timeout]) => msg('otherTimeout', name, timeout)));
   return [
     {
@@ -340,7 +338,7 @@ function explainSilence(record: RunRecord, election: Election): Diagnosis {
     ]),
     ...(disruption && { since: { at: disruption.event.at, what: disruption.what } }),
     rule: {
-      text: msg('ruleElectionTimeout'),
+      text: msg('ruleElectionTimeout', ...timeoutRange(record, [host])),
       tag: 'src',
       reference: 'R-R3',
     },

@@ -10,7 +10,7 @@ import { chainOf } from '../explanation.ts';
 import { messageKind } from '../message-kind.ts';
 import { duration } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
-import { lastHeard, raftNotes } from './raft-facts.ts';
+import { lastHeard, raftNotes, ticksOn, timeoutRange } from './raft-facts.ts';
 import { refusalBefore } from './votes.ts';
 
 /** Identifies a message. `sent` is the sequence number of the event that sent it. */
@@ -24,7 +24,7 @@ export function explainMessage(record: RunRecord, { kind, sent, to }: SentMessag
   const event = record.events.find(({ seq }) => seq === sent);
   if (event === undefined) return undefined;
   const from = event.to;
-  const { line, next, rule } = meanings[kind](from, to);
+  const { line, next, rule } = meanings[kind](from, to, record);
   const silence = lastDisruption(record, to, event.seq);
   return {
     subject: `message from ${from} to ${to}`,
@@ -85,7 +85,7 @@ function causesBefore(record: RunRecord, event: Event): readonly ChainLink[] {
     if (at.kind !== 'message' || at.from === at.to) continue;
     const kind = messageKind(at.body);
     if (kind === 'other') continue;
-    const { line } = meanings[kind](at.from, at.to);
+    const { line } = meanings[kind](at.from, at.to, record);
     links.push({ at: at.at, actor: at.from, sentence: line, facts: {}, event: at.seq });
   }
 }
@@ -104,11 +104,14 @@ function rule(reference: string, text: Message): CitedRule {
   return { text, tag: 'src', reference };
 }
 
-const meanings: Readonly<Record<FlightKind, (from: string, to: string) => Meaning>> = {
-  heartbeat: (from, to) => ({
+const meanings: Readonly<Record<FlightKind, (from: string, to: string, record: RunRecord) => Meaning>> = {
+  heartbeat: (from, to, record) => ({
     line: msg('sendsHeartbeat', from, to),
     next: msg('electionTimerReset', to),
-    rule: rule('R-R2', msg('ruleLeaderHeartbeat')),
+    rule: rule(
+      'R-R2',
+      msg('ruleLeaderHeartbeat', ticksOn(record, from).heartbeatTick, ...timeoutRange(record, [to])),
+    ),
   }),
   'heartbeat-answer': (from, to) => ({
     line: msg('acknowledgesHeartbeat', from, to),

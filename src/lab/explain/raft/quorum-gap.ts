@@ -6,10 +6,8 @@ import { majority } from '../../../simulation/raft/quorum.ts';
 import { lastDisruption, lastRecovery } from '../causes/disruptions.ts';
 import type { ChainLink } from '../diagnosis.ts';
 import type { RunRecord } from '../record.ts';
-import { type RaftNote, raftNotes } from './raft-facts.ts';
+import { type RaftNote, raftNotes, ticksOn } from './raft-facts.ts';
 
-/** A follower answers a heartbeat every second, so this much silence is no accident. */
-const silence = 3 * second;
 /** A leadership that lasts this long separates two outages. */
 const stable = 30 * second;
 
@@ -26,10 +24,12 @@ export function quorumGapBefore(
   won: RaftNote,
   managers: readonly string[],
 ): QuorumGap | undefined {
+  // A follower answers each heartbeat, so this much silence is no accident.
+  const silence = (2 + Math.max(1, ...managers.map((host) => ticksOn(record, host).heartbeatTick))) * second;
   let length = 0;
   let start = won.at;
   let next = won.at;
-  for (const contact of majorityContacts(record, won, managers.length).toReversed()) {
+  for (const contact of majorityContacts(record, won, managers.length, silence).toReversed()) {
     if (start - next >= stable) break;
     if (next - contact > silence) {
       length += next - contact;
@@ -48,7 +48,12 @@ export function quorumGapBefore(
 }
 
 /** The times before an election at which a leader had recent answers from a majority. */
-function majorityContacts(record: RunRecord, won: RaftNote, members: number): readonly number[] {
+function majorityContacts(
+  record: RunRecord,
+  won: RaftNote,
+  members: number,
+  silence: number,
+): readonly number[] {
   const leaders = new Map(raftNotes(record, 'raft.elected').map(({ term, host }) => [term, host]));
   const lastAnswers = new Map<string, number>();
   const contacts: number[] = [];

@@ -2,6 +2,7 @@
 // the meantime. `group` is the largest set of managers that one manager can talk to, itself included. The
 // `silent` managers are outside that group because of a "disruption": a fault or a command.
 
+import { second } from '../../../simulation/model/duration.ts';
 import { quorumFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { absenceTexts } from '../cause-text.ts';
@@ -13,7 +14,7 @@ import { faultAround, originLinks } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { forceNewCluster, restoreHosts } from '../future/advice.ts';
-import { futureOf } from '../future/look-ahead.ts';
+import { futureOf, horizon } from '../future/look-ahead.ts';
 import { faultRepairs } from '../future/repairs.ts';
 import { type Goal, verifiedAdvice } from '../future/trial.ts';
 import { lockLinks } from '../nodes/lock.ts';
@@ -21,7 +22,7 @@ import { list, quantity, quote, repeats } from '../phrases.ts';
 import { leaderOf, managerOn, type RunRecord } from '../record.ts';
 import { deposal, stepDownOf } from './deposal.ts';
 import { type ManagerReach, managerReach, type SilentManager, stalledConnection } from './manager-reach.ts';
-import { campaignsOf, type RaftNote, raftNotes, rootBefore } from './raft-facts.ts';
+import { campaignsOf, type RaftNote, raftNotes, rootBefore, timeoutRange } from './raft-facts.ts';
 
 /** @param serviceId the service that the user has asked about */
 export function explainNoLeader(record: RunRecord, serviceId?: string): Diagnosis {
@@ -87,13 +88,20 @@ function withQuorum(record: RunRecord, reach: ManagerReach, goal: Goal): Conclus
   return {
     ...(youCan && { youCan }),
     line: electionLine(record, reach),
-    rule: { text: msg('ruleElectionTimeout'), tag: 'src', reference: 'R-R3' },
+    rule: {
+      text: msg('ruleElectionTimeout', ...timeoutRange(record, reach.group)),
+      tag: 'src',
+      reference: 'R-R3',
+    },
   };
 }
 
 /** Enough managers reach each other, so an election is due. A copy of the world shows whether it succeeds. */
 function electionLine(record: RunRecord, { group, members }: ManagerReach): Message {
-  if (!hasLeader(futureOf(record).world)) return msg('electionFails', group.length, members.length);
+  // With a long election tick, the copy ends too early to show that elections fail.
+  const isTooSlow = 3 * timeoutRange(record, group)[1] * second > horizon;
+  if (!hasLeader(futureOf(record).world))
+    return msg(isTooSlow ? 'electionDue' : 'electionFails', group.length, members.length);
   const lastLeader = raftNotes(record, 'raft.elected').at(-1)?.host;
   const outage = lastLeader === undefined ? undefined : currentOutage(record, lastLeader);
   if (lastLeader === undefined || outage === undefined)

@@ -2,7 +2,7 @@
 
 import type { ManagerNote } from '../../../simulation/manager/context.ts';
 import { second } from '../../../simulation/model/duration.ts';
-import { SWARM_CONFIG } from '../../../simulation/raft/index.ts';
+import { defaultTicks, type RaftTicks } from '../../../simulation/model/raft-ticks.ts';
 import { lastDisruption } from '../causes/disruptions.ts';
 import { isTrigger } from '../causes/root.ts';
 import type { Draw, Event, RunRecord } from '../record.ts';
@@ -102,17 +102,28 @@ export function electionTimeoutsOfOthers(
 }
 
 /** The length of an election timeout, in ticks of 1 s. */
-export function timeoutTicks({ drawn }: Draw): number {
-  return SWARM_CONFIG.electionTimeout + drawn;
+export function timeoutTicks({ bound, drawn }: Draw): number {
+  return bound + drawn;
 }
 
-/** The last message from a leader that `host` received within 60 s before `start`. */
+/** The Raft timers of a machine's daemon. */
+export function ticksOn({ world }: RunRecord, host: string): RaftTicks {
+  const config = world.configOf(host);
+  return (config?.role === 'node' ? config.raft.ticks : undefined) ?? defaultTicks;
+}
+
+/** The shortest and the longest election timeout that these managers can have, in ticks. */
+export function timeoutRange(record: RunRecord, hosts: readonly string[]): readonly [number, number] {
+  const ticks = hosts.map((host) => ticksOn(record, host).electionTick);
+  return [Math.min(...ticks), 2 * Math.max(...ticks) - 1];
+}
+
+/** The last message from a leader that `host` received before `start`, within a minute or three of its longest timeouts. */
 export function lastHeard(record: RunRecord, host: string, start: Event): Event | undefined {
+  const window = 6 * Math.max(defaultTicks.electionTick, ticksOn(record, host).electionTick) * second;
   return record.lastEvent(start.seq, (event) => {
     if (event.kind !== 'message' || event.to !== host || event.body.kind !== 'raft') return false;
     const { kind } = event.body.message;
-    return (
-      (kind === 'append' || kind === 'heartbeat' || kind === 'snapshot') && start.at - event.at < 60 * second
-    );
+    return (kind === 'append' || kind === 'heartbeat' || kind === 'snapshot') && start.at - event.at < window;
   });
 }

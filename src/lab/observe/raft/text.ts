@@ -66,7 +66,7 @@ export function refusalReason(voter: string, candidate: string, refusal: VoteRef
     case 'lease':
       return refusal.leader === voter
         ? 'it still leads'
-        : `it heard from ${refusal.leader} less than 10 s ago`;
+        : `it heard from ${refusal.leader} less than ${refusal.seconds} s ago`;
     case 'later term':
       return `it is already in term ${refusal.term}`;
   }

@@ -31,10 +31,12 @@ function readsFrozenRecords(condition: Condition, { swarm, properties }: Propert
 }
 
 /** Whether the verdict of a property can depend on when the managers detect a loss, because its limit is short. */
-function hasShortLimit(condition: Condition, { properties }: PropertyHost): boolean {
+function hasShortLimit(condition: Condition, { properties, swarm }: PropertyHost): boolean {
   return properties.inForce.some(
     ({ monitor: { result } }) =>
-      result.condition === condition && result.operator === 'always' && result.within < replacementLimit,
+      result.condition === condition &&
+      result.operator === 'always' &&
+      result.within < replacementLimit(swarm.machines),
   );
 }
 

@@ -3,6 +3,7 @@
 import { sizeLimits } from '../../../simulation/model/limits.ts';
 import { quoted } from '../../base/shell-words.ts';
 import type { ClusterRequest, MachineRequest } from '../../setup/cluster.ts';
+import { tickFlags } from '../../setup/ticks.ts';
 import { withHeredoc } from '../plan/input.ts';
 import type { Plan } from '../plan/plan.ts';
 
@@ -34,7 +35,18 @@ const flagKey = /^[\w./-]+$/;
 const flagValue = /^[^,"\p{Cc}\p{Cs}\u2028\u2029]+$/u;
 
 function machineFitsFlags(machine: MachineRequest): boolean {
-  const { labels, engineLabels, csi, cpus = 1, memory, platform, generic, ...others } = machine;
+  const {
+    labels,
+    engineLabels,
+    csi,
+    cpus = 1,
+    memory,
+    platform,
+    generic,
+    electionTick,
+    heartbeatTick,
+    ...others
+  } = machine;
   const pairs = [labels, engineLabels, csi].flatMap((each) => Object.entries(each ?? {}));
   return (
     Object.values(others).every((value) => value === undefined) &&
@@ -45,18 +57,14 @@ function machineFitsFlags(machine: MachineRequest): boolean {
   );
 }
 
-function clusterFlags({
-  managers,
-  workers = 0,
-  engine,
-  preVote,
-  nodes = {},
-}: ClusterRequest): readonly string[] {
+function clusterFlags(cluster: ClusterRequest): readonly string[] {
+  const { managers, workers = 0, engine, preVote, nodes = {} } = cluster;
   return [
     `--managers ${managers}`,
     `--workers ${workers}`,
     ...(engine === undefined ? [] : [`--engine ${quoted(String(engine))}`]),
     ...(preVote === true ? ['--pre-vote'] : []),
+    ...tickFlags(cluster),
     ...Object.entries(nodes).flatMap(([name, node]) => machineFlags(name, node)),
   ];
 }
@@ -72,5 +80,6 @@ function machineFlags(name: string, node: MachineRequest): readonly string[] {
     ...(platform === undefined ? [] : [flag('platform', `=${platform}`)]),
     ...(generic === undefined ? [] : [flag('generic', `=${generic}`)]),
     ...Object.entries(csi).map(([plugin, place]) => flag('csi', `=${plugin}:${place}`)),
+    ...tickFlags(node, name),
   ];
 }

@@ -185,7 +185,7 @@ export function answerError(context: NodeContext, command: number, error: CallEr
 
 /** The options for the next manager of this node. */
 export function managerOptions(config: NodeConfig, memory: NodeMemory): ManagerOptions {
-  return { preVote: config.raft.preVote, life: nextLife(memory) };
+  return { ...config.raft, life: nextLife(memory) };
 }
 
 function nextLife(memory: NodeMemory): number {

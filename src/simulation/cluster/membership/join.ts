@@ -11,6 +11,7 @@ import { second } from '../../model/duration.ts';
 import { digestInHex, parseJoinToken } from '../../model/ids.ts';
 import type { CallError, CallMessage } from '../../model/messages.ts';
 import { races } from '../../model/races.ts';
+import { defaultTicks, raftRequestTimeout } from '../../model/raft-ticks.ts';
 import type { Certificate, Identity, Joining, NodeCommand, NodeConfig, NodeMemory } from '../types.ts';
 import { advertisedAddress, knownPeer } from './address.ts';
 import { isValidAt, ownCertificateError, rootValidity, validityFrom, x509Error } from './certificate.ts';
@@ -29,8 +30,8 @@ import { clearFailure, failSwarmNode } from './restart.ts';
 /** The number of attempts for each certificate, and the delay after each rejection (R-R116). */
 const certificateAttempts = 5;
 const certificateRetryDelay = 2 * second;
-/** The timeout of each phase's call. The one for joining the Raft group is R-R10. */
-const phaseTimeouts = { root: 5 * second, certificate: 25 * second, membership: 25 * second };
+/** The timeouts of the calls that precede the join of the Raft group. */
+const phaseTimeouts = { root: 5 * second, certificate: 25 * second };
 /** The range of the time between two packets that open a connection, an approximation of TCP's backoff. */
 const minRedial = second;
 const maxRedial = 4 * second;
@@ -117,7 +118,8 @@ function sendRequest(context: NodeContext, config: NodeConfig, memory: NodeMemor
   joining.call = nextCallId(memory);
   joining.tries += 1;
   joining.refusal = undefined;
-  transmit(context, config, joining, phaseTimeouts[joining.phase]);
+  const timeouts = { ...phaseTimeouts, membership: raftRequestTimeout(config.raft.ticks ?? defaultTicks) };
+  transmit(context, config, joining, timeouts[joining.phase]);
 }
 
 /**

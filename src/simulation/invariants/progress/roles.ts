@@ -8,10 +8,10 @@ import type { LeadershipView } from '../harness/watched-leadership.ts';
 import { blocked, immediately, type Rules, type Work, within } from './backlog.ts';
 
 const retryInterval = 5 * second;
-/** How long a demoted leader tries to transfer its leadership (R-R133). */
-const transferTimeout = 25 * second;
 
 export function roleRules({ manager }: LeadershipView): Rules {
+  /** How long a demoted leader tries to transfer its leadership (R-R10, R-R133). */
+  const transferTimeout = (5 + 2 * manager.raft.config.electionTimeout) * second;
   function findWork({ id, role, spec }: Node): Work | undefined {
     if (role === spec.role) return undefined;
     if (spec.role === 'manager') return immediately(`node ${id} is not promoted`);

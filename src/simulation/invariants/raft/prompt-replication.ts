@@ -10,10 +10,6 @@ import type { Invariant } from '../harness/invariant.ts';
 
 /** From the append of an entry until a follower applies it: a few messages and syncs, far less than a heartbeat. */
 const maxDelay = 200 * millisecond;
-/** The ticks after which a leader has reached a manager that has started, despite gRPC's backoff. */
-const ticksToConnect = 15;
-/** The ticks after which a leader has noticed that a member is silent. */
-const ticksToNotice = 5;
 
 /** A member's manager, or whether its machine is off or runs something else. */
 type Presence = ManagerState | 'off' | 'other';
@@ -33,6 +29,11 @@ export const promptReplication: Invariant = {
       },
       leadership(view) {
         const { host, manager: leader } = view;
+        const heartbeat = leader.raft.config.heartbeatInterval;
+        /** The ticks after which a leader has reached a manager that has started, despite gRPC's backoff. */
+        const ticksToConnect = 12 + 3 * heartbeat;
+        /** The ticks after which a leader has noticed that a member is silent. */
+        const ticksToNotice = 4 + heartbeat;
         const recent = [{ at: world.now, index: lastIndex(leader.raft.log) }];
         appends.set(leader, recent);
         /** By Raft ID, what runs as the member, and for how many ticks it has. */
@@ -58,7 +59,7 @@ export const promptReplication: Invariant = {
                 );
                 continue;
               }
-              const since = world.now - maxReconnectDelay - 5 * second;
+              const since = world.now - maxReconnectDelay - (2 + 3 * heartbeat) * second;
               if (run.ticks < ticksToConnect || !disturbances.isCalmSince(since, [host, member])) continue;
               // It restarted before it received its first entries, and cannot answer the leader (R-R45).
               if (state.members.size === 0) continue;

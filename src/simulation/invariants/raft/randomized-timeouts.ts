@@ -3,8 +3,8 @@
 
 import type { Invariant } from '../harness/invariant.ts';
 
-/** There are ten possible timeouts, so this many repeats in a row happen by chance once in 10^12. */
-const maxRepeats = 12;
+/** Repeats are a violation if they happen by chance only once in this many runs: 12 in a row with ten timeouts. */
+const maxOdds = 1e12;
 
 export const randomizedTimeouts: Invariant = {
   id: 'raft/randomized-timeouts',
@@ -13,14 +13,18 @@ export const randomizedTimeouts: Invariant = {
     /** By host. */
     const timeouts = new Map<string, number>();
     let repeats = 0;
+    let odds = 1;
     return {
       only: { manager: ['term'] },
       manager({ host, manager, before }) {
         const timeout = manager.raft.randomizedElectionTimeout;
-        if (before !== undefined) repeats = timeout === timeouts.get(host) ? repeats + 1 : 0;
+        if (before !== undefined) {
+          repeats = timeout === timeouts.get(host) ? repeats + 1 : 0;
+          odds = repeats === 0 ? 1 : odds * manager.raft.config.electionTimeout;
+        }
         timeouts.set(host, timeout);
         assert(
-          repeats < maxRepeats,
+          odds < maxOdds,
           () =>
             `the election timeout stayed the same for ${repeats} term changes in a row, most recently on ${host}`,
         );

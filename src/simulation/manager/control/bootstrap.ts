@@ -32,7 +32,7 @@ export function bootstrap(context: ControlContext, tx: Transaction): void {
     const rootCaDigest = formatCaDigest(random);
     tx.create('cluster', {
       id: context.newId(),
-      spec: seed.autoLock ? { ...defaultClusterSpec, autoLock: true } : defaultClusterSpec,
+      spec: { ...defaultClusterSpec, ...context.ticks, autoLock: seed.autoLock ?? false },
       rootCaDigest,
       joinTokens: {
         worker: formatJoinToken(rootCaDigest, formatTokenSecret(random)),

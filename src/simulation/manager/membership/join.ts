@@ -6,6 +6,7 @@ import type { Member, RaftJoinCall } from '../../model/calls.ts';
 import { second } from '../../model/duration.ts';
 import type { CallError } from '../../model/messages.ts';
 import { parseIp } from '../../model/networking/ip.ts';
+import { raftRequestTimeout } from '../../model/raft-ticks.ts';
 import { type ConfigurationChange, proposeConfigurationChange } from '../../raft/index.ts';
 import type { ManagerContext } from '../context.ts';
 import { connectionRefused, lostLeadership, proposalDropped } from '../error-messages.ts';
@@ -14,13 +15,12 @@ import { sendToAddress } from '../peers.ts';
 import { raftEnvironment } from '../raft-environment.ts';
 import { sendReply } from '../reply.ts';
 import type { Join, ManagerState } from '../state.ts';
+import { ticksOf } from '../state.ts';
 
 /** How long a new manager may take to respond to the health check. */
 const healthCheckTimeout = 5 * second;
 /** How often Linux repeats the first packet of the health check's connection (R-R240). */
 const retransmissionInterval = second;
-/** How long the whole request may take (R-R10). */
-const joinTimeout = 25 * second;
 /** The upper bound of random Raft IDs. R-R11 says 2^63; a double holds integers up to 2^53. */
 const raftIdBound = 2 ** 52;
 
@@ -153,7 +153,9 @@ export function handleJoinerHealthy(
   if (proposeConfigurationChange(manager.raft, raftEnvironment(context), change) === 'ok') {
     join.phase = 'changing';
     join.raftId = raftId;
-    context.later(joinTimeout, { kind: 'manager.join-limit', life: manager.life, check, phase: 'changing' });
+    // The joining node sets the deadline (R-R10). This assumes that it has the same election tick.
+    const timeout = raftRequestTimeout(ticksOf(manager));
+    context.later(timeout, { kind: 'manager.join-limit', life: manager.life, check, phase: 'changing' });
   } else {
     joins.shift();
     fail(context, join, { code: 'Unknown', message: proposalDropped });

@@ -6,6 +6,7 @@ import type { Member } from '../../model/calls.ts';
 import { second } from '../../model/duration.ts';
 import type { Simplification } from '../../model/not-simulated.ts';
 import type { Node } from '../../model/objects.ts';
+import { raftRequestTimeout } from '../../model/raft-ticks.ts';
 import type { NodeRole } from '../../model/state.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -14,8 +15,6 @@ import type { Reactor } from '../reactor.ts';
 
 /** How often unfinished changes are tried again (R-R132). */
 const retryInterval = 5 * second;
-/** How long a demoted leader tries to transfer leadership before it removes itself (R-R133). */
-const transferTimeout = 25 * second;
 
 /** Docker Engine 26.1.5 panics with "tocommit is out of range". */
 const promotedMember: Simplification = {
@@ -148,6 +147,6 @@ function reconcileNode(context: RolesContext, state: RolesState, nodeId: string)
  */
 function stepDown(context: RolesContext, state: RolesState): void {
   state.transferSince ??= context.now();
-  if (context.now() - state.transferSince < transferTimeout && context.handOver()) return;
+  if (context.now() - state.transferSince < raftRequestTimeout(context.ticks) && context.handOver()) return;
   if (context.canRemove(context.self.raftId)) context.removeMember(context.self.raftId);
 }

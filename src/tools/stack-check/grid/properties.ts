@@ -123,5 +123,5 @@ export function swarmProperties(
   all: readonly StackService[],
 ): readonly string[] {
   const violated = properties.filter(isFailure).map(({ property }) => property);
-  return violated.length > 0 ? userProperties(violated, all).map(fullText) : [quorumProperty];
+  return violated.length > 0 ? userProperties(violated, all).map(fullText) : [quorumProperty()];
 }

@@ -33,7 +33,10 @@ export class DetectionObserver {
     this.#machine = machine;
     this.#lostAt = swarm.world.now;
     const heartbeat = swarm.state()?.list('cluster')[0]?.spec.dispatcherHeartbeat ?? 0;
-    this.#limit = swarm.leader() === machine ? leaderDetectionLimit(heartbeat) : detectionLimit(heartbeat);
+    this.#limit =
+      swarm.leader() === machine
+        ? leaderDetectionLimit(heartbeat, swarm.machines)
+        : detectionLimit(heartbeat);
   }
 
   sample(): void {

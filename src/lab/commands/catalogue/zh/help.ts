@@ -95,6 +95,8 @@ export const commandHelp: LabHelp = {
       csi: '机器的 CSI 拓扑：worker1=PLUGIN:zone=east',
       engine: 'Docker 引擎的版本，例如 29（默认 28.2.2）',
       'engine-label': '引擎标签：worker1:disk=ssd',
+      'election-tick': 'Raft 的选举周期（秒）：3，或用 manager1=3 只设置一台机器（默认为心跳周期的 10 倍）',
+      'heartbeat-tick': 'Raft 的心跳周期（秒）：2，或用 manager1=2 只设置一台机器（默认 1）',
       fresh: '不组成集群',
       from: '从保存了 docker inspect 输出的文件中，导入真实集群的机器和服务',
       generic: '机器的通用资源：worker1=gpu=2',
@@ -229,7 +231,9 @@ export const commandHelp: LabHelp = {
   'lab node add': {
     short: '启动一台新机器，并让它加入集群',
     flags: {
+      'election-tick': 'Raft 的选举周期（秒），默认与集群相同',
       'engine-label': '引擎标签：disk=ssd',
+      'heartbeat-tick': 'Raft 的心跳周期（秒），默认与集群相同',
       role: '在集群中的角色：worker 或 manager；none 表示不加入',
     },
   },
@@ -332,7 +336,7 @@ export const commandHelp: LabHelp = {
   },
   'lab timeout': {
     short: '让管理节点的选举超时立即到期',
-    long: '每个管理节点都会发起选举，两个同时发起可能瓜分选票。管理节点在收到领导者消息后的 10 秒内会忽略投票请求。',
+    long: '每个管理节点都会发起选举，两个同时发起可能瓜分选票。管理节点在收到领导者消息后的一个选举周期（默认 10 秒）内会忽略投票请求。',
   },
   'lab volume': {
     short: '读取机器上的卷，或像程序那样写入它',

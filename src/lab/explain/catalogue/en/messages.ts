@@ -5,8 +5,8 @@ export const messages = {
   senderNotNotified: (sender: string) => `Nothing: ${sender} is not notified of the loss.`,
   sendsHeartbeat: (from: string, to: string) => `${from} sends ${to} a leader heartbeat.`,
   electionTimerReset: (host: string) => `${host} resets its election timer.`,
-  ruleLeaderHeartbeat: () =>
-    'A leader sends a heartbeat every second. A follower that gets none for 10 to 19 s requests votes.',
+  ruleLeaderHeartbeat: (interval: number, shortest: number, longest: number) =>
+    `A leader sends a heartbeat every ${interval === 1 ? 'second' : `${interval} s`}. A follower that gets none for ${shortest} to ${longest} s requests votes.`,
   acknowledgesHeartbeat: (from: string, to: string) => `${from} acknowledges the heartbeat of ${to}.`,
   staysLeader: (host: string) => `${host} stays the leader as long as a majority of the managers responds.`,
   sendsEntries: (from: string, to: string) => `${from} sends ${to} new log entries.`,

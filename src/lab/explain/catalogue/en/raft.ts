@@ -60,8 +60,8 @@ export const raft = {
     `${host} times out waiting for a leader and requests votes in term ${term}.`,
   wonByTimeout: (host: string, term: number, votes: number, members: number) =>
     `${host} wins term ${term} with ${votes} of ${members} votes: its election timeout expires first.`,
-  ruleElectionTimeout: () =>
-    'A follower requests votes after 10 to 19 ticks of 1 s without a leader. A majority of votes wins.',
+  ruleElectionTimeout: (shortest: number, longest: number) =>
+    `A follower requests votes after ${shortest} to ${longest} ticks of 1 s without a leader. A majority of votes wins.`,
   leadsUntil: (host: string) => `${host} leads until it loses quorum or sees a higher term.`,
   electionWon: (host: string, term: number) => `${host} wins the election of term ${term}.`,
   electionTimeoutExpires: (host: string, silent: string) =>

@@ -8,7 +8,8 @@ export const messages: typeof english = {
   senderNotNotified: (sender) => zh`不会有变化：消息丢失了，${sender} 不会得知。`,
   sendsHeartbeat: (from, to) => zh`${from} 向 ${to} 发送领导者心跳。`,
   electionTimerReset: (host) => zh`${host} 重置选举定时器。`,
-  ruleLeaderHeartbeat: () => '领导者每秒发送一次心跳。10 到 19 秒没有收到心跳的节点会请求投票。',
+  ruleLeaderHeartbeat: (interval, shortest, longest) =>
+    zh`领导者每${interval === 1 ? '' : ` ${interval} `}秒发送一次心跳。${shortest} 到 ${longest} 秒没有收到心跳的节点会请求投票。`,
   acknowledgesHeartbeat: (from, to) => zh`${from} 确认 ${to} 的心跳。`,
   staysLeader: (host) => zh`只要超过半数的管理节点响应，${host} 就继续担任领导者。`,
   sendsEntries: (from, to) => zh`${from} 把日志中的新条目发给 ${to}。`,

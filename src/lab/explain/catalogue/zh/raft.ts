@@ -49,8 +49,8 @@ export const raft: typeof english = {
   electionStarts: (host, term) => zh`${host} 等待领导者超时，于是在任期 ${term} 请求投票。`,
   wonByTimeout: (host, term, votes, members) =>
     zh`${host} 以 ${votes}/${members} 票赢得任期 ${term}：它的选举超时最先到期。`,
-  ruleElectionTimeout: () =>
-    '跟随者在 10 到 19 个 1 秒的时钟周期内收不到领导者的消息，就会请求投票；得票超过半数才能当选。',
+  ruleElectionTimeout: (shortest, longest) =>
+    zh`跟随者在 ${shortest} 到 ${longest} 个 1 秒的时钟周期内收不到领导者的消息，就会请求投票；得票超过半数才能当选。`,
   leadsUntil: (host) => zh`${host} 一直担任领导者，直到失去法定人数或见到更高的任期。`,
   electionWon: (host, term) => zh`${host} 赢得任期 ${term} 的选举。`,
   electionTimeoutExpires: (host, silent) => zh`${host} 选举超时：已有 ${silent}没有收到领导者的消息。`,

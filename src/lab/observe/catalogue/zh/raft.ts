@@ -13,7 +13,9 @@ export function refusalReason(voter: string, refusal: VoteRefusal): string {
     case 'has leader':
       return `${refusal.leader} 已赢得该任期`;
     case 'lease':
-      return refusal.leader === voter ? '它仍是领导者' : `它在 10 秒内收到过 ${refusal.leader} 的消息`;
+      return refusal.leader === voter
+        ? '它仍是领导者'
+        : `它在 ${refusal.seconds} 秒内收到过 ${refusal.leader} 的消息`;
     case 'later term':
       return `它已在任期 ${refusal.term}`;
   }

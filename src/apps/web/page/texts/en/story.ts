@@ -14,7 +14,7 @@ export const storyTexts = {
   startsElection: (machine: string) => say`${b(machine)} starts an election.`,
   becomesLeader: (machine: string) => say`${b(machine)} becomes the leader.`,
   electionMore:
-    'A manager that gets no heartbeat for 10 to 19 seconds asks the others for votes. The one with more than half of all votes leads.',
+    'A manager that gets no heartbeat for its election timeout, by default 10 to 19 seconds, asks the others for votes. The one with more than half of all votes leads.',
   restoreQuorum: 'How to restore the quorum',
   restoreQuorumMore:
     'Bring managers back. If they are lost for good, force a new cluster on one that is left.',

@@ -14,7 +14,7 @@ export const storyTexts: typeof english = {
   startsElection: (machine) => say`${b(machine)} 发起选举。`,
   becomesLeader: (machine) => say`${b(machine)} 成为领导者。`,
   electionMore:
-    '管理节点在 10 到 19 秒内收不到领导者的消息，就会请求其他节点投票。得票超过半数的节点成为领导者。',
+    '管理节点在选举超时（默认 10 到 19 秒）内收不到领导者的消息，就会请求其他节点投票。得票超过半数的节点成为领导者。',
   restoreQuorum: '如何恢复法定人数',
   restoreQuorumMore: '让管理节点恢复运行。如果它们无法恢复，就在剩下的管理节点上强制新建集群。',
 
