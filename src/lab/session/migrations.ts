@@ -37,6 +37,8 @@ export const migrations: readonly Migration[] = [
   renameUpdaterState,
   // Format 15 only adds: the platforms of a built image.
   () => {},
+  // Format 16 only adds: the Raft ticks of clusters and machines.
+  () => {},
 ];
 
 /** Format 14 renames the fields and phases of the updater, so that a saved update continues under the new names. */
