@@ -62,9 +62,11 @@ export function sizeNotes(machines: readonly MachineShape[]): readonly string[] 
     [cpus, memoryBytes, platform, generic, plugins, csi].some((each) => each !== undefined),
   );
   const engines = [...new Set(machines.flatMap(({ engineVersion }) => engineVersion ?? []))];
-  const ticks = machines.flatMap(({ name, ticks }) =>
-    ticks ? `${ticks.electionTick} and ${ticks.heartbeatTick} on ${name}` : [],
-  );
+  const valuesOf = ({ ticks }: MachineShape) => ticks && `${ticks.electionTick} and ${ticks.heartbeatTick}`;
+  const ticks = [...new Set(machines.flatMap((machine) => valuesOf(machine) ?? []))].map((values) => {
+    const names = machines.filter((machine) => valuesOf(machine) === values).map(({ name }) => name);
+    return `${values} on ${names.length === machines.length ? 'every machine' : listOf(names)}`;
+  });
   const own = sized.length === 0 ? '' : `, except as set for ${listOf(sized.map(({ name }) => name))}`;
   return [
     `the sizes, platforms and plugins of the machines are not checked: swarmlab's have 4 CPUs and 8 GiB${own}`,
@@ -74,7 +76,7 @@ export function sizeNotes(machines: readonly MachineShape[]): readonly string[] 
     ...(ticks.length === 0
       ? []
       : [
-          `the Raft ticks are not set or checked: swarm-raft-election-tick and swarm-raft-heartbeat-tick in daemon.json must be ${ticks.join(', ')}`,
+          `the Raft ticks are not set or checked: swarm-raft-election-tick and swarm-raft-heartbeat-tick in daemon.json must be ${ticks.join('; ')}`,
         ]),
   ];
 }
