@@ -14,6 +14,7 @@ import { Lab } from '../../lab/api/lab.ts';
 import { groupsOf } from '../../lab/base/groups.ts';
 import { boolean, options } from '../../lab/base/validate.ts';
 import { count } from '../../lab/base/wording.ts';
+import { idleFaultId } from '../../lab/operations/idle-faults.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { allInvariants } from '../../simulation/invariants/all.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
@@ -40,7 +41,13 @@ import { type CaveatOptions, type Review, reviewed } from '../../tools/sweep/rev
 import { awaitedTest } from './awaited.ts';
 import { fc } from './fast-check.ts';
 import type { AbortOptions } from './open-system.ts';
-import { hasGeneratedFaults, planToRun, systemPlanOf, withFaultsBeside } from './plan-faults.ts';
+import {
+  hasFaultLines,
+  hasGeneratedFaults,
+  planToRun,
+  systemPlanOf,
+  withFaultsBeside,
+} from './plan-faults.ts';
 import type { TestPlan } from './plan-options.ts';
 import { searchError } from './plan-report.ts';
 import { type AssertParameters, allPlans, searchPlans } from './plan-search.ts';
@@ -339,8 +346,12 @@ class PlanTests {
   #record(plan: TestPlan, { checked }: PlanVerdict): RunOutcome {
     const { options } = plan.faults ?? plan.faultLines ?? {};
     const { hasDefaultFaults, listedKinds } = options === undefined ? {} : faultEvidence(checked, options);
+    const { workloadCaveats = [], ...observed } = outcomeOf(this.#nextName, checked);
+    // Generated lines may repeat a fault, which their user cannot change.
+    const caveats = workloadCaveats.filter(({ id }) => id !== idleFaultId || !hasFaultLines(plan));
     const outcome: RunOutcome = {
-      ...outcomeOf(this.#nextName, checked),
+      ...observed,
+      ...(caveats.length > 0 && { workloadCaveats: caveats }),
       ...(hasDefaultFaults && !hasClient(plan) && { hasDefaultFaults }),
       // Only for faults given as data: faults that command lines inject are missing from the run's schedule.
       ...(listedKinds && plan.faults && { listedKinds }),

@@ -65,8 +65,11 @@ export function systemPlanOf(plan: TestPlan): TestPlan | undefined {
 
 /** Whether a plan is a test under faults. A plan that has only lines written by the user is not. */
 export function hasGeneratedFaults(plan: TestPlan): boolean {
-  const { faults, schedule, lines } = withFaultsBeside(plan);
-  if ((faults ?? schedule) !== undefined) return true;
-  // `faults()` returns plain strings for `planOf`, so only their repair lines show that they were generated.
+  const withData = withFaultsBeside(plan);
+  return (withData.faults ?? withData.schedule) !== undefined || hasFaultLines(withData);
+}
+
+/** `faults()` returns plain strings for `planOf`, so only their repair lines show that they were generated. */
+export function hasFaultLines({ lines }: TestPlan): boolean {
   return lines.some(({ type }) => isRepairLine(type));
 }

@@ -16,7 +16,7 @@ export class LabFaults extends Waiter {
     this.driver.call(machine.crash, hosts);
   }
 
-  /** Powers machines on. */
+  /** Powers machines on. It does nothing to a machine that is on: call `crash` first, or use `reboot`. */
   restart(...hosts: string[]): void {
     this.driver.call(machine.restart, hosts);
   }

@@ -24,7 +24,7 @@ export const faults = [
     name: 'restart',
     ...onMachines,
     short: 'Turn machines on',
-    long: 'The command returns without waiting for the machines to boot.',
+    long: 'The command returns without waiting for the machines to boot. It does nothing to a machine that is on: use `lab crash` first, or `lab reboot`.',
     flags: [{ name: 'boot', kind: time, usage: 'Boot time before the engine starts (default 0s)' }],
     run: ({ args, flags, session }) => {
       machine.requireNotFrozen(session, args);

@@ -1,47 +1,62 @@
 // Operations that inject and repair the faults of machines. If one machine is refused, none is changed.
 
 import { machineNameServer } from '../../simulation/agent/network-files.ts';
+import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { hasDaemon, killContainer, restartInOrder } from '../../simulation/faults/actions.ts';
 import { clearFaults } from '../../simulation/faults/repair.ts';
 import { vxlanDeviceOf } from '../../simulation/model/networking/network.ts';
+import { defaultSyncLatency } from '../../simulation/sim/host.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { duration, nonNegativeDuration, number, oneOf, options, text, time } from '../base/validate.ts';
 import { parseRace } from '../session/races.ts';
 import type { Session } from '../session/session.ts';
+import { noteCrash, noteIdleFault, noteRestart, were } from './idle-faults.ts';
 import type { WaitLimit } from './wait.ts';
 import { waitFor } from './wait.ts';
 
 export function crash(session: Session, hosts: readonly string[]): void {
+  // A crash also keeps a rebooting machine off.
+  const staysOff = (host: string): boolean => isOff(session, host) && !session.swarm.world.willRestart(host);
+  noteIfAll(session, 'crash', hosts, staysOff, 'already off');
+  noteCrash(session, hosts);
   injectOnEach(session, 'crash', hosts);
 }
 
 /** @param boot how long the machines take to boot. Default: they are on at once */
 export function restart(session: Session, hosts: readonly string[], boot?: string): void {
-  if (boot === undefined) {
-    injectOnEach(session, 'restart', hosts);
-    return;
-  }
-  const delay = nonNegativeDuration('the boot time', boot);
-  for (const host of session.hosts(hosts)) session.swarm.faultLater({ kind: 'restart', host }, delay);
+  const delay = boot === undefined ? undefined : nonNegativeDuration('the boot time', boot);
+  noteRestart(session, session.hosts(hosts), /* isDelayed */ delay !== undefined);
+  if (delay === undefined) injectOnEach(session, 'restart', hosts);
+  else for (const host of hosts) session.swarm.faultLater({ kind: 'restart', host }, delay);
 }
 
 /** Scenarios pick machines at random, so one that is off is a caveat and no error. */
 export function pause(session: Session, hosts: readonly string[]): void {
-  for (const host of session.hosts(hosts)) {
-    if (!isOff(session, host)) {
-      session.swarm.fault({ kind: 'pause', host });
-      continue;
-    }
-    const what = `${host} was off, so lab.pause did nothing`;
-    session.notSimulated.add({
-      kind: 'simplification',
-      id: 'fault-hit-nothing',
-      isIncidental: true,
-      subject: host,
-      what,
-    });
-  }
+  const { world } = session.swarm;
+  const state = session.hosts(hosts).every((host) => isOff(session, host)) ? 'off' : 'frozen or stopped';
+  noteIfAll(session, 'pause', hosts, (host) => !world.isUp(host) || world.isPaused(host), state);
+  injectOnEach(
+    session,
+    'pause',
+    hosts.filter((host) => !isOff(session, host)),
+  );
+}
+
+/** Adds the caveat for a fault that changes none of its machines, because each is in that `state`. */
+function noteIfAll(
+  session: Session,
+  command: string,
+  hosts: readonly string[],
+  isUnchanged: (host: string) => boolean,
+  state: string,
+): void {
+  if (!session.hosts(hosts).every(isUnchanged)) return;
+  const [reason, remedy] =
+    hosts.length === 0
+      ? ['its list of machines was empty', 'name at least one']
+      : [`${were(hosts)} ${state}`, 'name another machine, or repair the earlier fault first'];
+  noteIdleFault(session, { command, hosts, reason, remedy });
 }
 
 export function resume(session: Session, hosts: readonly string[]): void {
@@ -56,12 +71,13 @@ function isOff({ swarm: { world } }: Session, host: string): boolean {
 export function wipe(session: Session, hosts: readonly string[]): void {
   const on = session.hosts(hosts).find((host) => session.swarm.world.isUp(host));
   if (on !== undefined) throw new ScenarioFailure(`${on} is on: \`lab crash ${on}\` turns it off first`);
+  noteIfAll(session, 'wipe', hosts, (host) => session.swarm.world.diskOf(host).length === 0, 'already empty');
   injectOnEach(session, 'wipe', hosts);
 }
 
 function injectOnEach(
   session: Session,
-  kind: 'crash' | 'restart' | 'resume' | 'wipe',
+  kind: 'crash' | 'restart' | 'pause' | 'resume' | 'wipe',
   hosts: readonly string[],
 ): void {
   for (const host of session.hosts(hosts)) session.swarm.fault({ kind, host });
@@ -116,6 +132,10 @@ export function kill(session: Session, service: string, machine: string): void {
 
 export function slowDisk(session: Session, hosts: readonly string[], latency: string): void {
   const syncLatency = nonNegativeDuration('the latency of a disk', latency);
+  const isAsSlow = (host: string): boolean =>
+    session.swarm.world.diskStateOf(host).syncLatency === syncLatency;
+  if (syncLatency !== defaultSyncLatency)
+    noteIfAll(session, 'slow-disk', hosts, isAsSlow, 'already that slow');
   for (const host of session.hosts(hosts)) session.swarm.fault({ kind: 'slow-disk', host, syncLatency });
 }
 
@@ -149,11 +169,21 @@ export function clock(session: Session, host: string, given: ClockOptions): void
   const { percent = 100, offset = '0s' } = given;
   if (!(percent > 0)) throw new ScenarioFailure(`clock.percent must be more than 0, not ${percent}`);
   const ratePpm = Math.round(percent * 10_000);
-  session.swarm.fault({ kind: 'clock', host, ratePpm, offset: duration('clock.offset', offset) });
+  const jump = duration('clock.offset', offset);
+  const hasRate = (): boolean => session.swarm.world.hostOf(host).clock.ratePpm === ratePpm;
+  if (percent !== 100 && jump === 0) noteIfAll(session, 'clock', [host], hasRate, `already at ${percent} %`);
+  session.swarm.fault({ kind: 'clock', host, ratePpm, offset: jump });
 }
 
 export function registry(session: Session, state: string): void {
   oneOf('up', 'down')('the registry state', state);
+  if (state === 'down' && session.swarm.isRegistryDown)
+    noteIdleFault(session, {
+      command: 'registry down',
+      hosts: [registryHost],
+      reason: 'the registry was already down',
+      remedy: 'bring it up first',
+    });
   session.faults.ownChanges.setRegistryDown(state === 'down');
 }
 
@@ -161,6 +191,8 @@ export function registry(session: Session, state: string): void {
 export function repair(session: Session): void {
   if (session.isPastConcealed)
     throw new ScenarioFailure('this swarm is an exercise: find the fault, and repair only that');
+  const off = session.swarm.machines.flatMap(({ name }) => (session.swarm.world.isUp(name) ? [] : name));
+  noteRestart(session, off, /* isDelayed */ false);
   clearFaults(session.swarm);
 }
 
@@ -178,7 +210,19 @@ export function changeAddress(session: Session, machine: string, address: string
       `a machine cannot have the address ${JSON.stringify(address)}: give one such as 192.168.99.200`,
     );
   const owner = address === machineNameServer ? 'the gateway' : world.addresses.hostAt(address);
-  if (owner === host) return;
+  if (owner === host) {
+    const isRepair =
+      address === world.addresses.first(host) && world.hostOf(host).formerAddresses !== undefined;
+    const reason = `${host} already had the address ${address}`;
+    if (!isRepair)
+      noteIdleFault(session, {
+        command: 'change-address',
+        hosts: [host],
+        reason,
+        remedy: 'choose a free one',
+      });
+    return;
+  }
   if (owner !== undefined)
     throw new ScenarioFailure(`${owner} has the address ${address}: choose a free one`);
   session.swarm.fault({ kind: 'address', host, ...(address !== world.addresses.first(host) && { address }) });

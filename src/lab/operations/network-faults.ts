@@ -1,5 +1,7 @@
 // Operations that inject and repair the faults of links and firewalls.
 
+import { recordOf } from '../../simulation/faults/records.ts';
+import { equalData } from '../../simulation/model/equal.ts';
 import type { Fault } from '../../simulation/sim/fault.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { list, text } from '../base/validate.ts';
@@ -8,11 +10,18 @@ import type { Session } from '../session/session.ts';
 import { checkFaultSize } from '../setup/limits.ts';
 import type { LinkOptions } from '../setup/link.ts';
 import { linkSettings } from '../setup/link.ts';
+import { noteIdleFault } from './idle-faults.ts';
 
 type Group = readonly string[];
 
 export function isolate(session: Session, hosts: Group): void {
-  for (const host of session.hosts(hosts)) partition(session, [[host], othersThan(session, [host])]);
+  const sides = session.hosts(hosts).map((host) => [[host], othersThan(session, [host])]);
+  cutLinks(
+    session,
+    'isolate',
+    hosts,
+    sides.map((groups) => ({ kind: 'partition', groups })),
+  );
 }
 
 export function partition(session: Session, given: readonly Group[]): void {
@@ -23,12 +32,29 @@ export function partition(session: Session, given: readonly Group[]): void {
     );
   const twice = groups.flat().find((host, index, all) => all.indexOf(host) !== index);
   if (twice !== undefined) throw new ScenarioFailure(`${twice} is in two groups: list it in only one`);
-  if (hasLinks(session, groups)) inject(session, { kind: 'partition', groups });
+  if (hasLinks(session, 'partition', groups))
+    cutLinks(session, 'partition', groups.flat(), [{ kind: 'partition', groups }]);
 }
 
 export function cut(session: Session, senders: Group, receivers: Group): void {
   const [from, to] = [machinesOf(session, senders), machinesOf(session, receivers)];
-  if (hasLinks(session, [from, to])) inject(session, { kind: 'cut', from, to });
+  if (hasLinks(session, 'cut', [from, to]))
+    cutLinks(session, 'cut', [...from, ...to], [{ kind: 'cut', from, to }]);
+}
+
+function cutLinks(session: Session, command: string, hosts: Group, faults: readonly Fault[]): void {
+  if (!faults.some((fault) => isHit(session, fault))) {
+    const [reason, remedy] =
+      hosts.length === 0
+        ? ['its list of machines was empty', 'name at least one']
+        : ['those links were already cut', 'name other machines, or call `lab heal` first'];
+    noteIdleFault(session, { command, hosts, reason, remedy });
+  }
+  for (const fault of faults) inject(session, fault);
+}
+
+function isHit({ swarm }: Session, fault: Fault): boolean {
+  return recordOf(fault).count?.hits(fault, swarm.world) !== undefined;
 }
 
 /**
@@ -51,8 +77,21 @@ export function link(session: Session, between: Group, and: Group, given: LinkOp
   const settings = linkSettings(given);
   if (Object.keys(settings).length === 0)
     throw new ScenarioFailure('specify at least one setting of the link, such as its latency');
-  if (!hasLinks(session, [one, other])) return;
-  inject(session, { kind: 'link', from: one, to: other, settings });
+  if (!hasLinks(session, 'link', [one, other])) return;
+  const fault = { kind: 'link', from: one, to: other, settings } as const;
+  const isSet = (from: string, to: string): boolean => {
+    const current = session.swarm.world.linkOf(from, to);
+    return from === to || equalData({ ...current, ...settings }, current);
+  };
+  // Settings that degrade nothing are a repair.
+  if (isHit(session, fault) && one.every((a) => other.every((b) => isSet(a, b) && isSet(b, a))))
+    noteIdleFault(session, {
+      command: 'link',
+      hosts: [...one, ...other],
+      reason: 'those links already had these settings',
+      remedy: 'name other machines, or give other settings',
+    });
+  inject(session, fault);
   inject(session, { kind: 'link', from: other, to: one, settings });
 }
 
@@ -60,7 +99,15 @@ export function link(session: Session, between: Group, and: Group, given: LinkOp
 export function setPort(session: Session, host: string, port: string, kind: 'close' | 'open'): void {
   session.host(host);
   checkPort(port);
-  for (const each of firewallPorts(port)) inject(session, { kind, host, port: each });
+  const faults = firewallPorts(port).map((each): Fault => ({ kind, host, port: each }));
+  if (kind === 'close' && !faults.some((fault) => isHit(session, fault)))
+    noteIdleFault(session, {
+      command: 'close-port',
+      hosts: [host],
+      reason: `the port ${port} of ${host} was already closed`,
+      remedy: 'name another port, or open it first',
+    });
+  for (const fault of faults) inject(session, fault);
 }
 
 /**
@@ -79,11 +126,17 @@ function machinesOf(session: Session, group: Group): Group {
 }
 
 /** A computed group may be empty. The story then says so, in place of a fault that did not happen. */
-function hasLinks(session: Session, groups: readonly Group[]): boolean {
+function hasLinks(session: Session, command: string, groups: readonly Group[]): boolean {
   const isLinked = groups.filter(({ length }) => length > 0).length > 1 && new Set(groups.flat()).size > 1;
-  if (!isLinked)
-    session.addStoryLine('say', '', 'no link is affected: the fault has machines on one side only');
-  return isLinked;
+  if (isLinked) return true;
+  session.addStoryLine('say', '', 'no link is affected: the fault has machines on one side only');
+  noteIdleFault(session, {
+    command,
+    hosts: groups.flat(),
+    reason: 'it had machines on one side only',
+    remedy: 'name a machine on each side',
+  });
+  return false;
 }
 
 function othersThan({ swarm }: Session, hosts: Group): Group {

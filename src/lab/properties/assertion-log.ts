@@ -29,7 +29,7 @@ export interface AssertionLogState {
   readonly unmet: Set<string>;
   /** For each service, how often a dead task was read as running (api/task-reads.ts). */
   readonly unqualifiedReads: Map<string, number>;
-  /** What they leave out, by its text. */
+  /** What they and the workload's own faults leave out, by its text. */
   readonly caveats: Map<string, PropertyCaveat>;
 }
 

@@ -56,6 +56,7 @@ export function reviewSession(
     run: 'the session',
     properties: observed,
     workload: held,
+    workloadCaveats: [...session.properties.assertions.state.caveats.values()],
     ...sidesMember(session.metRaces),
     ...session.notSimulated.member,
   };

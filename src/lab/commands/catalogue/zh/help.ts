@@ -298,7 +298,7 @@ export const commandHelp: LabHelp = {
   },
   'lab restart': {
     short: '让机器开机',
-    long: '命令立即返回，不等待机器启动。',
+    long: '命令立即返回，不等待机器启动。它对已开机的机器没有作用：请先用 `lab crash`，或者用 `lab reboot`。',
     flags: { boot: '开机多久之后 Docker 引擎才启动（默认 0s）' },
   },
   'lab resume': { short: '让冻结的机器恢复运行' },
