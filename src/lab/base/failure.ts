@@ -20,6 +20,21 @@ export type Refusal = Rejection;
 /** A call has an unknown option or a bad value. The state of the swarm is not its cause. */
 export class InvalidArgument extends ScenarioFailure {}
 
+/** A condition, or the command that takes it, has a syntax error. The condition is neither true nor false. */
+export class MalformedCondition extends InvalidArgument {}
+
+/** Calls a function that parses a condition, and makes its ScenarioFailure a MalformedCondition. */
+export function asMalformedCondition<R>(parse: () => R): R {
+  try {
+    return parse();
+  } catch (error) {
+    throw error instanceof ScenarioFailure ? new MalformedCondition(error.message) : error;
+  }
+}
+
+/** A query has found nothing, such as no volume with that name. */
+export class NegativeAnswer extends ScenarioFailure {}
+
 /** An assertion has no evidence either way. */
 export class NotTested extends ScenarioFailure {}
 

@@ -27,6 +27,8 @@ export interface LabCommand {
   readonly long?: string;
   readonly arity?: Arity;
   readonly flags?: readonly LabFlag[];
+  /** Its arguments are text, which may start with a dash. Only its own flags are read as flags. */
+  readonly takesText?: true;
   readonly commands?: readonly LabCommand[];
   /**
    * The handler; absent for command groups. It returns a fiber if the command takes virtual time.

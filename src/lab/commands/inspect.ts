@@ -3,7 +3,7 @@
 import { between, noArguments } from '../../simulation/docker/command-line/command.ts';
 import { bool } from '../../simulation/docker/command-line/flag.ts';
 import { alignColumns, listStyle } from '../../simulation/docker/output/table.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { NegativeAnswer } from '../base/failure.ts';
 import { storyFormatter, storyLines } from '../observe/story/story-text.ts';
 import { statusOf } from '../operations/questions.ts';
 import { expect } from './checks.ts';
@@ -97,11 +97,11 @@ const log = {
     const { inspector, swarm } = session;
     const manager = name === undefined ? inspector.leader() : session.machine(name);
     if (manager === undefined)
-      throw new ScenarioFailure('there is no leader: specify a manager, as in `lab log manager1`');
+      throw new NegativeAnswer('there is no leader: specify a manager, as in `lab log manager1`');
     const last = flags.number('last');
     const entries = inspector.log(manager, last);
     if (entries.length === 0 && last > 0 && swarm.managerOf(manager) === undefined)
-      throw new ScenarioFailure(`${manager} is not a running manager, so it has no log to show`);
+      throw new NegativeAnswer(`${manager} is not a running manager, so it has no log to show`);
     const names = new Map(
       (swarm.state()?.list('node') ?? []).map((node) => [node.id, node.description?.hostname]),
     );

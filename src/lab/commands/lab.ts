@@ -6,7 +6,7 @@ import { helpText, usageLine } from '../../simulation/docker/command-line/help.t
 import { type ParsedArgs, parseCommandLine } from '../../simulation/docker/command-line/parse.ts';
 import type { DockerHost } from '../../simulation/docker/process.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
+import { MalformedCondition, NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { splitCommandLine } from '../base/shell-words.ts';
 import { type Translation, translationFor } from '../base/translation.ts';
 import { nearestWord } from '../base/validate.ts';
@@ -87,16 +87,20 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     else terminal.err(`lab: unknown command: ${path} ${word}; run '${path} --help' for a list\n`);
     // A check that never ran must not let the run pass.
     const meant = command === undefined ? nearestWord(word, [expect.name, property.name]) : undefined;
-    if (meant !== undefined && terminal.rejectWrite === undefined)
-      openCheck(meant, session, terminal).fail(
-        'not tested',
-        `"lab ${word}" is no command; did you mean "lab ${meant}"?`,
-        /* isMalformed */ true,
-      );
+    if (meant !== undefined) {
+      const problem = `"lab ${word}" is no command; did you mean "lab ${meant}"?`;
+      terminal.onLabError?.(new MalformedCondition(problem));
+      if (terminal.rejectWrite === undefined)
+        openCheck(meant, session, terminal).fail('not tested', problem, /* isMalformed */ true);
+    }
     return wantsHelp ? 0 : usageError;
   }
   const flags = command.flags ?? [];
-  const parsed = parseWithAliases(rest, flags, dockerHost(session, terminal));
+  const parsed = parseWithAliases(
+    command.takesText ? withTextLast(rest, flags) : rest,
+    flags,
+    dockerHost(session, terminal),
+  );
   if (parsed.help) {
     terminal.out(labHelp(path, command, translationFor(terminal.screen, terminal.env)));
     return 0;
@@ -109,6 +113,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
   const assertion = isAssertion && isChecked ? openCheck(command.name, session, terminal) : undefined;
   if (usageProblem !== undefined) {
     if (command === property) session.properties.reject(rest.join(' '), usageProblem);
+    if (command === expect || command === wait) terminal.onLabError?.(new MalformedCondition(usageProblem));
     assertion?.fail('not tested', usageProblem, /* isMalformed */ true);
     terminal.err(`${path}: ${usageProblem}\nUsage:  ${usageLine(path, asHelp(command))}\n`);
     return usageError;
@@ -127,6 +132,7 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     return terminal.interrupted() ? interrupted : 0;
   } catch (error) {
     if (!(error instanceof ScenarioFailure)) throw error;
+    terminal.onLabError?.(error);
     const hasTimedOut = command === wait && error instanceof WaitFailure && isChecked;
     (hasTimedOut ? openCheck(command.name, session, terminal) : assertion)?.fail(
       error instanceof NotTested ? 'not tested' : 'violated',
@@ -136,6 +142,25 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
     terminal.err(`${path}: ${error.message}\n`);
     return 1;
   }
+}
+
+/**
+ * Moves the arguments behind `--`, so that the parser takes none of them for a flag. A word that is close to the name
+ * of a flag stays in front, where the parser reports it.
+ * @param flags each takes a value
+ */
+function withTextLast(words: readonly string[], flags: readonly LabFlag[]): readonly string[] {
+  const names = flags.map(({ name }) => name);
+  const [options, text, rest]: [string[], string[], string[]] = [[], [], [...words]];
+  for (let word = rest.shift(); word !== undefined && word !== '--'; word = rest.shift()) {
+    const [, name = '', equals] = /^--([a-z]+)(?:(=)|$)/.exec(word) ?? [];
+    if (word === '--help' || word === '-h') options.push(word);
+    else if (nearestWord(name, names) === undefined) text.push(word);
+    // Without its value, the flag would take the `--`.
+    else if (equals === undefined && rest.length === 0) return [word];
+    else options.push(word, ...rest.splice(0, equals === undefined ? 1 : 0));
+  }
+  return [...options, '--', ...text, ...rest];
 }
 
 /** Parses a command line. Values given under a flag's alias are reported under its current name. */

@@ -10,6 +10,7 @@ export const say = {
   usage: 'TEXT...',
   short: 'Print a line of narration, and start a chapter',
   arity: atLeast(1),
+  takesText: true,
   flags: [
     { name: 'subject', kind: list, usage: 'What the picture is about, such as "vote" or "service web"' },
     { name: 'zh', kind: string, usage: 'The text in Chinese' },

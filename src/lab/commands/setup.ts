@@ -13,7 +13,7 @@ import type { Flags } from '../../simulation/docker/command-line/flags.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { defaultEngine, parseEngine } from '../../simulation/model/engine-versions.ts';
 import { maxTick } from '../../simulation/model/raft-ticks.ts';
-import { ScenarioFailure } from '../base/failure.ts';
+import { NegativeAnswer, ScenarioFailure } from '../base/failure.ts';
 import { invalidChoice, isNonNegativeInteger } from '../base/validate.ts';
 import { registry as setRegistry } from '../operations/machine-faults.ts';
 import { addLoadBalancer, addMachine, joinRoles, removeMachine } from '../operations/setup.ts';
@@ -275,6 +275,7 @@ const volume = {
   short: "Read from a machine's volume, or write to it as a program would",
   long: 'VOLUME is a volume name or an absolute directory path. With KEY and VALUE, the value is written. With only KEY, its value is printed. With neither, the name is printed if the volume exists. An NFS or CIFS volume has the same data on every machine that names the same server and export.',
   arity: between(2, 4),
+  takesText: true,
   run: (call) => {
     const [place = '', name = '', key, value] = call.args;
     const host = call.session.machine(place);
@@ -283,13 +284,13 @@ const volume = {
       found.write(key, value);
       return;
     }
-    if (!found.exists) throw new ScenarioFailure(`${host} has no volume ${name}`);
+    if (!found.exists) throw new NegativeAnswer(`${host} has no volume ${name}`);
     if (key === undefined) {
       call.terminal.out(`${name}\n`);
       return;
     }
     const text = found.read(key);
-    if (text === undefined) throw new ScenarioFailure(`nothing was written to ${key} of ${name} on ${host}`);
+    if (text === undefined) throw new NegativeAnswer(`nothing was written to ${key} of ${name} on ${host}`);
     call.terminal.out(`${text}\n`);
   },
 } as const satisfies LabCommand;

@@ -3,7 +3,7 @@
 import { atLeast } from '../../simulation/docker/command-line/command.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { second } from '../../simulation/model/duration.ts';
-import { ScenarioFailure, WaitFailure } from '../base/failure.ts';
+import { MalformedCondition, ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { duration } from '../base/validate.ts';
 import { waitForCondition } from '../operations/conditions.ts';
 import { conditionHelp, rejectExtra } from '../properties/conditions/parse.ts';
@@ -65,7 +65,7 @@ function* untilCommand(
   const [line = '', ...more] = words;
   if (line.trim() === '' || more.length > 0) {
     const example = `until 'COMMAND': a command line in quotes, as in \`lab wait until 'docker service ps web | grep Failed'\``;
-    throw new ScenarioFailure(example);
+    throw new MalformedCondition(example);
   }
   const { swarm } = session;
   const timeout = flags.text('timeout');

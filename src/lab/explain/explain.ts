@@ -1,7 +1,7 @@
 // The entry point for explanations: takes a subject as a string and returns an explanation as data. It
 // replays the run to do so, and leaves the original run unchanged.
 
-import { ScenarioFailure } from '../base/failure.ts';
+import { NegativeAnswer } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { compareStrings } from '../base/wording.ts';
 import { causeOf } from '../observe/cause/cause-of.ts';
@@ -82,7 +82,7 @@ export function diagnose(record: RunRecord, subject: string, catalogue: Catalogu
     );
   const definition = explainTerm(subject.trim());
   if (definition !== undefined) return definition;
-  throw new ScenarioFailure(whyUnknown(record, subject, catalogue));
+  throw new NegativeAnswer(whyUnknown(record, subject, catalogue));
 }
 
 function whyUnknown(record: RunRecord, subject: string, catalogue: Catalogue): string {

@@ -67,6 +67,8 @@ function lingeringOn(world: SwarmWorld, machine: string): readonly string[] {
 interface ServiceContainers {
   readonly members: Set<RunningContainer>;
   healthy: number;
+  /** The healthy members that were told to stop. */
+  readonly stopping: Set<RunningContainer>;
   /** The number of containers without a task, which are not members. */
   lingering: number;
   /** The members in the order of their machines; undefined after a change. */
@@ -90,6 +92,8 @@ export class ContainerTracker {
   /** The number of faults at the last full scan. A fault may affect any machine. */
   #struck = -1;
   #version = 0;
+  /** How many healthy containers have been told to stop. */
+  #stops = 0;
 
   /** A swarm has one tracker, because a watcher stays for the life of its world. */
   static of(swarm: Swarm): ContainerTracker {
@@ -131,6 +135,17 @@ export class ContainerTracker {
     return this.#version;
   }
 
+  /** Like `version`, but it also increases when a container is told to stop. */
+  get versionWithStops(): number {
+    return this.version + this.#stops;
+  }
+
+  /** How many of a service's healthy containers were told to stop. Load balancers have dropped them. */
+  countStopping(service: string): number {
+    this.#refresh();
+    return this.#containersOf(service).stopping.size;
+  }
+
   /** `total` includes the containers that have lost their task and are still stopping. */
   count(service: string): { readonly healthy: number; readonly total: number } {
     this.#refresh();
@@ -146,7 +161,13 @@ export class ContainerTracker {
   #containersOf(service: string): ServiceContainers {
     const known = this.#byService.get(service);
     if (known !== undefined) return known;
-    const created: ServiceContainers = { members: new Set(), healthy: 0, lingering: 0, list: [] };
+    const created: ServiceContainers = {
+      members: new Set(),
+      healthy: 0,
+      stopping: new Set(),
+      lingering: 0,
+      list: [],
+    };
     this.#byService.set(service, created);
     return created;
   }
@@ -177,12 +198,21 @@ export class ContainerTracker {
     }
     for (const [i, each] of before.entries()) if (after[i] !== each) this.#update(each, -1);
     for (const [i, each] of after.entries()) if (before[i] !== each) this.#update(each, 1);
+    for (const each of after)
+      if (each.isHealthy && each.container.stopping !== undefined) this.#noteStop(each);
+  }
+
+  #noteStop(running: RunningContainer): void {
+    const { stopping } = this.#containersOf(running.task.serviceAnnotations.name);
+    if (!stopping.has(running)) this.#stops += 1;
+    stopping.add(running);
   }
 
   #update(running: RunningContainer, change: 1 | -1): void {
     const containers = this.#containersOf(running.task.serviceAnnotations.name);
     if (change > 0) containers.members.add(running);
     else containers.members.delete(running);
+    containers.stopping.delete(running);
     if (running.isHealthy) containers.healthy += change;
     containers.list = undefined;
     this.#version += 1;

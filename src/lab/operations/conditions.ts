@@ -2,7 +2,14 @@
 // condition as a whole or word by word.
 
 import type { Fiber } from '../../simulation/engine/fiber.ts';
-import { AssertionFailure, NotReadOnly, NotTested, ScenarioFailure, WaitFailure } from '../base/failure.ts';
+import {
+  AssertionFailure,
+  asMalformedCondition,
+  NotReadOnly,
+  NotTested,
+  ScenarioFailure,
+  WaitFailure,
+} from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { cachedUntilChange } from '../observe/blockers.ts';
 import { noteRead } from '../observe/cause/reads.ts';
@@ -25,6 +32,7 @@ import { propertyFailureText } from '../properties/failure.ts';
 import { hiddenCauses } from '../properties/hidden-causes.ts';
 import type { ProbedCondition } from '../properties/properties.ts';
 import { partlyTrueCaveat } from '../properties/result.ts';
+import { stoppingCaveat } from '../properties/stopping.ts';
 import type { Session } from '../session/session.ts';
 import type { Caller, WaitLimit } from './wait.ts';
 import { deadlineOf } from './wait.ts';
@@ -54,6 +62,18 @@ export function expectInstantly(session: Session, text: string, isNegated: boole
   if (unavailable !== undefined) throw new NotTested(unavailable);
   if (probe.holds() === isNegated)
     throw new AssertionFailure(`expected ${isNegated ? 'not ' : ''}${text}, but ${probe.found()}`);
+  noteStopping(`${isNegated ? 'not ' : ''}${text}`, { condition, probe }, isNegated, session);
+}
+
+/** Adds a caveat if an assertion that has held would fail without the containers that are stopping. */
+function noteStopping(
+  text: string,
+  { condition, probe }: ProbedCondition,
+  isNegated: boolean,
+  session: Session,
+): void {
+  if (condition?.kind === 'running' && probe.holdsWithoutStopping?.() === isNegated)
+    session.properties.assertions.addCaveat(stoppingCaveat(text, condition.service));
 }
 
 /** @returns the description of the assertion, which has held */
@@ -83,6 +103,7 @@ export function* expectCondition(
     const { assertions } = session.properties;
     const part = isNegated ? probe.truePart?.() : undefined;
     if (part !== undefined) assertions.addCaveat(partlyTrueCaveat(description, part));
+    noteStopping(description, { condition, probe }, isNegated, session);
     assertions.add({ text: description, condition });
     return description;
   }
@@ -192,5 +213,6 @@ export function endProperty({ properties }: Session, words: readonly string[], c
   const name = words.join(' ');
   if (name === 'all') return properties.end(undefined, caller.interrupted);
   const stated = properties.inForce.find(({ property }) => property.text === name);
-  return properties.end(stated?.property ?? parseProperty(...words), caller.interrupted);
+  const property = stated?.property ?? asMalformedCondition(() => parseProperty(...words));
+  return properties.end(property, caller.interrupted);
 }

@@ -20,6 +20,7 @@ import {
   partlyTrueCaveat,
 } from './result.ts';
 import type { ServiceHistory } from './service-history.ts';
+import { followHiddenOutages, type HiddenOutages, stoppingCaveat } from './stopping.ts';
 
 /** Thrown by a probe whose condition is unusable, such as a function that returns a Promise. */
 export class InvalidCondition extends Error {}
@@ -44,6 +45,7 @@ export interface MonitorState {
   crashing?: string | undefined;
   /** The limit of the latest outage, once it has been extended. */
   extendedLimit?: number | undefined;
+  hiddenOutages?: HiddenOutages;
   /** Whether the condition could ever be evaluated. It cannot, for example, before its service exists. */
   wasEvaluated: boolean;
   hasFailed: boolean;
@@ -218,6 +220,7 @@ export class Monitor {
   }
 
   stop(): void {
+    this.noteHiddenOutages();
     this.state.startedAt = undefined;
     this.#updateDeadline();
     const { measurement, assumes } = this.probe;
@@ -273,11 +276,35 @@ export class Monitor {
         // A property that was stated late gets no start-up time, so its first false value begins an outage.
         if (isStatedLate && isAvailable && !wasMet && outage === undefined) this.#beginOutage();
         this.noteConvergence();
+        if (this.probe.holdsWithoutStopping !== undefined) this.#followHiddenOutages(isAvailable, value);
       }
     } catch (error) {
       if (!(error instanceof InvalidCondition)) throw error;
       this.fail('not tested', error.message);
     }
+  }
+
+  /** @param value that of the condition, with the stopping containers */
+  #followHiddenOutages(isAvailable: boolean, value: boolean): void {
+    const { state, result } = this;
+    const isInStartup = !state.wasMet && state.outage === undefined;
+    // A `sometimes` property stops at its first true value, so nothing shows whether a later one would do.
+    if (state.startedAt === undefined || isInStartup || result.operator === 'sometimes') return;
+    const without = (isAvailable ? this.probe.holdsWithoutStopping?.() : undefined) ?? value;
+    const isMet = without !== (result.operator === 'never');
+    state.hiddenOutages ??= {};
+    if (!isMet && without !== value) state.hiddenOutages.countsStopping = true;
+    followHiddenOutages(state.hiddenOutages, isMet, this.now, state.startedAt, result);
+  }
+
+  /** Adds a caveat if the property would have exceeded its limit without stopping containers. Call it at its end. */
+  noteHiddenOutages(): void {
+    const { hiddenOutages, startedAt } = this.state;
+    if (hiddenOutages === undefined || startedAt === undefined) return;
+    followHiddenOutages(hiddenOutages, true, this.now, startedAt, this.result);
+    const { text, service = '' } = this.result;
+    if (hiddenOutages.longest !== undefined)
+      addCaveat(this.result, stoppingCaveat(text, service, hiddenOutages.longest));
   }
 
   /**

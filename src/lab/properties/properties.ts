@@ -494,6 +494,7 @@ export class Properties {
     this.#wakeups = undefined;
     for (const each of previous) {
       const { property, monitor, statedAt, isPersistent, unknownSubject } = each;
+      monitor.noteHiddenOutages();
       // A property that is stated right before the world is replaced is meant for the new one.
       if (isPersistent || statedAt === monitor.now) {
         if (statedAt === monitor.now) monitor.result.wasTrue = false;

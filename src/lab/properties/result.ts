@@ -170,12 +170,17 @@ export function allowanceOf(result: Pick<PropertyResult, 'operator' | 'within' |
 
 /** For an `always` property whose allowance for a start has covered `duration` microseconds after that start. */
 export function falseAtStartCaveat(text: string, duration: number): PropertyCaveat {
-  const unit = duration < second ? millisecond : second;
-  const time = formatDuration(Math.ceil(duration / unit) * unit);
+  const time = formatRoundedUp(duration);
   return {
     id: 'false-at-start',
     text: `${JSON.stringify(text)} was false for ${time} after its services had converged, and counted only from when it was first true`,
     remedy: 'to check it from the start, use lab.invariant; otherwise state it once it is true',
     duration,
   };
+}
+
+/** Formats microseconds as whole seconds, or as milliseconds below one second. */
+export function formatRoundedUp(duration: number): string {
+  const unit = duration < second ? millisecond : second;
+  return formatDuration(Math.ceil(duration / unit) * unit);
 }

@@ -22,6 +22,11 @@ export interface Check extends StatusCause {
   /** Virtual time, microseconds. */
   at: number;
   message: string;
+  /**
+   * Set for the refusal of a condition that a script has taken for false. Returns false once its unknown name has
+   * appeared, and the refusal then does not count.
+   */
+  isUnreadable?: () => boolean;
 }
 
 export interface OpenCheck {
@@ -64,9 +69,9 @@ export function openCheck(name: string, session: Session, { place, followStatus 
 
 /** Records a `lab` command of a script that has not done what it says. */
 export function addRefusal(
-  command: string,
+  { command, place }: Pick<Check, 'command' | 'place'>,
   reason: string,
-  place: Place | undefined,
+  remedy: string | undefined,
   session: Session,
 ): Check {
   const check: Check = {
@@ -75,7 +80,7 @@ export function addRefusal(
     place,
     verdict: 'not tested',
     at: session.swarm.world.now,
-    message: `${reason.replace(/[^.?]$/, '$&.')} Correct it, or append "|| true" if it may fail`,
+    message: remedy === undefined ? reason : `${reason.replace(/[^.?]$/, '$&.')} ${remedy}`,
     isTested: session.faults.hasInjected,
     needsHandler: true,
   };
@@ -83,7 +88,10 @@ export function addRefusal(
   return check;
 }
 
-export function isOnSameLine({ place: one }: Check, { place: other }: Check): boolean {
+export function isOnSameLine(
+  { place: one }: Pick<Check, 'place'>,
+  { place: other }: Pick<Check, 'place'>,
+): boolean {
   return one?.file === other?.file && one?.line === other?.line;
 }
 

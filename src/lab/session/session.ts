@@ -387,7 +387,10 @@ export class Session implements PropertyHost {
    * finish, or the script may test its exit status.
    */
   get failedAssertions(): readonly Check[] {
-    return [...this.openChecks].filter(({ command, isTested }) => command !== 'lab wait' && !isTested);
+    return [...this.openChecks].filter(
+      ({ command, isTested, isUnreadable }) =>
+        command !== 'lab wait' && !isTested && isUnreadable?.() !== false,
+    );
   }
 
   /** How many waits have timed out or given up without the script testing their exit status. */
@@ -446,6 +449,7 @@ export class Session implements PropertyHost {
     this.notSimulated.watch(swarm, original);
     swarm.amendService = (spec, isNew) => {
       const isForming = swarm !== this.#swarm;
+      if (isNew && !isForming) this.#subjects.state.attempted.add(spec.name);
       const isDeploy = this.commands.current?.words.includes('stack') === true;
       const occasion = isForming ? 'saved swarm' : isNew || isDeploy ? 'definition' : 'update';
       return this.amendService?.(spec, occasion) ?? spec;

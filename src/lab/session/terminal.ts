@@ -6,6 +6,7 @@ import type { DockerHost, InputStream } from '../../simulation/docker/process.ts
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
 import { releaseOf } from '../../simulation/model/engine-versions.ts';
 import { type Omission, omissionText } from '../../simulation/model/not-simulated.ts';
+import type { ScenarioFailure } from '../base/failure.ts';
 import type { Screen } from '../base/screen.ts';
 import type { Place, StatusCause } from '../bash/status-causes.ts';
 import { onOmission } from '../observe/not-simulated.ts';
@@ -51,6 +52,8 @@ export interface Terminal {
   readonly place?: Place | undefined;
   /** Asks the shell to record whether the script tests the command's exit status. Absent without a shell. */
   readonly followStatus?: (cause: StatusCause) => void;
+  /** Receives the error with which a `lab` command has failed, besides its text in `err`. */
+  readonly onLabError?: (error: ScenarioFailure) => void;
   /** Runs a shell command line as a condition, stopping at `deadline`. Absent where there is no shell. */
   readonly attempt?: (line: string, deadline: number) => Fiber<Attempt>;
 }

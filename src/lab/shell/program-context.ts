@@ -44,7 +44,7 @@ export interface ProgramContext {
   readonly onFailure?: System['onFailure'];
   readonly onTrace?: System['onTrace'];
   readonly onError?: System['onError'];
-  /** A refused `lab` command fails the run, unless its error is handled. Needs `onFailure`. */
+  /** A refused `lab` command fails the run, unless its error is handled. */
   readonly checksRefusals?: boolean;
   /** Selects the programs that exit with 1 without doing anything. */
   readonly failsCommand?: ((words: readonly string[], place: Place | undefined) => boolean) | undefined;

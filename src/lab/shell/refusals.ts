@@ -1,28 +1,82 @@
 // A script whose `lab` command is refused has lost a fault, a wait or a setting, so it must not pass.
 
+import { MalformedCondition, NegativeAnswer, type ScenarioFailure, WaitFailure } from '../base/failure.ts';
 import { quoted } from '../base/shell-words.ts';
+import { LimitExceeded } from '../bash/errors.ts';
 import type { CommandFailure, Shell } from '../bash/shell.ts';
 import { readOnlyCommands } from '../commands/inspect.ts';
-import { addRefusal } from '../session/checks.ts';
+import { addressIn, type Condition } from '../properties/conditions/condition.ts';
+import { UnknownSubject } from '../properties/conditions/in-command.ts';
+import { addRefusal, type Check, isOnSameLine } from '../session/checks.ts';
 import type { Session } from '../session/session.ts';
+import type { ProgramContext } from './program-context.ts';
 
 /** The highest status of a refusal. Higher ones come from signals. */
 const usageError = 2;
 
 /** Call it before a `lab` command starts, and the returned function if the command fails. */
-export function watchForRefusal(session: Session, shell: Shell): (failure: CommandFailure) => void {
+export function watchForRefusal(
+  { session, checksRefusals = false }: ProgramContext,
+  shell: Shell,
+): (failure: CommandFailure, error: ScenarioFailure | undefined) => void {
   const { causes } = shell.proc;
   const [mark, violations] = [causes.mark, session.properties.failures.length];
-  return ({ status, words = [], message = '' }) => {
-    // An assertion, a wait that has timed out and a property have recorded their own verdicts.
-    const hasVerdict = causes.mark > mark || session.properties.failures.length > violations;
+  return ({ status, words = [], message = '' }, error) => {
+    // `lab step` only looks for the next message, so its timeout says that there is none.
+    const isAnswer = error instanceof NegativeAnswer || (error instanceof WaitFailure && words[1] === 'step');
+    if (isAnswer || session.properties.failures.length > violations) return;
+    const { place } = shell;
+    const command = `"${words.map(quoted).join(' ')}"`;
+    // An assertion and a wait that has timed out have recorded their own verdicts.
+    const hasVerdict = causes.mark > mark;
     // A condition may look only at the output of a question, as in `until lab explain web | grep -q runs`.
     const isQuestion = shell.handledDepth > 0 && readOnlyCommands.some(({ name }) => name === words[1]);
-    if (hasVerdict || isQuestion || status > usageError || shell.system.rejectWrite !== undefined) return;
-    const [line = ''] = message.trim().split('\n');
-    // As with any program, the error starts with the name of the command.
-    causes.add(
-      addRefusal(`"${words.map(quoted).join(' ')}"`, line.replace(/^[\w -]+: /, ''), shell.place, session),
-    );
+    const isInWait = shell.system.rejectWrite !== undefined;
+    const isUnreadable = isUnreadableCondition(error);
+    if (checksRefusals && !hasVerdict && !isQuestion && !isInWait && status <= usageError) {
+      const [line = ''] = message.trim().split('\n');
+      // As with any program, the error starts with the name of the command.
+      const reason = line.replace(/^[\w -]+: /, '');
+      const remedy = isUnreadable ? undefined : 'Correct it, or append "|| true" if it may fail';
+      causes.add(addRefusal({ command, place }, reason, remedy, session));
+    }
+    if (!isUnreadable) return;
+    const onTested = (): void => refuseCondition({ command, place }, error, session, checksRefusals);
+    if (isInWait) onTested();
+    else causes.add({ isTested: false, needsHandler: !session.faults.hasInjected, onTested });
   };
+}
+
+/** A script may well ask about an address in order to show that no proxy has a route to it. */
+function isUnreadableCondition(error: unknown): error is MalformedCondition | UnknownSubject {
+  if (error instanceof UnknownSubject) return addressIn(error.condition) === undefined;
+  return error instanceof MalformedCondition;
+}
+
+/**
+ * Records that a script has taken an unreadable condition for a false one. No handler excuses that.
+ * @throws LimitExceeded if a script repeats a malformed condition, for which its loop would wait in vain
+ */
+function refuseCondition(
+  call: Pick<Check, 'command' | 'place'>,
+  error: ScenarioFailure,
+  session: Session,
+  isScript: boolean,
+): void {
+  const earlier = [...session.openChecks].find(
+    (check) =>
+      check.isUnreadable !== undefined && check.command === call.command && isOnSameLine(check, call),
+  );
+  if (earlier === undefined) {
+    const remedy = 'A condition that cannot be read is neither true nor false, so correct it';
+    addRefusal(call, error.message, remedy, session).isUnreadable =
+      error instanceof UnknownSubject ? staysUnknown(error.condition, session) : () => true;
+  } else if (isScript && earlier.kind === 'refusal' && error instanceof MalformedCondition)
+    throw new LimitExceeded('stopped: the script repeats a condition that cannot be read');
+}
+
+/** A script may wait for a service or machine that it creates later, so only the end of the run shows a typo. */
+function staysUnknown(condition: Condition, session: Session): () => boolean {
+  const { subjects } = session;
+  return () => subjects.isMisspelt(condition) && session.subjects.isMisspelt(condition);
 }

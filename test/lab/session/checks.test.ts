@@ -143,7 +143,7 @@ test("the script's own exit code is kept", async () => {
 test('the summary counts the waits that failed untested', async () => {
   const wait = "lab wait --timeout 2s until 'false'";
   const outcome = await run(
-    `${wait}; ${wait} || true; lab wait managers 2; lab wait 1s; lab wait nonsense || true`,
+    `${wait}; ${wait} || true; lab wait managers 2; lab wait 1s; lab wait 1eon || true`,
   );
   expect(outcomeText('test.sh', outcome, 0, (_, text) => text)).toContain(
     'passed, 0 checks held, 2 waits timed out (',

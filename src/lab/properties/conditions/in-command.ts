@@ -1,18 +1,34 @@
 // Conditions as `lab wait` and `lab expect` use them.
 
-import { ScenarioFailure } from '../../base/failure.ts';
+import { asMalformedCondition, ScenarioFailure } from '../../base/failure.ts';
 import type { PropertyHost } from '../host.ts';
+import type { Condition } from './condition.ts';
 import { parseCondition } from './parse.ts';
 import type { Probe } from './probe.ts';
 import { createProbe } from './probes.ts';
+
+/** A condition names a service, machine or address that has not existed so far. */
+export class UnknownSubject extends ScenarioFailure {
+  /** Private, because a test runner would print a field of the error. */
+  readonly #condition: Condition;
+
+  constructor(message: string, condition: Condition) {
+    super(message);
+    this.#condition = condition;
+  }
+
+  get condition(): Condition {
+    return this.#condition;
+  }
+}
 
 /**
  * The caller stops the probe's measurement.
  * @throws ScenarioFailure if the condition is malformed, or names a service or machine that has never existed
  */
 export function commandProbe(args: readonly string[], host: PropertyHost): Probe {
-  const condition = parseCondition(args);
+  const condition = asMalformedCondition(() => parseCondition(args));
   const unknown = host.subjects.unknownIn(condition);
-  if (unknown !== undefined) throw new ScenarioFailure(unknown);
+  if (unknown !== undefined) throw new UnknownSubject(unknown, condition);
   return createProbe(condition, host, 'command');
 }

@@ -38,6 +38,8 @@ export interface Probe {
   readonly untested?: () => string | undefined;
   /** While the condition is false: describes a part of it that is true, which `never` does not catch. */
   readonly truePart?: () => string | undefined;
+  /** The value without the containers that were told to stop; undefined if the condition counts none now. */
+  readonly holdsWithoutStopping?: () => boolean | undefined;
   /** Why the condition cannot become true, whatever happens to the machines. */
   readonly impossible?: () => string | undefined;
   /** Why the condition will not become true unless a user intervenes. */

@@ -7,7 +7,7 @@ import { ContainerTracker, type RunningContainer } from '../../observe/running.t
 import type { PropertyHost } from '../host.ts';
 import { isCertain, isPossible } from './comparison.ts';
 import type { ConditionOf } from './condition.ts';
-import { inputsOf, type Probe, type ProbeUse } from './probe.ts';
+import { type ChangeSource, inputsOf, type Probe, type ProbeUse } from './probe.ts';
 
 /**
  * A container that is not healthy counts in whichever way is worse for the property. Where `within` limits an outage,
@@ -24,7 +24,7 @@ export function runningProbe(
   const compare = use === 'never' ? isPossible : isCertain;
   const awaitsStart = use === 'always' && within > 0 && servicePrograms(swarm.world).has(service);
   let allStarted: readonly RunningContainer[] | undefined;
-  const inputs = inputsOf(tracker);
+  const inputs = inputsOf(ContainerChanges.of(tracker));
   const starting = (): number => {
     if (!awaitsStart || tracker.list(service) === allStarted) return 0;
     const waiting = tracker.list(service).filter((each) => each.isHealthy && !hasStarted(each, swarm.world));
@@ -37,6 +37,13 @@ export function runningProbe(
     holds: () => {
       const { healthy, total } = tracker.count(service);
       return compare(comparison, healthy - starting(), total, count);
+    },
+    holdsWithoutStopping: () => {
+      const stopping = tracker.countStopping(service);
+      // The containers of a removed service stop on purpose.
+      if (stopping === 0 || isRemoved(swarm, service)) return undefined;
+      const { healthy, total } = tracker.count(service);
+      return compare(comparison, Math.max(0, healthy - starting() - stopping), total - stopping, count);
     },
     truePart: () => {
       const { healthy, total } = tracker.count(service);
@@ -54,6 +61,32 @@ export function runningProbe(
         : `${running}, and ${doubtful} ${doubtful === 1 ? 'is' : 'are'} not healthy`;
     },
   };
+}
+
+function isRemoved(swarm: Swarm, service: string): boolean {
+  const state = swarm.state();
+  return state !== undefined && state.findByName('service', service) === undefined;
+}
+
+const containerChanges = new WeakMap<ContainerTracker, ContainerChanges>();
+
+/** The changes of a tracker, and the moments at which containers are told to stop. All probes of a swarm share it. */
+class ContainerChanges implements ChangeSource {
+  readonly #tracker: ContainerTracker;
+
+  static of(tracker: ContainerTracker): ContainerChanges {
+    const changes = containerChanges.get(tracker) ?? new ContainerChanges(tracker);
+    containerChanges.set(tracker, changes);
+    return changes;
+  }
+
+  private constructor(tracker: ContainerTracker) {
+    this.#tracker = tracker;
+  }
+
+  get version(): number {
+    return this.#tracker.versionWithStops;
+  }
 }
 
 /** Whether a task of a service was running `ago` microseconds ago, or earlier. */

@@ -15,6 +15,8 @@ const maxListed = 10;
 
 export interface SubjectsState {
   readonly services: Set<string>;
+  /** The services that a client has tried to create, even if the managers never stored them. */
+  readonly attempted: Set<string>;
   /** With the last spec of each. */
   readonly removed: Map<string, ServiceSpec>;
   /** The services of a project, which has inferred their needs and data. */
@@ -32,6 +34,7 @@ export class Subjects {
   readonly #swarm: Swarm;
   state: SubjectsState = {
     services: new Set(),
+    attempted: new Set(),
     removed: new Map(),
     described: new Set(),
     requested: new Set(),
@@ -73,6 +76,13 @@ export class Subjects {
     const stack = spec && stackOf(spec);
     const remaining = this.#swarm.state()?.list('service') ?? [];
     return stack !== undefined && remaining.some((each) => stackOf(each.spec) === stack);
+  }
+
+  /** Whether a condition has a name that has never existed, and that no client has tried to create. */
+  isMisspelt(condition: Condition): boolean {
+    const { attempted, services } = this.state;
+    const service = serviceOf(condition) ?? '';
+    return this.unknownIn(condition) !== undefined && (services.has(service) || !attempted.has(service));
   }
 
   /** Says which name of a condition has never existed, and suggests the nearest one. */

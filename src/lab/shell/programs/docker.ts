@@ -183,21 +183,24 @@ function withFailureReport(
   command: (args: readonly string[], terminal: Terminal) => Fiber<number>,
   report: 'reportFailure' | 'reportError' = 'reportFailure',
 ): ShellProgram {
-  if (context.onFailure === undefined) return terminalProgram(context, command);
+  if (context.onFailure === undefined && name !== 'lab') return terminalProgram(context, command);
   return function* (call) {
     let message = '';
-    const onRefusal =
-      name === 'lab' && context.checksRefusals ? watchForRefusal(context.session, call.shell) : undefined;
+    let labError: ScenarioFailure | undefined;
+    const onLabError = (error: ScenarioFailure): void => {
+      labError = error;
+    };
+    const onRefusal = name === 'lab' ? watchForRefusal(context, call.shell) : undefined;
     const status = yield* terminalProgram(context, (args, terminal) => {
       const err = (text: string): void => {
         message += text;
         terminal.err(text);
       };
-      return command(args, { ...terminal, err });
+      return command(args, { ...terminal, err, onLabError });
     })(call);
     if (status === 0) return status;
     const failure = { status, words: [name, ...call.args], message };
-    onRefusal?.(failure);
+    onRefusal?.(failure, labError);
     call.shell[report](failure);
     return status;
   };
