@@ -59,7 +59,7 @@ function typing(plan: Lines, session: Session, io: WorkloadIo, fill: Fill | unde
       }
       if (plan.unrecorded === undefined) return undefined;
       const message = `not tested: this plan lacks the check that failed its run (${plan.unrecorded}). Repeat the run with its seed and schedule, or remove "unrecorded" to run only the commands`;
-      return { exitCode: 1, message, wasStopped: true };
+      return { exitCode: 1, message, wasStopped: true, isComplete: true };
     },
   };
 }

@@ -8,6 +8,7 @@ import { positionOf } from '../../lab/properties/end-of-run.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { isSimulatorError } from '../../lab/session/simulator-error.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
+import { withRefusal } from './refused-plan.ts';
 import { failureText, scenarioWorkload } from './scenario-workload.ts';
 import { problemLines, scriptOutcome } from './session-run.ts';
 import type { TestRun } from './test.ts';
@@ -104,7 +105,7 @@ function runScenarioIn(folder: string, scenario: Scenario, given: Partial<RunOpt
     };
   } finally {
     const plan = onPlan && run?.plan();
-    if (plan !== undefined) onPlan?.(plan);
+    if (run !== undefined && plan !== undefined) onPlan?.(withRefusal(plan, run));
     if (world !== undefined) onEnd?.(world);
   }
 }

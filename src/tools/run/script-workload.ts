@@ -246,6 +246,7 @@ class ScriptExecution implements Execution {
       exitCode: status,
       location,
       message: errorLine(message ?? '') || this.#messageOf(status, place),
+      ...(words?.[0] === 'docker' && message && { isRefused: true as const }),
     };
     this.#lastFailure = failure;
     // A status without an error message is often an answer, as that of `grep -q` or `((n++))` is.

@@ -6,6 +6,7 @@ import { propertyFailureText } from '../../lab/properties/failure.ts';
 import { type Check, checkText, handledFailures } from '../../lab/session/checks.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { simulatorErrorText } from '../../lab/session/simulator-error.ts';
+import { withRefusal } from './refused-plan.ts';
 import { runTest, type Test, type TestOptions, type TestRun } from './test.ts';
 
 export interface ScriptOptions extends TestOptions {
@@ -36,7 +37,7 @@ export async function runAndPrint(test: Test, options: ScriptOptions): Promise<S
   const [out, err] = [tracked(options.out), tracked(options.err)];
   const run = await runTest(test, { ...options, out, err });
   for (const line of problemLines(run)) err(`${isAtLineStart ? '' : '\n'}${line}\n`);
-  options.onPlan?.(run.plan() ?? run.session.plan);
+  options.onPlan?.(withRefusal(run.plan() ?? run.session.plan, run));
   return scriptOutcome(run);
 }
 

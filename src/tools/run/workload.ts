@@ -122,6 +122,8 @@ export interface WorkloadFailure {
   readonly hasTimedOut?: true;
   /** Lines for the reader, if a script has stopped at something that is not simulated. */
   readonly advice?: readonly string[];
+  /** A script has ended with the error of a docker command. */
+  readonly isRefused?: true;
   /** Whether the plan of the run has a line that fails alike. */
   readonly isInPlan?: boolean;
   /** What a client or a scenario has thrown. */

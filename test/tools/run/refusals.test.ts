@@ -84,3 +84,59 @@ test('`assertScenario` rejects the script, and the JUnit file of a campaign has 
   await inProcess(['campaign', 'a.sh', '--junit', 'junit.xml'], folder);
   expect(readFileSync(join(folder, 'junit.xml'), 'utf8')).toMatch(/<error.*wroker1/);
 });
+
+test.each([
+  "if lab expect 'web.runing = 0'; then :; fi",
+  'until lab expect convergd web; do sleep 1; done',
+  'x=$(lab wait node wroker1 down) || true',
+  '! lab expect --nott has quorum',
+  'lab expcet has quorum; echo $?',
+  "lab property --end 'has qorum' || true",
+  "lab wait until '! lab expect converged wbe'",
+  "lab wait until 'lab expect has qorum' || true",
+  'for c in qorum quorum; do lab expect has $c || true; done',
+])('an unreadable condition fails `%s`', async (lines) => {
+  const { code, err } = await run(lines);
+  expect([code, err.match(/^a.sh: line 2: .*neither true nor false/gm)?.length]).toEqual([1, 1]);
+});
+
+test.each([
+  `{ sleep 2; ${web}; } & until lab expect converged web; do sleep 1; done`,
+  `lab crash manager1; lab restart manager1; lab expect converged web || { lab wait leader; ${web}; }`,
+  "! lab expect 'https://admin.example responds'",
+  'lab volume worker1 data && :; lab volume worker1 data key; lab log worker1 && :; lab explain request && :',
+  'lab step --timeout 1ms && :',
+])('a "no" is an answer in `%s`', async (lines) => {
+  expect((await run(lines)).code).toBe(0);
+});
+
+test('a query about an unknown machine is refused', async () => {
+  expect((await run('lab volume wroker1 data && :')).code).toBe(1);
+});
+
+test('a condition is excused if an injected fault has emptied its variable', async () => {
+  const lines = `lab faults begin; sleep 2\nn=$(ssh worker1 echo 1)\nlab expect managers "$n" || true`;
+  const flags = ['--faults', 'crash worker1 at 1s for 5m'];
+  expect((await run(`${lines}\nlab expect managers 1`, ...flags)).code).toBe(0);
+  expect((await run(`${lines.replace('echo 1', 'true')}\nlab expect managers 1`, ...flags)).code).toBe(1);
+});
+
+test.each([
+  ['a.sh', 'p.json', 'lab crash worker9'],
+  ['a.sh', 'p.sh', 'if lab expect has qorum; then :; fi'],
+  ['a.sh', 'p.json', 'set -e; docker service scale wbe=1'],
+  ['a.mjs', 'p.json', "export default { title: 'a', script(lab) { lab.crash('worker9'); } };"],
+])('the plan of a refused command fails too: %s, %s, `%s`', async (file, plan, text) => {
+  const folder = folderWith({ [file]: text });
+  const first = await inProcess(['run', file, '--quiet', '--plan', plan], folder);
+  const second = await inProcess(['run', plan, '--quiet'], folder);
+  expect([first.code, first.err.includes('warning'), second.code]).toEqual([1, false, 1]);
+});
+
+test('text may start with a dash, but a misspelt flag is still refused', async () => {
+  const lines =
+    'lab say "--- 2 ---"; lab say -5 --zh 五 --force; lab volume worker1 v k -1; lab volume worker1 v k';
+  const { code, out } = await inProcess(['run', 'a.sh'], scriptIn(lines));
+  expect([code, out]).toEqual([0, '--- 2 ---\n-5 --force\n-1\ndone\n']);
+  expect((await run('lab say --subjct vote Look')).code).toBe(1);
+});

@@ -26,6 +26,7 @@ import { startProgress } from '../../../tools/io/run-progress.ts';
 import { messageOf } from '../../../tools/io/session-file.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
 import type { CheckedRun, CheckOptions } from '../../../tools/run/check-test.ts';
+import { withRefusal } from '../../../tools/run/refused-plan.ts';
 import type { ScriptOutcome } from '../../../tools/run/session-run.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { type Caveat, caveatsMember } from '../../../tools/sweep/caveats.ts';
@@ -230,7 +231,7 @@ async function savePlan(
   // Exporting a script needs the bash parser, which is slow to load.
   const { writePlan } = await import('../../../tools/run/write-plan.ts');
   // A run that began with a saved world has no plan from the start, only the lines of its session.
-  const plan = run.plan() ?? run.session.plan;
+  const plan = withRefusal(run.plan() ?? run.session.plan, run);
   // The recording of a plan has the same lines, so it needs no comparison.
   if (recorded !== undefined) return await writePlan(path, recorded(plan));
   const original = { checked, command: replayOf(request, flags) };

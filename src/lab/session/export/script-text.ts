@@ -37,7 +37,7 @@ export function scriptText(plan: Plan): string {
   const end = plan.until === undefined ? undefined : parseDuration(plan.until);
   const machines = machinesOf(plan, end);
   const parts =
-    machines !== undefined && isEquivalent(plan, machines)
+    machines !== undefined && plan.unrecorded === undefined && isEquivalent(plan, machines)
       ? scriptParts(plan, machines, end)
       : [embedPlan(plan)];
   const header = '#!/usr/bin/env bash\n# swarmlab run FILE runs this.';
