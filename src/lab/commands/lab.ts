@@ -145,8 +145,8 @@ export function* lab(words: readonly string[], session: Session, terminal: Termi
 }
 
 /**
- * Moves the arguments behind `--`, so that the parser takes none of them for a flag. A word that is close to the name
- * of a flag stays in front, where the parser reports it.
+ * Moves the arguments behind `--`, so that the parser takes none of them for a flag. A word such as `--name` stays in
+ * front if it comes before the text, or is close to the name of a flag.
  * @param flags each takes a value
  */
 function withTextLast(words: readonly string[], flags: readonly LabFlag[]): readonly string[] {
@@ -155,7 +155,7 @@ function withTextLast(words: readonly string[], flags: readonly LabFlag[]): read
   for (let word = rest.shift(); word !== undefined && word !== '--'; word = rest.shift()) {
     const [, name = '', equals] = /^--([a-z]+)(?:(=)|$)/.exec(word) ?? [];
     if (word === '--help' || word === '-h') options.push(word);
-    else if (nearestWord(name, names) === undefined) text.push(word);
+    else if (name === '' || (text.length > 0 && nearestWord(name, names) === undefined)) text.push(word);
     // Without its value, the flag would take the `--`.
     else if (equals === undefined && rest.length === 0) return [word];
     else options.push(word, ...rest.splice(0, equals === undefined ? 1 : 0));

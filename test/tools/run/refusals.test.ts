@@ -125,12 +125,17 @@ test.each([
   ['a.sh', 'p.json', 'lab crash worker9'],
   ['a.sh', 'p.sh', 'if lab expect has qorum; then :; fi'],
   ['a.sh', 'p.json', 'set -e; docker service scale wbe=1'],
-  ['a.mjs', 'p.json', "export default { title: 'a', script(lab) { lab.crash('worker9'); } };"],
+  [
+    'a.mjs',
+    'p.json',
+    "export default { title: 'a', cluster: { managers: 1 }, script(lab) { lab.crash('worker9'); } };",
+  ],
 ])('the plan of a refused command fails too: %s, %s, `%s`', async (file, plan, text) => {
   const folder = folderWith({ [file]: text });
   const first = await inProcess(['run', file, '--quiet', '--plan', plan], folder);
   const second = await inProcess(['run', plan, '--quiet'], folder);
   expect([first.code, first.err.includes('warning'), second.code]).toEqual([1, false, 1]);
+  expect(second.err).toContain('lacks the check that failed its run');
 });
 
 test('text may start with a dash, but a misspelt flag is still refused', async () => {
