@@ -75,12 +75,16 @@ function note(pair: Pair, question: string, answer: boolean, isRequired = true):
   if (!answer && isRequired) process.exitCode = 1;
 }
 
+function hasReplay(report: string): boolean {
+  return /^ +repeat /m.test(report);
+}
+
 function testFlawed(pair: Pair, script: string): void {
   const { report, hasPassed } = run(pair, 'flawed', script, firstSeed);
   const fixes = fixesIn(report);
   const tested = [...new Set(fixes.filter(isCalledTested))];
   note(pair, 'flaws that are found', !hasPassed);
-  note(pair, 'flaws with a replay', /^ +repeat /m.test(report));
+  note(pair, 'flaws with a replay', hasReplay(report));
   note(pair, 'flaws with their cause', new RegExp(pair.cause).test(report.replace(/\s+/g, ' ')), false);
   note(pair, 'flaws with a fix', fixes.length > 0, false);
   note(pair, 'flaws with a tested fix', tested.length > 0, false);
@@ -99,7 +103,8 @@ const all: readonly Pair[] = pairs;
 for (const pair of all.filter(({ id }) => ids.length === 0 || ids.some((each) => id.startsWith(each)))) {
   const scriptOf = (twin: string): string => readFileSync(pathOf(`${pair.id}/${twin}.sh`), 'utf8');
   if (flags.only !== 'flawed') {
-    const { hasPassed } = run(pair, 'sound', scriptOf('sound'), firstSeed);
+    const { report, hasPassed } = run(pair, 'sound', scriptOf('sound'), firstSeed);
+    if (!hasPassed) note(pair, 'failed sound twins with a cause and a replay', hasReplay(report));
     note(pair, 'sound twins that pass', hasPassed, pair.canFail === undefined);
   }
   if (flags.only !== 'sound') testFlawed(pair, scriptOf('flawed'));

@@ -82,7 +82,8 @@ export class AttemptRunner {
     keepsGoing: true,
     afterRun: async ({ events }) => {
       this.#events += events;
-      this.hasBudget &&= this.#events < eventBudget && (await this.#test.mayContinue?.()) !== false;
+      const share = this.#events / eventBudget;
+      this.hasBudget &&= share < 1 && (await this.#test.mayContinue?.(share)) !== false;
       if (!this.hasBudget) throw new BudgetEnd();
     },
   });
@@ -101,7 +102,7 @@ export class AttemptRunner {
       overridden,
     });
     // The faults of an earlier run name machines, which are no longer one zone after a move.
-    const earlier = changes.some(({ movesMachines }) => movesMachines) ? [] : replays;
+    const earlier = changes.some(({ labels }) => labels === 'moved') ? [] : replays;
     let hasEvidence = false;
     try {
       for (const replay of earlier) await this.#requirePass(replay, change, changes);

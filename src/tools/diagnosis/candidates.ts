@@ -16,15 +16,19 @@ import {
   serviceCandidates,
 } from './service-candidates.ts';
 
-/** The candidate changes for a cause, most promising first. */
+/**
+ * The candidate changes for a cause, most promising first.
+ * @param service the service that the failed property is about, if any
+ */
 export function changesFor(
   cause: Cause,
   session: Session,
   machines: MachineCandidates,
+  service: string | undefined,
 ): readonly Candidate[] {
   const changes =
     cause.kind === 'no quorum'
-      ? machines.forQuorum(cause, session)
+      ? [...machines.forQuorum(cause, session), ...changesWithoutQuorum(service, session, machines)]
       : serviceChanges(cause, session, machines);
   return changes.filter((change) => change !== false);
 }
@@ -48,6 +52,18 @@ export function changesAgainst({ name, subject }: MetRace, session: Session): re
 
 /** `false` stands for an edit that does not apply. */
 type Candidates = readonly (Candidate | false)[];
+
+/** Without a quorum no task is replaced, but replicas on other machines keep running. */
+function changesWithoutQuorum(
+  name: string | undefined,
+  session: Session,
+  machines: MachineCandidates,
+): Candidates {
+  const service = session.swarm.state()?.findByName('service', name ?? '');
+  if (service === undefined) return [];
+  const edit = serviceCandidates(service.spec, session);
+  return [...machines.zoneLabels.map(edit.spread), edit.oneMoreReplica];
+}
 
 /**
  * A `shortfall` is a lack of serving tasks. In a cause, `loss` says why the previous task ended, `obstacle`

@@ -25,11 +25,10 @@ export async function findFix(
   firstFailure: PropertyFailure,
   test: UserTest,
 ): Promise<Advice> {
-  const { beginning, faults } = first.run.session;
+  const { beginning, faults, properties } = first.run.session;
   const machines = new MachineCandidates(first.run.session, test.faults);
   const firstCause = causeOfFailure(first, firstFailure);
-  const obstacle = firstCause && machines.obstacle(firstCause);
-  if (obstacle !== undefined) return { noFix: obstacle };
+  const { service } = properties.results.find(({ text }) => text === firstFailure.property) ?? {};
   const runner = new AttemptRunner(test, first, firstFailure);
   const queue: Attempt[] = [];
   const seen = new Set<string>();
@@ -40,7 +39,7 @@ export async function findFix(
     const { session } = checked.run;
     const cause = causeOfFailure(checked, failure);
     const againstRaces = racesBehind(checked, failure).flatMap((race) => changesAgainst(race, session));
-    for (const change of [...againstRaces, ...(cause ? changesFor(cause, session, machines) : [])]) {
+    for (const change of [...againstRaces, ...(cause ? changesFor(cause, session, machines, service) : [])]) {
       const next = withChange(changes, change);
       const key = JSON.stringify(next.map(({ text }) => text).sort((a, b) => (a < b ? -1 : 1)));
       if (next.length > maxChanges || seen.has(key)) continue;
@@ -57,11 +56,10 @@ export async function findFix(
     const attempt = queue.shift();
     if (attempt === undefined) break;
     const result = await runner.run(attempt);
-    if (result.kind === 'remedy')
-      return { fix: `${sentenceOf(attempt.changes, result)} ${evidenceOf(result, test)}` };
+    if (result.kind === 'remedy') return { fix: fixText(attempt.changes, result, test, subject) };
     if (result.kind === 'failed') queueFollowUps(attempt, result);
   }
-  return { noFix: firstCause && dataObstacle(firstCause) };
+  return { noFix: firstCause && (machines.obstacle(firstCause) ?? dataObstacle(firstCause)) };
 }
 
 /** A change replaces the earlier change of its setting. */
@@ -70,6 +68,19 @@ function withChange(changes: readonly Candidate[], change: Candidate): readonly 
     ({ setting, service }) => setting === change.setting && service?.name === change.service?.name,
   );
   return index < 0 ? [...changes, change] : changes.with(index, change);
+}
+
+function fixText(
+  changes: readonly Candidate[],
+  remedy: Remedy,
+  test: UserTest,
+  { workload }: TestDefinition,
+): string {
+  const sentence = sentenceOf(changes, remedy);
+  if (!workload.hasGeneratedSwarm || changes.every(({ labels }) => labels === undefined))
+    return `${sentence} ${evidenceOf(remedy, test)}`;
+  const evidence = evidenceOf(remedy, { ...test, isPart: true });
+  return `${sentence} ${evidence} swarmlab.yml only counts labels: to label one machine, describe your machines with --swarm.`;
 }
 
 function sentenceOf(changes: readonly Candidate[], { overridden }: Remedy): string {

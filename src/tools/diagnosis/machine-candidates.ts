@@ -49,7 +49,7 @@ export class MachineCandidates {
     });
   }
 
-  /** Why no change within the present zones can help. Undefined if one may. */
+  /** Why no change of the machines within the present zones can help. Undefined if one may. */
   obstacle(cause: Cause): string | undefined {
     const { by } = this.#options;
     const { machines } = this.#layout;
@@ -57,8 +57,7 @@ export class MachineCandidates {
     if (by === undefined || allowedMachines(this.#layout, this.#options).length < machines.length)
       return undefined;
     const [zones, lost] = [groupsBy(machines, by).size, this.#lostZones];
-    const lacksVotes = cause.kind === 'no quorum' && 2 * cause.absent.length >= this.#count('manager');
-    if (lacksVotes && zones <= 2 * lost)
+    if (cause.kind === 'no quorum' && zones <= 2 * lost)
       return `No number of managers in ${count(zones, by)} survives every loss of ${count(Math.min(lost, zones), by)}, which can take half of them or more. Put managers in ${count(2 * lost + 1, by)}.`;
     const isAllLost = machines.every(({ isAlive }) => !isAlive);
     return isAllLost
@@ -67,8 +66,8 @@ export class MachineCandidates {
   }
 
   /** @param session a run with the changes so far */
-  forQuorum({ locked }: QuorumCause, session: Session): readonly (Candidate | false)[] {
-    if (locked.length > 0) return [];
+  forQuorum(cause: QuorumCause, session: Session): readonly (Candidate | false)[] {
+    if (cause.locked.length > 0 || this.obstacle(cause) !== undefined) return [];
     const present = countOf('manager', session.beginning.cluster);
     // The next odd number.
     const managers = present + 1 + (present % 2);
@@ -100,6 +99,7 @@ export class MachineCandidates {
       setting: `${role}s`,
       text: `use ${count(size, role)}${places.length > 0 ? `, with ${placesText(places, 'in')}` : ''}`,
       cluster: (cluster) => placed(resize(cluster), places),
+      ...(places.length > 0 && { labels: 'added' }),
     };
   }
 
@@ -126,7 +126,7 @@ export class MachineCandidates {
         setting: 'managers',
         text: `move ${placesText(places, 'to')}`,
         cluster: (cluster) => placed(cluster, places),
-        movesMachines: true,
+        labels: 'moved',
       }
     );
   }

@@ -27,8 +27,8 @@ export interface Candidate {
   readonly text: string;
   readonly service?: { readonly name: string; readonly change: SpecEdit };
   readonly cluster?: (cluster: ClusterRequest) => ClusterRequest;
-  /** Set if machines get another zone. */
-  readonly movesMachines?: true;
+  /** Set if it labels single machines. `moved`: they leave another zone. */
+  readonly labels?: 'added' | 'moved';
 }
 
 /** A script may scale a service on purpose, so `findFix` changes this setting only at creation or deploy. */
@@ -199,6 +199,7 @@ function furtherLabel(constraints: readonly string[], nodes: readonly Node[]): C
     setting: `labels of ${machine}`,
     text: `give ${machine} the label ${wanted.map((pair) => pair.join('=')).join(' and ')}`,
     cluster: (cluster) => withLabels(cluster, machine, wanted),
+    labels: 'added',
   };
 }
 

@@ -26,8 +26,8 @@ export interface UserTest {
   readonly isPart?: boolean;
   /** Which machines the test lets fail together. Absent if the user has chosen each fault. */
   readonly faults?: FaultOptions | undefined;
-  /** Awaited between two runs. False ends the search for a fix, as after Ctrl-C. */
-  readonly mayContinue?: () => Promise<boolean> | boolean;
+  /** Awaited between two runs, with the used share of the budget. False ends the search for a fix, as after Ctrl-C. */
+  readonly mayContinue?: (share: number) => Promise<boolean> | boolean;
   /**
    * Makes the runs of the test with a change.
    * @returns whether the test passes. It can fail without a failed run, such as for lack of evidence

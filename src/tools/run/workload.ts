@@ -13,6 +13,8 @@ export interface Workload {
   readonly statedCluster?: WorldSetup['cluster'] | undefined;
   /** Whether it replaces that world before it uses it, so that no swarm has to be formed there. */
   readonly replacesWorld?: boolean;
+  /** Whether its machines are generated for a project, so that the user cannot give one of them a label. */
+  readonly hasGeneratedSwarm?: boolean;
   /** Set for a recording, which fits only the seed that it was made with. */
   readonly seed?: string;
   /** Whether the workload is a program that is restarted if it is killed, so that a search may kill it. */

@@ -3,7 +3,9 @@
 import { expect, test } from 'vitest';
 import { assertScenario } from '../../../src/testing.ts';
 import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
+import { inProcess } from '../../apps/cli/in-process.ts';
 import { fixesIn, withFix } from '../../pairs/apply-fix.ts';
+import { folderWith } from '../project/folders.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
@@ -35,6 +37,14 @@ test.each([
     'Give web 2 replicas (--replicas 2), and spread web by node.labels.zone (--placement-pref spread=node.labels.zone).',
     'web.running >= 1',
     [`lab cluster --managers 1 --workers 4 ${labels('worker', 'aabb')}`, `${web} nginx`],
+  ],
+  [
+    'Give web 2 replicas (--replicas 2).',
+    'web.running >= 1 within 1m',
+    [
+      `lab cluster --managers 2 --workers 2 ${labels('manager', 'ab')} ${labels('worker', 'ab')}`,
+      `${web} nginx`,
+    ],
   ],
   [
     'Let web run elsewhere too (remove --constraint node.labels.zone==a).',
@@ -74,6 +84,17 @@ test('a fix is not called tested while another cause fails the same search', asy
     'Move manager2 to zone=c. Tried in the same search, up to 1 failed zone, where "web.running >= 1 within 2m" still fails.',
   );
   expect(fixes.join()).not.toContain('Tested');
+});
+
+test("a label for one machine of a project's generated swarm is not called tested", async () => {
+  const folder = folderWith({
+    'stack.yml':
+      'services: {web: {image: nginx, deploy: {placement: {constraints: [node.labels.tier==app]}}}}',
+    'swarmlab.yml': 'managers: 1\nworkers: 2\nlabels: {tier=app: 1}',
+  });
+  const flags = '--name site --seeds 1 --up-to 1 --processes 1 --spare managers'.split(' ');
+  const { out } = await inProcess(['tolerance', `${folder}/stack.yml`, ...flags]);
+  expect(fixesIn(out).join()).toMatch(/^Give worker\d the label tier=app\. Tried in .* with --swarm\.$/);
 });
 
 test('a typed call gets the option for spreading', async () => {

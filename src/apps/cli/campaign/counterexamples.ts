@@ -6,6 +6,7 @@ import type { MayContinue } from '../../../tools/campaign/counterexample.ts';
 import { firstOfEachCause } from '../../../tools/campaign/first-failures.ts';
 import type { SeedOutcome } from '../../../tools/campaign/outcome.ts';
 import type { SeedFailure } from '../../../tools/campaign/report/report.ts';
+import type { UserTest } from '../../../tools/diagnosis/user-test.ts';
 import { Progress } from '../../../tools/io/output.ts';
 import type { PlaygroundLink } from '../../../tools/report/playground-link.ts';
 import type { Run } from '../../../tools/report/rerun.ts';
@@ -23,8 +24,10 @@ export interface Replayer {
   /** @param address the address of the playground */
   readonly link: (address: string, outcome: SeedOutcome) => Promise<PlaygroundLink | undefined>;
   /** Returns the failure with its log, and with the smallest schedule or plan in its outcome. */
-  readonly shrink: (found: SeedFailure, mayContinue: MayContinue) => Promise<SeedFailure>;
+  readonly shrink: (found: SeedFailure, mayContinue: MayContinue, mayFix: MayFix) => Promise<SeedFailure>;
 }
+
+type MayFix = NonNullable<UserTest['mayContinue']>;
 
 interface Options {
   /**
@@ -60,19 +63,21 @@ export async function counterexamplesOf(
     const { broken: failure } = outcome;
     if (failure === undefined) continue;
     const progress = new Progress();
-    const mayContinue: MayContinue = async (events) => {
+    const step = async (share: number, activity: string): Promise<boolean> => {
       // Lets the event loop deliver Ctrl-C.
       await new Promise(setImmediate);
-      const share = events / eventBudget;
-      progress.draw(share, `shrinking the counterexample of ${JSON.stringify(failure.property)}`);
+      progress.draw(share, `${activity} ${JSON.stringify(failure.property)}`);
       return share < 1 && !isInterrupted;
     };
+    const mayContinue: MayContinue = (events) =>
+      step(events / eventBudget, 'shrinking the counterexample of');
+    const mayFix: MayFix = (share) => step(share, 'looking for a fix for');
     const original = { failure, outcome, replay: replayOf(outcome) };
     const found =
       shrinking === 'skip'
         ? original
         : await optionalStep<SeedFailure>('shrink the faults', original, () =>
-            replayer.shrink(original, mayContinue),
+            replayer.shrink(original, mayContinue, mayFix),
           );
     progress.end();
     const link = playground === undefined ? undefined : await replayer.link(playground, found.outcome);

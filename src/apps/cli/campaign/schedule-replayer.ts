@@ -57,7 +57,7 @@ export function scheduleReplayer(
         faults: outcome.schedule ?? 'none',
         replay: command(outcome) ?? '',
       }),
-    shrink: async (original, mayContinue) => {
+    shrink: async (original, mayContinue, mayFix) => {
       const { failure, replay } = original;
       const { lostOwnMachine: _, zones: _zones, ...unshrunk } = original.outcome;
       const { seed } = unshrunk;
@@ -76,14 +76,12 @@ export function scheduleReplayer(
         ...(lostOwnMachine !== undefined && { lostOwnMachine }),
       };
       const log = (): string => scheduleReport(found, command(outcome) ?? replay);
-      // With 0 events the budget is not used up, so this only asks whether a signal has ended the shrinking.
-      const isRunning = () => mayContinue(0);
       const userTest = {
         ...campaignTest(subject, { ...run, seeds, saved, caveats }),
-        mayContinue: isRunning,
+        mayContinue: mayFix,
       };
       const diagnosed =
-        (await isRunning()) && (await diagnose(subject, found.checked, found.failure, userTest));
+        (await mayFix(0)) && (await diagnose(subject, found.checked, found.failure, userTest));
       return { ...(diagnosed || found), outcome, replay, log, reliability: found.reliability };
     },
   };
