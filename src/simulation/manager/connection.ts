@@ -23,8 +23,8 @@ type Random = (bound: number) => number;
 
 /** The retransmission timeout on a fast network: Linux's TCP_RTO_MIN of 200 ms, and the slack of its timers. */
 const minRetransmissionTimeout = 208 * millisecond;
-/** When Linux gives up on unacknowledged data, with the default tcp_retries2. */
-const giveUpAt = 924_600 * millisecond;
+/** With the default tcp_retries2, Linux gives up on unacknowledged data at the first timeout after this time. */
+const retryLimit = 924_600 * millisecond;
 /** Linux sends three ARP requests, one second apart, before it reports a host as unreachable. */
 const arpInterval = second;
 const arpTimeout = 3 * arpInterval;
@@ -38,25 +38,29 @@ const backoff = { base: second, multiplier: 1.6, max: 8 * second, jitter: 0.2 };
 const firstProbe = 3 * second;
 
 /**
- * The times of TCP's retransmissions. The timeout doubles each time, but once the ARP entry has failed, the
- * resulting "host unreachable" undoes each doubling (R-R232).
+ * The times of TCP's retransmissions, and when it gives up. The timeout doubles each time, but once the ARP entry
+ * has failed, the resulting "host unreachable" undoes each doubling (R-R232).
  */
-function retransmissionTimes(longestTimeout: number): readonly number[] {
+function retransmissionSchedule(longestTimeout: number): {
+  readonly times: readonly number[];
+  readonly giveUpAt: number;
+} {
   const times: number[] = [];
   let timeout = minRetransmissionTimeout;
-  for (let at = timeout; at < giveUpAt; at += timeout) {
+  let at = timeout;
+  for (; at < retryLimit; at += timeout) {
     if (at >= firstProbe) times.push(at);
     timeout = Math.min(2 * timeout, longestTimeout);
   }
-  return times;
+  return { times, giveUpAt: at };
 }
 
 /** The ARP entry fails after a random time: before the eighth retransmission, or else before the ninth. */
 const longestTimeouts = { fast: 128 * minRetransmissionTimeout, slow: 256 * minRetransmissionTimeout };
 const eighthRetransmission = 255 * minRetransmissionTimeout;
 const retransmissions = {
-  fast: retransmissionTimes(longestTimeouts.fast),
-  slow: retransmissionTimes(longestTimeouts.slow),
+  fast: retransmissionSchedule(longestTimeouts.fast),
+  slow: retransmissionSchedule(longestTimeouts.slow),
 };
 
 /** The longest that a connection stays unusable after its peer is reachable again, in whole ticks. */
@@ -69,6 +73,11 @@ export const unused: Connection = { state: 'new', elapsed: undefined };
 export function isUsable(connection: Connection): boolean {
   if (connection.state === 'unacknowledged') return connection.elapsed <= firstProbe;
   return connection.state === 'idle' || connection.state === 'new';
+}
+
+/** Whether the connection is still open, but its peer has stopped acknowledging data (R-R231). */
+export function isStalled(connection: Connection): boolean {
+  return connection.state === 'unacknowledged' && !isUsable(connection);
 }
 
 /** Whether an attempt to connect has failed, so that gRPC fails calls at once (R-R239). */
@@ -110,11 +119,12 @@ export function advanceConnection(
     }
     case 'unacknowledged': {
       const elapsed = connection.elapsed + interval;
-      if (elapsed >= giveUpAt) return dial(0);
       const slow = connection.slow || (isDue([eighthRetransmission], elapsed) && random(2) === 0);
+      const { times, giveUpAt } = retransmissions[slow ? 'slow' : 'fast'];
+      if (elapsed >= giveUpAt) return dial(0);
       return {
         connection: { state: 'unacknowledged', elapsed, ...(slow && { slow }) },
-        probe: isDue(retransmissions[slow ? 'slow' : 'fast'], elapsed),
+        probe: isDue(times, elapsed),
       };
     }
     case 'dialing': {

@@ -36,10 +36,10 @@ function probes(
   return times;
 }
 
-it('R-R232: the retransmission timeout doubles up to 26.6 s, and after 925 s gRPC dials', () => {
-  const times = probes(afterSend(idle), 927);
+it('R-R232: the retransmission timeout doubles up to 26.6 s, and at the first timeout after 925 s gRPC dials', () => {
+  const times = probes(afterSend(idle), 934);
   expect(times.slice(0, 11)).toEqual([4, 7, 14, 27, 54, 80, 107, 133, 160, 187, 213]);
-  expect(times.slice(-3)).toEqual([925, 926, 927]);
+  expect(times.slice(-3)).toEqual([932, 933, 934]);
 });
 
 it('R-R234: a connection attempt to a silent machine lasts 3 s', () => {
