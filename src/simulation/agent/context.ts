@@ -24,6 +24,7 @@ import type { LocalImage } from './local-images.ts';
 import type { MountFiles } from './mounts.ts';
 import type { LocalNetwork } from './network/local-network.ts';
 import type { PathNote } from './network/path-note.ts';
+import type { RemoteLeader } from './state.ts';
 
 export type AgentTimer =
   /** The backoff after a failed session has expired. */
@@ -159,6 +160,10 @@ export interface AgentContext {
   runsManager(): boolean;
   /** Whether that manager has just restarted, and the daemon does not count as part of the swarm yet (R-R241). */
   isManagerStarting(): boolean;
+  /** Undefined unless this node runs a manager that follows another one. */
+  remoteLeader(): RemoteLeader | undefined;
+  /** Whether the calls that this node's manager has forwarded to that leader wait in a stalled connection. */
+  holdsCallsTo(leader: RemoteLeader): boolean;
   /** Whether only the containers of a killed daemon are left. Its embedded DNS server has died with it. */
   isDaemonKilled(): boolean;
   /** Sends a call to the manager on a host. It may be lost silently. */

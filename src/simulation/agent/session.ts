@@ -12,7 +12,7 @@ import type { AgentContext } from './context.ts';
 import { publishLogs } from './logs.ts';
 import { nodeChanged } from './network/network.ts';
 import { chooseManager, knownManagers, penalizeManager, updateManagers } from './remotes.ts';
-import { queueAllReports } from './reports.ts';
+import { abandonReport, queueAllReports } from './reports.ts';
 import type { AgentState, OpenSession, PendingCall } from './state.ts';
 
 const backoffBase = 100 * millisecond;
@@ -34,9 +34,11 @@ export function connect(context: AgentContext, state: AgentState): void {
     fail(context, state, 'no managers');
     return;
   }
-  const peer =
-    manager === context.host && context.runsManager() ? undefined : state.remotes.get(manager)?.peer;
+  const isOwn = manager === context.host && context.runsManager();
+  const peer = isOwn ? undefined : state.remotes.get(manager)?.peer;
   state.connection = peer && { peer, source: context.addr };
+  const socket = state.session.phase === 'closed' ? 'join address' : 'local';
+  state.ownSocket = isOwn && !context.isManagerStarting() ? socket : undefined;
   state.description = context.description();
   requestSession(context, state, manager, agentCallTimeout / retransmissionInterval - 1);
 }
@@ -89,7 +91,7 @@ function end(context: AgentContext, state: AgentState): void {
       state.followed.clear();
       context.cancel(session.heartbeat.timer);
       if (session.assignments.timer !== undefined) context.cancel(session.assignments.timer);
-      if (session.report !== undefined) context.cancel(session.report.timer);
+      if (session.report !== undefined) abandonReport(context, state, session.report);
       penalizeManager(state, session.manager);
       break;
     case 'closed':

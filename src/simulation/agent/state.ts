@@ -15,6 +15,29 @@ export interface PendingCall {
   readonly timer: number;
 }
 
+/** A report in flight. `leader` is set if the node's own manager forwards it. */
+export interface PendingReport extends PendingCall {
+  readonly leader?: RemoteLeader;
+}
+
+/** The leader to which the node's own manager forwards calls. */
+export interface RemoteLeader {
+  readonly raftId: number;
+  readonly host: string;
+}
+
+/** A report that has outlived its session, in a stalled connection to the leader of that time (R-R243). */
+export interface StuckReport {
+  readonly leader: RemoteLeader;
+  readonly socket: OwnSocket;
+}
+
+/**
+ * How a real agent would be connected, where the simulated one calls its own manager. The first session of a
+ * manager that has joined uses the address at which it joined.
+ */
+type OwnSocket = 'local' | 'join address';
+
 type Session =
   /** Backing off after a failure (R-R185). */
   | { readonly phase: 'waiting'; readonly timer: number }
@@ -46,7 +69,7 @@ export interface OpenSession {
     timer: number | undefined;
   };
   /** The report in flight. */
-  report: PendingCall | undefined;
+  report: PendingReport | undefined;
 }
 
 /** A manager that an agent can talk to, and how reliable it has been (R-R187). */
@@ -89,7 +112,11 @@ export interface LocalTask {
 export interface AgentState {
   /** The manager that was dialled last, and this machine's address at that time. Absent for its own manager. */
   connection?: { readonly peer: ManagerPeer; readonly source: string } | undefined;
+  /** Absent unless the last session was with the node's own manager, and that had finished starting. */
+  ownSocket?: OwnSocket | undefined;
   session: Session;
+  /** While it is set, the agent reports nothing. */
+  stuckReport?: StuckReport | undefined;
   /** The daemon is about to exit: it accepts no assignments and restarts no containers. */
   shuttingDown: boolean;
   /** Set in a shutdown until drained containers are removed: the tasks whose containers have exited so far. */

@@ -5,7 +5,8 @@ import { standalonePrefix } from '../agent/container.ts';
 import { findImage, imageIdOf, type LocalImage, withAlgorithm } from '../agent/local-images.ts';
 import type { MountFiles } from '../agent/mounts.ts';
 import type { LocalNetwork } from '../agent/network/local-network.ts';
-import { sendToAddress } from '../manager/peers.ts';
+import type { RemoteLeader } from '../agent/state.ts';
+import { holdsCalls, sendToAddress } from '../manager/peers.ts';
 import type { ControlQuery, ManagerCall, ResourceCall } from '../model/calls.ts';
 import { behaviourOf, type ImageBehaviour, imageName } from '../model/images/image-behaviour.ts';
 import type { ImageOrigin } from '../model/images/image-config.ts';
@@ -114,6 +115,17 @@ export class HostAgentContext implements AgentContext {
 
   isManagerStarting(): boolean {
     return this.#memory.managerStarting === true;
+  }
+
+  remoteLeader(): RemoteLeader | undefined {
+    const { manager } = this.#memory;
+    const leader = manager?.raft.role === 'leader' ? undefined : manager?.members.get(manager.raft.leader);
+    return leader && { raftId: leader.raftId, host: leader.host };
+  }
+
+  holdsCallsTo({ raftId }: RemoteLeader): boolean {
+    const { manager } = this.#memory;
+    return manager !== undefined && !manager.expelled && holdsCalls(manager, raftId);
   }
 
   isDaemonKilled(): boolean {

@@ -7,6 +7,7 @@ import { handleNetworkMessage, type NodeTraffic } from '../agent/network/network
 import { requestFrom } from '../agent/network/outgoing.ts';
 import { isQuery } from '../agent/network/queries.ts';
 import { backendConnected } from '../agent/proxy/requests.ts';
+import { resumeReports } from '../agent/reports.ts';
 import { expireElectionTimeout, handOverTo } from '../manager/experiments.ts';
 import { callManager, handleManager } from '../manager/manager.ts';
 import { passReply } from '../manager/reply.ts';
@@ -65,6 +66,7 @@ export function handleNode(
     case 'raft.healthy':
       if (memory.manager === undefined) return;
       handleManager(context, memory.manager, body, context.from);
+      if (memory.agent?.stuckReport !== undefined) withAgent(context, config, memory, resumeReports);
       breakStaleStreams(context, memory);
       syncLock(context, memory);
       handleRemoval(context, memory);

@@ -6,7 +6,15 @@ import type { Member } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
 import { reportSnapshot, reportUnreachable } from '../raft/index.ts';
 import type { RecordedPeer } from '../sim/addresses.ts';
-import { advanceConnection, afterRefusal, afterSend, idle, isUsable, unused } from './connection.ts';
+import {
+  advanceConnection,
+  afterRefusal,
+  afterSend,
+  idle,
+  isStalled,
+  isUsable,
+  unused,
+} from './connection.ts';
 import type { ManagerContext } from './context.ts';
 import type { RaftMessage } from './peer.ts';
 import type { ManagerState } from './state.ts';
@@ -87,6 +95,12 @@ export function sendToMember(
 export function isConnected({ peers }: ManagerState, raftId: number): boolean {
   const peer = peers.get(raftId);
   return peer === undefined || isUsable(peer.connection);
+}
+
+/** Whether calls that were forwarded to that member still wait, without an answer or an error (R-R235). */
+export function holdsCalls({ peers }: ManagerState, raftId: number): boolean {
+  const peer = peers.get(raftId);
+  return peer !== undefined && isStalled(peer.connection);
 }
 
 /** Records that data is on its way to a peer. If the peer stays silent, the connection stalls. */

@@ -185,6 +185,8 @@ export function createWorker(outside?: (call: DispatcherCall) => void): Worker {
     description: () => worker.description,
     runsManager: () => worker.runsManager,
     isManagerStarting: () => false,
+    remoteLeader: () => undefined,
+    holdsCallsTo: () => false,
     isDaemonKilled: () => false,
     call(manager, call) {
       worker.calls.push({ at: now, manager, call });

@@ -4,7 +4,8 @@
 // - The agent has exactly what the store assigns to the node: its tasks with their desired states, the
 //   secrets, configs and volumes of those tasks, its addresses, and the list of managers (R-R163, R-R175 to
 //   R-R178).
-// - The store catches up with the state of each task on the node (R-R181 to R-R183).
+// - The store catches up with the state of each task on the node (R-R181 to R-R183), unless the node is a
+//   silent manager (R-R243).
 //
 // Each difference becomes a `Work` item with a deadline (progress/backlog.ts), and the invariant is violated
 // when the deadline passes. For example, if the store assigns web.1 to worker1 and the idle agent lacks that
@@ -12,6 +13,7 @@
 // dispatcher first gets time to write its batch of reports.
 
 import type { AgentState } from '../../agent/state.ts';
+import { isStalled } from '../../manager/connection.ts';
 import { csiFails, csiTime } from '../../model/csi.ts';
 import { millisecond } from '../../model/duration.ts';
 import { equalData } from '../../model/equal.ts';
@@ -59,6 +61,15 @@ export const nodeMatchesStore: Invariant = {
           return isInSync && assignments.position > 0 && report === undefined ? agent : undefined;
         }
 
+        /** Whether a report on the local socket waits in a connection that is stalled right now (R-R243). */
+        function isSilent({ description }: Node, { stuckReport }: AgentState): boolean {
+          if (stuckReport?.socket !== 'local') return false;
+          const memory = world.stateOf(description?.hostname ?? '');
+          const peer =
+            memory?.role === 'node' ? memory.manager?.peers.get(stuckReport.leader.raftId) : undefined;
+          return peer !== undefined && isStalled(peer.connection);
+        }
+
         function findDifference(node: Node): Work | undefined {
           const agent = idleAgentOf(node.id);
           if (agent === undefined) return undefined;
@@ -79,7 +90,7 @@ export const nodeMatchesStore: Invariant = {
           // Skip the checks that depend on reports if one may have been lost: before this invariant began to
           // watch the leader, or in a leadership transfer.
           const mayLoseReports = !fullyObserved || transferTerms.has(manager.raft.term);
-          return mayLoseReports
+          return mayLoseReports || isSilent(node, agent)
             ? undefined
             : (findUnstoredStatus(state, node, agent) ?? findPendingVolume(state, node, agent));
         }
