@@ -31,7 +31,7 @@ function raceTable({ swarm: { world } }: Session): string {
   const rows = raceNames.map((name) => {
     const met = world.races.met.filter((each) => each.name === name);
     const side = met.some(({ isHarmful }) => isHarmful) ? 'harmful' : 'harmless';
-    const odds = `${percentOf(races[name])}%`;
+    const odds = races[name].history === undefined ? `${percentOf(races[name])}%` : 'history';
     return [name, world.races.modeOf(name), met.length === 0 ? 'not met' : side, odds, races[name].harm()];
   });
   return table([['NAME', 'MODE', 'SO FAR', 'ODDS', 'HARMFUL SIDE'], ...rows]);

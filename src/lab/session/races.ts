@@ -44,8 +44,9 @@ export function racesMetIn({ world }: Swarm): readonly MetRace[] {
 
 /** How a report names a harmful side that the run has taken. */
 export function harmText(met: MetRace): string {
-  const harm = raceTable[met.name].harm(met.subject);
-  return `${met.name} at ${formatTime(met.at)}: ${harm}. Real engines take this side of the race about ${percentOf(met)}% of the time.`;
+  const { harm, history } = raceTable[met.name];
+  const when = history === undefined ? `about ${percentOf(met)}% of the time` : `in ${history}`;
+  return `${met.name} at ${formatTime(met.at)}: ${harm(met.subject)}. Real engines take this side of the race ${when}.`;
 }
 
 /** The settings with which the seed decides only these saved races, and the others are harmless. */

@@ -6,6 +6,7 @@
 // a container on manager2 exits. manager2 forwards the report to the dead leader. Its agent soon has a session with
 // the new leader and stays ready, but reports nothing until the connection to the old leader ends.
 
+import { races } from '../model/races.ts';
 import { sendCall } from './calls.ts';
 import type { AgentContext } from './context.ts';
 import type { AgentState, PendingReport } from './state.ts';
@@ -52,11 +53,16 @@ export function resumeReports(context: AgentContext, state: AgentState): void {
   sendReports(context, state);
 }
 
-/** A connection to the join address is closed with its session, which cancels the report. The local socket is not. */
+/**
+ * A connection to the join address is closed with its session, which cancels the report. The local socket is not.
+ * An earlier election would have moved the agent to the local socket, and the race stands for that history.
+ */
 function isBlocked(context: AgentContext, state: AgentState): boolean {
   const { stuckReport } = state;
   if (stuckReport === undefined) return false;
-  const isStuck = context.holdsCallsTo(stuckReport.leader) && stuckReport.socket === 'local';
-  if (!isStuck) state.stuckReport = undefined;
+  const isStuck =
+    context.holdsCallsTo(stuckReport.leader) &&
+    (stuckReport.socket === 'local' || context.race(races['silent-manager'], context.host));
+  state.stuckReport = isStuck ? { ...stuckReport, socket: 'local' } : undefined;
   return isStuck;
 }

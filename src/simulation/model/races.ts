@@ -12,6 +12,7 @@ export const raceNames = [
   'slow-joins',
   'early-agent',
   'early-scheduler',
+  'silent-manager',
 ] as const;
 export type RaceName = (typeof raceNames)[number];
 
@@ -50,6 +51,11 @@ interface RaceFacts extends Race {
   readonly isForcedInLosses?: (system: SystemFacts) => boolean;
   /** The most promising remedy comes first. */
   readonly avoidedBy: readonly RaceRemedy[];
+  /**
+   * Set if the past of a swarm decides the side, instead of chance: the swarms that take the harmful side, as a
+   * noun phrase. A simulated swarm is new, so the odds are zero.
+   */
+  readonly history?: string;
   /** A schedule writes `NAME at TIME` for `race NAME always at TIME`, as the runs in released shards are named. */
   readonly hasShortForm?: true;
 }
@@ -57,7 +63,7 @@ interface RaceFacts extends Race {
 /**
  * Plans and counterexamples list the saved races that their seed decides, so older files take the harmless side
  * of a new one. Files with the default seed list none, so that seed must be harmless too. A race is not saved if
- * released files depend on the side that their seed draws.
+ * released files depend on the side that their seed draws, or if its odds are zero.
  */
 type Saving =
   | { readonly isSaved: true; readonly harmlessSeed: typeof harmlessSeed }
@@ -151,6 +157,21 @@ const table = {
     rule: 'R-S47',
     caveat: 'early-scheduler',
     forcedFrom: 'last fault',
+    avoidedBy: [],
+    isSaved: false,
+  },
+  // SwarmKit: connectionbroker/broker.go, `Select` and `Close`. Recordings: exit-during-election, 0 of 6, and
+  // exit-during-second-election, 12 of 12.
+  'silent-manager': {
+    name: 'silent-manager',
+    subjectKind: 'machine',
+    harm: (machine = 'a manager') => `${machine} stops reporting its tasks after the loss of the leader`,
+    harmLasts: 'briefly',
+    odds: { num: 0, den: 1 },
+    history: 'a swarm that has had an election',
+    rule: 'R-R243',
+    caveat: 'silent-manager',
+    forcedFrom: 'start',
     avoidedBy: [],
     isSaved: false,
   },

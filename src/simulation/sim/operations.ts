@@ -37,7 +37,7 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
 
   function race({ name, odds, stream, harmlessSeed }: Race, subject: string, event: number): boolean {
     // Draw in every mode, so that a fixed side shifts no later number.
-    const isDrawn = random(stream ?? `race/${name}`, odds.den, event) < odds.num;
+    const isDrawn = odds.num > 0 && random(stream ?? `race/${name}`, odds.den, event) < odds.num;
     return world.races.meet(
       { name, subject, odds, at: world.now, event },
       isDrawn && world.seed !== harmlessSeed,

@@ -26,6 +26,11 @@ export function racesOfLoss(system: SystemFacts): readonly ScheduledRace[] {
     .map((name) => ({ name, mode: 'always', start: 0 }));
 }
 
+/** The sides that make a new swarm behave like one with a history. */
+export const historySides: readonly ScheduledRace[] = raceNames
+  .filter((name) => races[name].history !== undefined)
+  .map((name) => ({ name, mode: 'always' }));
+
 export function withHarmfulSide(schedule: FaultSchedule, name: RaceName): FaultSchedule {
   const start = races[name].forcedFrom === 'start' ? undefined : schedule.faults.at(-1)?.start;
   const race: ScheduledRace = { name, mode: 'always', ...(start !== undefined && { start }) };

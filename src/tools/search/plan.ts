@@ -4,9 +4,9 @@
 //
 // 1 and 2: crashes of single machines, and of sets of machines (cases/losses.ts), in each placement
 // (cases/placements.ts)
-// 3: other kinds of fault (cases/kinds.ts)
+// 3: other kinds of fault (cases/kinds.ts), and a kill just after the leader's loss (cases/lost-leader.ts)
 // 4: what else must be tried before a property counts as held (cases/obligations.ts)
-// 5: faults while the workload runs (cases/workload.ts)
+// 5: faults while the workload runs (cases/workload.ts, cases/lost-leader.ts)
 // 6 and 7: more seeds for near misses (near-misses.ts), and random faults (random/source.ts)
 //
 // The run without faults gives the arrangement: the machines (`layout`), the managers that may lead
@@ -30,6 +30,7 @@ import {
   lossSteps,
   namedLosses,
 } from './cases/losses.ts';
+import { killsAfterLoss, lossesDuringReports } from './cases/lost-leader.ts';
 import { obligationsInReach } from './cases/obligations.ts';
 import { Placements } from './cases/placements.ts';
 import { workloadSchedules } from './cases/workload.ts';
@@ -107,12 +108,12 @@ export async function planCases(
   });
   const ofKinds = faultsOfOtherKinds(arrangement);
   const moments = await workloadSchedules(timeline, arrangement, { subject, seed });
+  const timed = [...lossesDuringReports(timeline.followerReports, arrangement), ...moments.schedules];
   const last: readonly PlannedCase[] = [
     ...ofKinds.map(({ kind, loss, service }) => lossCase(arrangement, seed, loss, kind, service)),
+    ...killsAfterLoss(arrangement).map((steps) => caseOfSteps(seed, steps)),
     ...obligationsInReach(arrangement).map((obligation) => caseOfSteps(seed, [{ obligation }])),
-    ...moments.schedules.map(
-      (schedule): PlannedCase => ({ ...timedCase(seed, schedule), usualLength: timeline.length }),
-    ),
+    ...timed.map((schedule): PlannedCase => ({ ...timedCase(seed, schedule), usualLength: timeline.length })),
   ];
   // A race that breaks a property without any fault is the simplest counterexample, so it is tried first.
   const withoutFaults = observed.isLucky ? [caseOfSteps(seed, ['none'])] : [];
@@ -127,7 +128,7 @@ export async function planCases(
       ...losses.bound,
       ...(subject.workload.seed !== undefined && { seeds: others.length + 1 }),
       kinds: new Set(ofKinds.map(({ kind }) => kind)).size,
-      moments: moments.schedules.length,
+      moments: timed.length,
       gaps: [...losses.bound.gaps, ...moments.gaps],
     },
   };

@@ -65,6 +65,12 @@ test.each<[string, () => ReturnType<typeof exitAfterLoss>]>([
   expect(exit().isReplacedWithin(80 * second)).toBe(true);
 });
 
+test('a new swarm behaves like an old one on the harmful side of the race', () => {
+  const swarm = assembledSwarm(3, 1);
+  swarm.fault({ kind: 'race', name: 'silent-manager', mode: 'always' });
+  expect(exitAfterLoss(swarm).isReplacedWithin(80 * second)).toBe(false);
+});
+
 test('the reports resume with the next retransmission after the old leader has returned', () => {
   const swarm = afterElection();
   const { leader, isReplacedWithin } = exitAfterLoss(swarm);

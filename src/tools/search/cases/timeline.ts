@@ -12,6 +12,7 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { commandTimes } from '../evidence.ts';
 import { machineClasses } from '../machine-classes.ts';
+import { type FollowerReport, recordFollowerReports } from './lost-leader.ts';
 import { type LowPoint, recordLowPoints } from './low-points.ts';
 
 export interface PlacedContainer {
@@ -35,6 +36,7 @@ export interface Timeline {
   readonly placements: readonly Placement[];
   /** As `recordLowPoints` gives them. */
   readonly lowPoints: readonly (readonly LowPoint[])[];
+  readonly followerReports: readonly FollowerReport[];
   /** When each assertion held, by its text. */
   readonly assertions: ReadonlyMap<string, readonly number[]>;
   /** The first occurrence of each assertion about machines or containers, and of a request to each host. */
@@ -73,6 +75,7 @@ export function recordTimeline(session: Session): (length: number) => Timeline {
   handled();
   swarm.watch({ handled });
   const lowPoints = recordLowPoints(session);
+  const followerReports = recordFollowerReports(session);
   properties.assertions.onLateAssertion = ({ text, condition }) => {
     if (condition !== undefined && !firstChecks.has(text))
       firstChecks.set(text, { time: faults.elapsed, needs: machinesBehind(condition, swarm) });
@@ -85,6 +88,7 @@ export function recordTimeline(session: Session): (length: number) => Timeline {
   return (length) => ({
     placements,
     lowPoints: lowPoints(),
+    followerReports: [...followerReports],
     assertions,
     firstChecks,
     length,

@@ -1,8 +1,12 @@
 // English messages for trials, why one allows no verdict, and the notes on them.
 
 import { listOf } from '../../../../lab/base/wording.ts';
-import { percentOf, type RaceName, races } from '../../../../simulation/model/races.ts';
+import { percentOf, type RaceName, type RaceRecord, races } from '../../../../simulation/model/races.ts';
 import { seconds } from '../../report/format.ts';
+
+function frequencyOf(race: RaceRecord): string {
+  return race.history === undefined ? `about ${percentOf(race)}% of real runs` : `in ${race.history}`;
+}
 
 export const trials = {
   deployed: () => 'the stack is deployed',
@@ -16,7 +20,7 @@ export const trials = {
   lostAfterReboots: (machine: string) => `every machine has been rebooted in turn, and ${machine} is lost`,
   engineRestarts: (machine: string) => `the engine of ${machine} restarts`,
   onHarmfulSide: (trial: string, race: RaceName) =>
-    `${trial}, and ${races[race].harm()} (the race ${race}, about ${percentOf(races[race])}% of real runs)`,
+    `${trial}, and ${races[race].harm()} (the race ${race}, ${frequencyOf(races[race])})`,
   engineRestartsAgain: (before: string) => `${before} twice`,
   nextEngineRestarts: (before: string, machine: string) => `${before}, then that of ${machine}`,
   worstLoss: (machine: string) => `${machine} is lost while it leads and has a task of each service`,

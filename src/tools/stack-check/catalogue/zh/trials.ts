@@ -23,8 +23,13 @@ export const trials: typeof english = {
       'slow-joins': '节点要等待 30 秒才能加入 overlay 网络',
       'early-agent': '节点以管理节点身份加入失败之后，仍暂时显示为就绪',
       'early-scheduler': '新的领导者把等待中的任务分配给可能已经宕机的节点',
+      'silent-manager': '管理节点在领导者丢失之后不再报告它的任务',
     }[race];
-    return zh`${trial}，并且${harm}（竞态 ${race}，约占真实运行的 ${percentOf(races[race])}%）`;
+    const frequency =
+      races[race].history === undefined
+        ? `约占真实运行的 ${percentOf(races[race])}%`
+        : '出现在经历过选举的集群中';
+    return zh`${trial}，并且${harm}（竞态 ${race}，${frequency}）`;
   },
   engineRestartsAgain: (before) => zh`${before}两次`,
   nextEngineRestarts: (before, machine) => zh`${before}，接着 ${machine} 的也重启`,
