@@ -130,6 +130,13 @@ function serviceParts(cause: ServiceCause): Parts {
       return cause.why === 'one slot'
         ? [msg('slotRunsTwice', cause.name), msg('ruleDuplicateSlot')]
         : [msg('startsBeforeStop', cause.name)];
+    case 'silent manager':
+      return [
+        msg('hasStoppedReporting', cause.machine),
+        msg('managersDoNotKnow', cause.name, cause.hasEnded),
+        msg('reportsWaitFor', cause.oldLeader),
+        msg('silenceRemedies', cause.machine),
+      ];
     case 'too few wanted':
       if (spec.mode.kind !== 'global') return [msg('isScaledTo', cause.wanted)];
       if (cause.typo !== undefined) return typoParts(cause.typo);

@@ -4,6 +4,7 @@
 import { isJob } from '../../simulation/model/job.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 import { compareStrings } from '../base/wording.ts';
+import { silenceOf } from '../observe/cause/silence.ts';
 import { desiredTaskCount } from '../observe/converged.ts';
 import { currentOutage, runningContainers } from './causes/availability.ts';
 import { requestsOf } from './network/recorded-requests.ts';
@@ -38,6 +39,7 @@ export function troubledSubjects(record: RunRecord): readonly string[] {
   const subjects = [
     ...servicesWith('lacks tasks'),
     ...servicesWith('unwell'),
+    ...record.world.hostNames().filter((host) => silenceOf(record.swarm, host) !== undefined),
     ...unavailable.sort(compareStrings),
     ...(requestsOf(record).some((request) => hasFailed(record, request)) ? ['request'] : []),
     ...servicesWith('noteworthy'),

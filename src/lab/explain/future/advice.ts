@@ -100,6 +100,13 @@ export function forceNewCluster(host: string, members: readonly string[]): Advic
   };
 }
 
+export function restartEngine(host: string): Advice {
+  return {
+    fix: { text: msg('restartEngine', host), command: 'systemctl restart docker', host },
+    inputs: [commandInput(host, { kind: 'node.stop-daemon', restart: true })],
+  };
+}
+
 export function leave(host: string): Advice {
   return {
     fix: { text: msg('leaveSwarm'), command: 'docker swarm leave', host },

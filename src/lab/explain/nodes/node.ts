@@ -31,6 +31,7 @@ import { explainLocked } from './lock.ts';
 import { explainLostManagers } from './lost-managers.ts';
 import { explainOutsider } from './outsider.ts';
 import { explainLeft } from './removal.ts';
+import { explainSilentNode } from './silent-manager.ts';
 import { explainWrongAddress } from './wrong-address.ts';
 
 /** Returns undefined if the machine has no engine. */
@@ -77,7 +78,7 @@ export function explainNode(record: RunRecord, host: string): Diagnosis | undefi
         explainDown(record, host, node, stateChange)
       );
     case 'ready':
-      return explainReady(record, host, node, stateChange);
+      return explainSilentNode(record, host) ?? explainReady(record, host, node, stateChange);
     default:
       return explainAwaited(record, host, node, stateChange);
   }

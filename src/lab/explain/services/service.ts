@@ -28,6 +28,7 @@ import { faultRepairs } from '../future/repairs.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { explainEngineBug } from '../network/engine-bugs.ts';
 import { explainUnreachable } from '../network/network-faults.ts';
+import { explainSilence } from '../nodes/silent-manager.ts';
 import { fitLine, quantity, repeats } from '../phrases.ts';
 import { explainGlobalService } from '../placement/global-service.ts';
 import { lostNodeOf } from '../placement/lost-node.ts';
@@ -86,6 +87,8 @@ function explainTasks(record: RunRecord, service: Service): Diagnosis {
       line: msg('serviceWithoutLeader', name, reported.length, wanted),
     };
   }
+  if (cause.kind === 'silent manager')
+    return explainSilence(record, cause, name, causeText(cause).line, service.id);
   if (isJob(mode)) return withOrigins(record, explainJob(record, service), serviceFacts(scope, cause));
   const summary = msg('serviceSummary', name, cause.running, cause.wanted);
   const running = reported.filter((task) => isContainerRunning(record, task));

@@ -15,6 +15,7 @@ import { chainOf } from '../explanation.ts';
 import { restoreAdvice } from '../future/advice.ts';
 import { failedUpdateAdvice, refillAdvice } from '../future/release-advice.ts';
 import { explainDependency } from '../network/dependencies.ts';
+import { explainUnreportedTask } from '../nodes/silent-manager.ts';
 import { duration, fitLine, quote, repeats } from '../phrases.ts';
 import { explainPendingTask } from '../placement/pending.ts';
 import { explainPlaced } from '../placement/placement.ts';
@@ -89,6 +90,7 @@ export function explainTask(record: RunRecord, changes: readonly Change<'task'>[
   const task = record.state()?.get('task', last.event.id) ?? taskOf(last);
   return (
     (last.event.action === 'remove' ? undefined : explainLostTask(record, task, last.seq)) ??
+    explainUnreportedTask(record, task) ??
     explainRevived(record, task) ??
     explainDuplicateContainers(record, task) ??
     explainRemovedSlot(record, task) ??

@@ -8,6 +8,7 @@ import { hangs } from '../../../simulation/agent/network/serve.ts';
 import { overlayPortOf } from '../../../simulation/cluster/ports.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
+import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import { unmountedData } from '../../../simulation/model/images/known-images.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -22,6 +23,7 @@ import { runningContainersOn } from '../running.ts';
 import type { Cause, Loss, Obstacle, ServiceCause, ServiceCount, Shortfall, Surplus } from './cause.ts';
 import { whyNoRollback } from './no-rollback.ts';
 import { machineOutage, outagesOf } from './outages.ts';
+import { findUnreported } from './silence.ts';
 import {
   containerOf,
   gapOf,
@@ -56,6 +58,7 @@ export function causeOf(swarm: SwarmState, question: Question): Cause | undefine
   const needsManagers =
     ofService === undefined ||
     ofService.kind === 'updating' ||
+    ofService.kind === 'silent manager' ||
     (ofService.kind === 'shortfall' && !isBlocked(ofService));
   const quorum = needsManagers ? quorumCause(swarm) : undefined;
   // During an election, report the lost task instead: the election only delays its replacement.
@@ -104,7 +107,9 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1 }: Questi
       containers.some(({ health }) => health.status !== 'none'),
   };
   if (about === 'data') return { ...count, kind: 'data lost', ...unmountedPath(scope) };
-  if (isJob(service.spec.mode)) return { ...count, ...(unfinishedJob(scope, slots) ?? { kind: 'unknown' }) };
+  const unreported = findUnreported(scope, slots.flat());
+  if (isJob(service.spec.mode))
+    return { ...count, ...(unreported ?? unfinishedJob(scope, slots) ?? { kind: 'unknown' }) };
   const surplus = surplusOf(scope, slots, running);
   if (about === 'surplus') return { ...count, ...(surplus ?? { kind: 'unknown' }) };
   const shortfall = shortfallOf(scope, slots, wanted);
@@ -112,7 +117,7 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1 }: Questi
   if (stopped && about === 'update') return { ...count, ...stopped };
   // For a question about a running update, skip a shortfall that will go away by waiting.
   if (shortfall && (about !== 'update' || isBlocked(shortfall) || !isUpdating(service)))
-    return { ...count, ...shortfall };
+    return { ...count, ...(silenceBehind(scope, slots, shortfall) ?? shortfall) };
   const stuck = isUpdating(service) ? stuckSuccessor(scope, slots) : undefined;
   if (stuck) return { ...count, ...stuck };
   if (wanted < atLeast) return { ...count, kind: 'too few wanted', ...whyTooFewNodes(scope) };
@@ -122,6 +127,7 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1 }: Questi
   const outages = outagesOf(swarm, nodes).filter((each) => each.state === 'cut off');
   if (about === 'requests' && outages.length > 0) return { ...count, kind: 'unreachable', outages };
   if (surplus && surplus.why !== 'start-first') return { ...count, ...surplus };
+  if (unreported) return { ...count, ...unreported };
   if (isUpdating(service)) return { ...count, kind: 'updating', ...lostSuccessor(scope) };
   return { ...count, ...(stopped ?? lastReplacement(scope, slots) ?? { kind: 'unknown' }) };
 }
@@ -200,6 +206,14 @@ function shortfallOf(scope: ServiceScope, slots: readonly Slot[], wanted: number
     obstacle,
     ...(shared && { loss: shared }),
   };
+}
+
+/** Finds a task that keeps a slot of the shortfall empty, because its end has not been reported. */
+function silenceBehind(scope: ServiceScope, slots: readonly Slot[], { tasks, obstacle }: Shortfall) {
+  if (!['undecided', 'starting', 'restart delay'].includes(obstacle.kind)) return undefined;
+  // A replacement waits for the end of its predecessor, but also for its restart delay.
+  if (obstacle.kind === 'restart delay' && obstacle.time > defaultRestartDelay) return undefined;
+  return findUnreported(scope, slots.filter((slot) => slot.some((task) => tasks.includes(task))).flat());
 }
 
 /** Finds a new task of an update that cannot start. `shortfallOf` misses it while the old task serves. */

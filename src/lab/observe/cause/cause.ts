@@ -28,6 +28,7 @@ export type ServiceCause = ServiceCount &
     /** All slots are filled. `task` is the newest replacement, and `loss` is why its predecessor ended. */
     | { readonly kind: 'replaced'; readonly task: string; readonly loss: Loss }
     | Surplus
+    | UnreportedTask
     /**
      * The service wants fewer tasks than `Question.atLeast`. For a global service, `outages` lists the
      * unavailable machines that would otherwise get a task.
@@ -86,6 +87,20 @@ export interface Surplus {
   /** `given up`: the managers want it stopped. `one slot`: they want two tasks of one slot to run. */
   readonly why: 'start-first' | 'given up' | 'one slot';
   readonly isCutOff: boolean;
+}
+
+/** A manager whose task reports wait behind one that it sent to a lost leader (R-R243). */
+export interface Silence {
+  readonly machine: string;
+  readonly oldLeader: string;
+}
+
+/** A task that has started or ended on a silent manager. `task` is the managers' record, which is outdated. */
+export interface UnreportedTask extends Silence {
+  readonly kind: 'silent manager';
+  readonly task: Task;
+  readonly name: string;
+  readonly hasEnded: boolean;
 }
 
 /** Why a task has ended. `times` counts the consecutive tasks of its slot that ended in the same way. */

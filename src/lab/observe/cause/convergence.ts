@@ -59,10 +59,12 @@ function abandonedSlot(swarm: Swarm, service: Service): string | undefined {
   return last && `${taskText(swarm, last)}, and its restart policy allows no other`;
 }
 
-/** Describes a cause by the state and error of a task. Undefined if the managers' records do not show it. */
+/** Describes a cause by the state and error of a task. Undefined if no task's record shows it. */
 export function taskErrorOf(swarm: Swarm, cause: ServiceCause): string | undefined {
   if (cause.kind === 'surplus' && cause.why === 'one slot')
     return `${cause.service.spec.name} runs ${cause.running} tasks instead of ${cause.wanted}, two of them in one slot`;
+  if (cause.kind === 'silent manager')
+    return `${taskText(swarm, cause.task)} in the managers' records, because ${cause.machine} has stopped reporting its tasks`;
   if (cause.kind !== 'shortfall') return undefined;
   const {
     tasks: [task],

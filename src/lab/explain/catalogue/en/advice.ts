@@ -2,6 +2,7 @@
 
 export const advice = {
   restartHosts: (hosts: string) => `Restart ${hosts}.`,
+  restartEngine: (host: string) => `Restart Docker on ${host}`,
   resumeHosts: (hosts: string) => `Resume ${hosts}.`,
   unlockHosts: (hosts: string) => `Enter the unlock key on ${hosts}, with docker swarm unlock.`,
   repairNetwork: () => 'Repair the network.',

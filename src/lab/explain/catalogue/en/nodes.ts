@@ -21,6 +21,27 @@ export const nodes = {
   ruleAutolock: () =>
     'With autolock, a restarted manager cannot read its Raft log until it gets the unlock key.',
   untilUnlocked: () => 'Nothing, until it is unlocked. It runs no tasks, and does not count for the quorum.',
+  hasStoppedReporting: (host: string) => `${host} has stopped reporting its tasks`,
+  readyButSilent: (host: string, leader: string) =>
+    `${host} is ready, but has stopped reporting its tasks: a report to ${leader} is stuck.`,
+  taskUnreported: (task: string, hasEnded: boolean, host: string) =>
+    `${task} has ${hasEnded ? 'ended' : 'started'}, but the managers do not know: ${host} has stopped reporting its tasks.`,
+  managersDoNotKnow: (task: string, hasEnded: boolean) =>
+    `The node stays ready, and the managers do not know that ${task} has ${hasEnded ? 'ended' : 'started'}.`,
+  reportsWaitFor: (leader: string) =>
+    `A report to the lost leader ${leader} blocks all later ones, for up to 16 minutes.`,
+  silenceRemedies: (host: string) =>
+    `Restart Docker on ${host} to end this, and keep tasks off the managers to avoid it.`,
+  sendsStuckReport: (host: string, leader: string) =>
+    `${host} sends the status of a task to ${leader}, its leader at that time, and gets no answer.`,
+  holdsReports: (host: string) =>
+    `${host} has registered with the new leader, but all its reports wait behind that one.`,
+  ruleSilentManager: () =>
+    "A manager's report has no time limit. It waits until the connection to the old leader recovers or ends.",
+  untilConnectionEnds: (leader: string) =>
+    `Nothing, until ${leader} returns or the connection times out, 16 minutes after the loss.`,
+  avoidSilentManager: () =>
+    'To avoid this, keep tasks off the managers: drain them, or add the constraint node.role==worker.',
   neverTriedToJoin: (host: string) => `${host} is not in the swarm: nobody has run docker swarm join there.`,
   notJoined: (host: string, hasFailed: boolean) =>
     `${host} is not in the swarm: its last attempt to join ${hasFailed ? 'has failed' : 'has not succeeded yet'}.`,

@@ -5,6 +5,7 @@ import { zh } from './spacing.ts';
 
 export const advice: typeof english = {
   restartHosts: (hosts) => zh`重启 ${hosts}。`,
+  restartEngine: (host) => zh`重启 ${host} 上的 Docker`,
   resumeHosts: (hosts) => zh`让 ${hosts} 恢复运行。`,
   unlockHosts: (hosts) => zh`在 ${hosts} 上用 docker swarm unlock 输入解锁密钥。`,
   repairNetwork: () => '修复网络。',

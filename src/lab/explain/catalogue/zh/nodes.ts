@@ -22,6 +22,23 @@ export const nodes: typeof english = {
   waitForUnlockKey: (nodes) => zh`${nodes} 在开启自动锁定的情况下重启，正在等待解锁密钥。`,
   ruleAutolock: () => '开启自动锁定后，重启的管理节点要得到解锁密钥才能读取自己的 Raft 日志。',
   untilUnlocked: () => '在解锁之前不会有变化。它不运行任务，也不计入法定人数。',
+  hasStoppedReporting: (host) => zh`${host} 已不再报告它的任务`,
+  readyButSilent: (host, leader) =>
+    zh`${host} 仍然就绪，但已不再报告它的任务：发给 ${leader} 的一份报告卡住了。`,
+  taskUnreported: (task, hasEnded, host) =>
+    zh`${task} 已经${hasEnded ? '结束' : '启动'}，但管理节点并不知道：${host} 已不再报告它的任务。`,
+  managersDoNotKnow: (task, hasEnded) =>
+    zh`该节点仍然就绪，而管理节点不知道 ${task} 已经${hasEnded ? '结束' : '启动'}。`,
+  reportsWaitFor: (leader) => zh`发给已丢失的领导者 ${leader} 的一份报告阻塞了之后的所有报告，最长 16 分钟。`,
+  silenceRemedies: (host) =>
+    zh`重启 ${host} 上的 Docker 可以结束这种状态；不在管理节点上运行任务可以避免它。`,
+  sendsStuckReport: (host, leader) =>
+    zh`${host} 把一个任务的状态发给当时的领导者 ${leader}，但没有得到回应。`,
+  holdsReports: (host) => zh`${host} 已向新的领导者注册，但它的所有报告都排在那一份之后等待。`,
+  ruleSilentManager: () => '管理节点的报告没有时间限制，会一直等到通往旧领导者的连接恢复或结束。',
+  untilConnectionEnds: (leader) => zh`在 ${leader} 恢复或连接超时（丢失后 16 分钟）之前不会有变化。`,
+  avoidSilentManager: () =>
+    '要避免这种情况，请不要在管理节点上运行任务：排空它们，或添加约束 node.role==worker。',
   neverTriedToJoin: (host) => zh`${host} 不在集群中：没有人在它上面运行过 docker swarm join。`,
   notJoined: (host, hasFailed) =>
     zh`${host} 不在集群中：它最近一次加入${hasFailed ? '失败了' : '还没有成功'}。`,

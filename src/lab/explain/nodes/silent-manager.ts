@@ -1,0 +1,66 @@
+// Explains a manager that has stopped reporting its tasks (R-R243), for a question about that node, or about a
+// service or task that it holds up.
+
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import type { Silence } from '../../observe/cause/cause.ts';
+import { findUnreported, silenceOf } from '../../observe/cause/silence.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import { lastDisruption } from '../causes/disruptions.ts';
+import { linkAt } from '../causes/links.ts';
+import type { Diagnosis } from '../diagnosis.ts';
+import { chainOf } from '../explanation.ts';
+import { restartEngine, restoreHosts } from '../future/advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
+import type { RunRecord } from '../record.ts';
+
+export function explainSilentNode(record: RunRecord, host: string): Diagnosis | undefined {
+  const silence = silenceOf(record.swarm, host);
+  const line = silence && msg('readyButSilent', host, silence.oldLeader);
+  return silence && line && explainSilence(record, silence, host, line);
+}
+
+export function explainUnreportedTask(record: RunRecord, task: Task): Diagnosis | undefined {
+  const state = record.state();
+  const service = state?.get('service', task.serviceId);
+  const found = state && service && findUnreported({ swarm: record.swarm, state, service }, [task]);
+  if (found === undefined) return undefined;
+  const line = msg('taskUnreported', found.name, found.hasEnded, found.machine);
+  return explainSilence(record, found, found.name, line, task.serviceId);
+}
+
+/** @param serviceId the service that a fix must also repair */
+export function explainSilence(
+  record: RunRecord,
+  { machine, oldLeader }: Silence,
+  subject: string,
+  line: Message,
+  serviceId?: string,
+): Diagnosis {
+  // The agent has sent no report since the one that is stuck.
+  const sent = record.events.findLast(
+    ({ body }) =>
+      body.kind === 'call' && body.call.method === 'dispatcher.report' && body.route[0] === machine,
+  );
+  const loss = lastDisruption(record, oldLeader, record.last.seq);
+  const isMet = (world: SwarmWorld): boolean => {
+    const memory = world.stateOf(machine);
+    return memory?.role === 'node' && memory.agent !== undefined && memory.agent.stuckReport === undefined;
+  };
+  const fixes = [restartEngine(machine), restoreHosts(record, [oldLeader])];
+  return {
+    subject,
+    line,
+    chain: chainOf([
+      ...(loss ? [loss.link] : []),
+      ...(sent ? [linkAt(sent, machine, msg('sendsStuckReport', machine, oldLeader))] : []),
+      linkAt(record.last, machine, msg('holdsReports', machine)),
+    ]),
+    rule: { text: msg('ruleSilentManager'), tag: 'src', reference: 'R-R243' },
+    ifQuiet: msg('untilConnectionEnds', oldLeader),
+    youCan: [
+      ...(verifiedAdvice(record, fixes, { serviceId, isMet }) ?? []),
+      { text: msg('avoidSilentManager') },
+    ],
+  };
+}
