@@ -62,6 +62,7 @@ export interface Fact {
     | 'pinned'
     | 'waits-for-room'
     | 'restart-attempts'
+    | 'silent-manager'
     | 'one-machine'
     | 'one-machine-swarm'
     | 'one-manager'

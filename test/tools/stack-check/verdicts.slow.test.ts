@@ -42,6 +42,15 @@ describe('every service is observed', () => {
     expect(cell(result, 'api', 'machine drained')?.requests?.sent).toBeGreaterThan(0);
   });
 
+  test('a service that waits for a silent manager gets a note, and no pass in that trial', async () => {
+    const trial = 'leader lost during an update';
+    const agents = [1, 2, 3].map((n) => `  agent${n}: { image: example/agent, deploy: { mode: global } }`);
+    const result = await check(agents.join('\n'), '', { groups: new Set([trial]) });
+    const [service = ''] = result.facts.find(({ name }) => name === 'silent-manager')?.services ?? [];
+    expect(cell(result, service, trial)?.verdict).toBe('not applicable');
+    expect(found(result)).toEqual([]);
+  });
+
   test('a crash loop is not a recovery', async () => {
     const result = await check('  mailer: { image: example/mailer, deploy: { replicas: 2 } }');
     expect(cell(result, 'mailer', 'bad image')).toMatchObject({

@@ -43,11 +43,14 @@ export function factsOf(
       ({ trial, observed }) =>
         trial.group === 'machine lost' && (observed.services.get(name)?.shortfall?.pending ?? 0) > 0,
     );
+  const awaitsSilentManager = ({ name }: StackService): boolean =>
+    results.some(({ observed }) => observed.services.get(name)?.awaitsSilentManager);
   return [
     ...singleReplica(single, cells, down),
     ...pinned(services.filter(({ name }) => waiting.has(name))),
     ...note('waits-for-room', namesOf(passing.filter(isShort)), msg('waitsForRoom')),
     ...note('restart-attempts', namesOf(services.filter(hasLimitedAttempts)), msg('limitedAttempts')),
+    ...note('silent-manager', namesOf(services.filter(awaitsSilentManager)), msg('runsOnManagers')),
     ...note(
       'one-machine',
       namesOf(

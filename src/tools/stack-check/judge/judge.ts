@@ -188,6 +188,8 @@ function judgeService(
     return only(isElsewhere ? undefined : notApplicable(msg('onlyManagerLost')));
   }
   if (lostQuorum(result)) return only(blocked(msg('hadNoQuorum')));
+  // No setting of a service helps if it must run on managers, as a global agent must. A note names the risk.
+  if (seen.awaitsSilentManager) return only(notApplicable(msg('awaitsSilentManager')));
   const subject = {
     service,
     trial,

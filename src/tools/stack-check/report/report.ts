@@ -202,6 +202,7 @@ function withoutRepeats(table: Table, t: Catalogue): Table {
 const lastingOutages: readonly Fact['name'][] = [
   'pinned',
   'waits-for-room',
+  'silent-manager',
   'one-machine',
   'one-machine-swarm',
   'one-manager',

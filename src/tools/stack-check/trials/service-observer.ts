@@ -3,10 +3,12 @@
 // the project's default properties.
 
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
+import { findUnreported } from '../../../lab/observe/cause/silence.ts';
 import { ConvergenceCache } from '../../../lab/observe/converged.ts';
 import { type Harm, outageHarm } from '../../../lab/observe/harm.ts';
 import type { MemoryKill } from '../../../lab/observe/memory.ts';
 import { servicePrograms, startedContainers } from '../../../lab/observe/programs.ts';
+import { isUpdating } from '../../../lab/observe/quiescence.ts';
 import { ContainerTracker, type RunningContainer } from '../../../lab/observe/running.ts';
 import {
   type DataLoss,
@@ -53,6 +55,8 @@ export interface ServiceObservation {
   readonly memoryKill: MemoryKill | undefined;
   /** What was missing when a step ended; undefined if the service had recovered by itself. */
   readonly shortfall: Shortfall | undefined;
+  /** Set if a step ended while a silent manager kept the service from recovering, or its update from ending. */
+  readonly awaitsSilentManager?: true;
 }
 
 /** A container on `to` ran without the files that were at this path on `from`. */
@@ -98,6 +102,7 @@ export class ServiceObserver {
   #rejection = '';
   #memoryKill: MemoryKill | undefined;
   #shortfall: Shortfall | undefined;
+  #awaitsSilentManager = false;
 
   /** @param all the observed services of the stack */
   constructor(swarm: Swarm, service: StackService, all: readonly StackService[]) {
@@ -172,6 +177,10 @@ export class ServiceObserver {
     );
     this.#rejection ||= rejected?.status.err ?? '';
     this.#memoryKill ??= memoryKillOf(this.service, this.#swarm, this.#began);
+    const service = state?.get('service', this.service.id);
+    if (state && service && (!this.#isStable || isUpdating(service)))
+      this.#awaitsSilentManager ||=
+        findUnreported({ swarm: this.#swarm, state, service }, tasks) !== undefined;
     if (this.#isStable) return;
     if (!this.#running.isMet) this.#harmAtEnd ??= outageHarm(this.#swarm, this.service.fullName);
     const pending = tasks.filter(
@@ -200,6 +209,7 @@ export class ServiceObserver {
       memoryKill: this.#memoryKill,
       rejection: this.#rejection,
       shortfall: this.#shortfall,
+      ...(this.#awaitsSilentManager && { awaitsSilentManager: true }),
     };
   }
 }

@@ -42,6 +42,7 @@ export const trials = {
   updateNotStarted: () => 'the update did not start',
   updateNotFinished: () => 'the update did not finish',
   updateAwaitsMachine: () => 'no other machine can run its task, so the update waits for the lost one',
+  awaitsSilentManager: () => 'a manager has stopped reporting its tasks',
   updateAwaitsRoom: () => 'the update waits for room',
   updateInProgress: (time: number) => `the update was still in progress after ${seconds(time)}`,
   needNotBack: () => 'a service that it needs does not come back',
@@ -49,6 +50,8 @@ export const trials = {
   asIfRepaired: (findings: string) =>
     `the trials that ${findings} prevents were judged as if it were repaired`,
   waitsForRoom: () => 'fewer replicas while a machine is down, because the others have no room',
+  runsOnManagers: () =>
+    'if the leader is lost during an update, a manager can stop reporting its tasks for 16 minutes. Restart Docker there, or avoid it with the constraint node.role == worker',
   limitedAttempts: () =>
     'a replica stays down once it has used up max_attempts. A lost machine counts as an attempt. Attempts add up within the window, or without one until the next update',
   neverCutOff: (service: string, property: string) =>

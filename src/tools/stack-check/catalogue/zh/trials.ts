@@ -52,12 +52,15 @@ export const trials: typeof english = {
   updateNotStarted: () => '更新没有开始',
   updateNotFinished: () => '更新没有完成',
   updateAwaitsMachine: () => '其他机器都不能运行它的任务，所以更新在等待断电的那台',
+  awaitsSilentManager: () => '一个管理节点不再报告它的任务',
   updateAwaitsRoom: () => '更新在等待能放下新任务的机器',
   updateInProgress: (time) => zh`${seconds(time)}后更新仍在进行`,
   needNotBack: () => '它依赖的服务没有恢复',
 
   asIfRepaired: (findings) => zh`${findings} 使部分试验无法进行，这些试验按它已修复来评判`,
   waitsForRoom: () => '有机器下线时副本会减少，因为其他机器放不下',
+  runsOnManagers: () =>
+    '如果领导者在更新期间丢失，管理节点可能在 16 分钟内不再报告它的任务。可以重启那里的 Docker，或用约束 node.role == worker 避免',
   limitedAttempts: () =>
     '副本用完 max_attempts 后不再重启。机器丢失也算一次尝试。次数在 window 内累计；没有 window 时，一直累计到下一次更新',
   neverCutOff: (service, property) =>
