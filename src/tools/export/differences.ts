@@ -35,7 +35,8 @@ export function differences(test: TranslatedTest, hasLongerCrashes: boolean): re
 
   for (const { manager } of schedule.leaders ?? [])
     notes.push(`"lead ${manager}" is left out: ${noHandOver}`);
-  for (const race of schedule.races ?? []) notes.push(`"${raceText(race)}" is left out: ${noFixedRace}`);
+  for (const race of schedule.races ?? [])
+    notes.push(`"${raceText(race)}" is left out: ${noFixedRace(race.name)}`);
   if (kinds.some((kind) => faultKindRecords[kind].isAway !== undefined))
     notes.push(
       `swarmlab's machines boot in ${boot} by default, and its engines start within 3s: the real ones take their own time`,

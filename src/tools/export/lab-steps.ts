@@ -6,6 +6,7 @@ import type { Property } from '../../lab/properties/conditions/condition.ts';
 import { parseCondition, parseProperty } from '../../lab/properties/conditions/parse.ts';
 import type { FaultKind } from '../../simulation/faults/kinds.ts';
 import { equalData } from '../../simulation/model/equal.ts';
+import { isRaceName, races } from '../../simulation/model/races.ts';
 import { conditionWords, secondsWord } from './words.ts';
 
 export interface LabStep {
@@ -24,7 +25,13 @@ export interface StepContext {
 }
 
 export const noHandOver = 'Docker cannot choose its leader, so the script only checks who leads';
-export const noFixedRace = 'real engines take each side of a race only in some runs';
+
+export function noFixedRace(name: string | undefined): string {
+  const history = isRaceName(name) ? races[name].history : undefined;
+  return history === undefined
+    ? 'real engines take each side of a race only in some runs'
+    : `real engines take the harmful side in ${history}`;
+}
 
 const skip = ['skip'];
 const faultCommands: Readonly<Record<string, FaultKind>> = {
@@ -64,7 +71,7 @@ export function labStep(args: readonly string[], context: StepContext): LabStep 
   if (command === 'registry')
     return { action: [rest[0] === 'down' ? 'inject' : 'release', 'registry_down'], kind: 'registry' };
   if (command === 'lead') return { action: skip, note: `${line} is left out: ${noHandOver}` };
-  if (command === 'race') return { action: skip, note: `${line} is left out: ${noFixedRace}` };
+  if (command === 'race') return { action: skip, note: `${line} is left out: ${noFixedRace(rest[0])}` };
   if (command === 'faults')
     return { action: rest[0] === 'begin' ? ['begin'] : ['sleep', secondsWord(context.outlastingTime)] };
   if (command === 'property' || command === 'promise') return propertyStep(rest, context);
