@@ -35,6 +35,11 @@ test('the service, its task and the node have the same cause', () => {
   }
 });
 
+test('the chain starts at the loss of the leader, also just after its return', () => {
+  const record = afterExit((lab) => lab.restart('manager1'));
+  expect(explainIn(record, 'manager2').chain[0]?.sentence).toContain('manager1 loses power');
+});
+
 test('a silent manager is not blamed for a task that fits on no node', () => {
   const record = afterExit((lab) => {
     lab.atLeader().service.create('db', { image: 'nginx', constraints: ['node.labels.disk==ssd'] });

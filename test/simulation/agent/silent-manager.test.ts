@@ -67,7 +67,7 @@ test.each<[string, () => ReturnType<typeof exitAfterLoss>]>([
 
 test('a new swarm behaves like an old one on the harmful side of the race', () => {
   const swarm = assembledSwarm(3, 1);
-  swarm.fault({ kind: 'race', name: 'silent-manager', mode: 'always' });
+  swarm.world.races.setMode('silent-manager', 'always');
   expect(exitAfterLoss(swarm).isReplacedWithin(80 * second)).toBe(false);
 });
 

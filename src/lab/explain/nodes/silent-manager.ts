@@ -2,17 +2,21 @@
 // service or task that it holds up.
 
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
+import { second } from '../../../simulation/model/duration.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import type { Silence } from '../../observe/cause/cause.ts';
 import { findUnreported, silenceOf } from '../../observe/cause/silence.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { lastDisruption } from '../causes/disruptions.ts';
+import { disruptionSince, lastDisruption } from '../causes/disruptions.ts';
 import { linkAt } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { restartEngine, restoreHosts } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import type { RunRecord } from '../record.ts';
+
+/** How long after the leader's loss an agent can still have its session: a heartbeat period and a call's timeout. */
+const lossWindow = 11 * second;
 
 export function explainSilentNode(record: RunRecord, host: string): Diagnosis | undefined {
   const silence = silenceOf(record.swarm, host);
@@ -42,7 +46,14 @@ export function explainSilence(
     ({ body }) =>
       body.kind === 'call' && body.call.method === 'dispatcher.report' && body.route[0] === machine,
   );
-  const loss = lastDisruption(record, oldLeader, record.last.seq);
+  // The fault may have been repaired, and may have hit the follower.
+  const since = (sent?.at ?? 0) - lossWindow;
+  const [loss] = [oldLeader, machine].flatMap(
+    (host) =>
+      disruptionSince(record, host, record.last.seq, since) ??
+      lastDisruption(record, host, record.last.seq) ??
+      [],
+  );
   const isMet = (world: SwarmWorld): boolean => {
     const memory = world.stateOf(machine);
     return memory?.role === 'node' && memory.agent !== undefined && memory.agent.stuckReport === undefined;

@@ -25,6 +25,7 @@ export function shortageOf(
   cause: ServiceCause,
   machines: readonly MachineViewModel[],
 ): Shortage {
+  if (cause.kind === 'silent manager' && cause.hasEnded) return { why: 'stopped' };
   if (cause.kind !== 'shortfall') return { why: 'starting' };
   const { tasks, loss, obstacle } = cause;
   if (obstacle.kind === 'no node')
