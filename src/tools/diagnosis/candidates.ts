@@ -111,6 +111,8 @@ function serviceChanges(cause: ServiceCause, session: Session, machines: Machine
       return [cause.loss?.kind === 'unhealthy' && edit.longerStartPeriod];
     case 'not serving':
       return [cause.how === 'hangs' && edit.healthCheck, cause.how === 'host port' && edit.ingress];
+    case 'silent manager':
+      return [edit.offManagers];
     case 'unreachable':
       return [...spread, edit.oneMoreReplica];
     case 'data lost':

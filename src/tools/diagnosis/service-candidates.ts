@@ -135,6 +135,12 @@ export function serviceCandidates(spec: ServiceSpec, session: Session) {
       replicas === 1 &&
       pin === undefined &&
       offer(`pin ${name} to one machine`, edits.addConstraints(`node.hostname==${machine}`)),
+    // A global service would no longer cover the managers.
+    offManagers:
+      replicas > 0 &&
+      isMovable &&
+      session.swarm.machines.some(({ role }) => role === 'worker') &&
+      offer(`keep ${name} off the managers`, edits.addConstraints('node.role==worker')),
     unpin:
       pin !== undefined &&
       isMovable &&

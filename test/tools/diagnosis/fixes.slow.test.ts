@@ -141,3 +141,14 @@ test('a fix that was not tried in the whole test is not called tested', async ()
   expect(await fixAfter(3)).toContain('Tried only in 2 runs of the same 3 seeds');
   expect(await fixAfter(4)).toContain('Tested in the same 3 seeds.');
 });
+
+test('a service behind a silent manager is kept off the managers', async () => {
+  const lines = [
+    'lab cluster --managers 3 --workers 1; lab race silent-manager always',
+    'docker service create -q --name web --replicas 4 nginx',
+    "lab property 'web.running >= 4 within 2m'",
+    "lab crash manager1; sleep 2; ssh manager2 'docker ps -q | xargs -r docker kill'; sleep 150",
+  ];
+  const [fix = ''] = fixesIn((await run(lines, {})).text);
+  expect(fix).toBe('Keep web off the managers (--constraint node.role==worker). Tested in this run only.');
+});
