@@ -27,7 +27,7 @@ export interface RemoteLeader {
 }
 
 /** A report that has outlived its session, in a stalled connection to the leader of that time (R-R243). */
-export interface StuckReport {
+interface StuckReport {
   readonly leader: RemoteLeader;
   readonly socket: OwnSocket;
 }

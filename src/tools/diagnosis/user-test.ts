@@ -17,7 +17,7 @@ export type Change = (subject: TestDefinition) => TestDefinition;
 export type Replay = (change: Change) => Promise<CheckedRun>;
 
 /** Receives each run of a test. It throws to end the test early. */
-export type OnRun = (outcome: RunOutcome, replay: Replay) => Promise<void>;
+type OnRun = (outcome: RunOutcome, replay: Replay) => Promise<void>;
 
 export interface UserTest {
   /** Completes "Tested in", such as `the same campaign`. */

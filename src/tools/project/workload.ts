@@ -54,7 +54,7 @@ export class Deployments {
   workload(given: readonly (string | CustomProperty)[], next?: Workload): Workload {
     return {
       setup: { cluster: { managers: 1 }, fresh: true },
-      hasGeneratedSwarm: this.#project.cluster === undefined,
+      hasGeneratedSwarm: !this.#project.isReal,
       replacesWorld: true,
       start: (session, io) => {
         let execution: Execution | undefined;
