@@ -69,7 +69,7 @@ export function handleNode(
       if (memory.agent?.stuckReport !== undefined) withAgent(context, config, memory, resumeReports);
       breakStaleStreams(context, memory);
       syncLock(context, memory);
-      handleRemoval(context, memory);
+      handleRemoval(context, config, memory);
       return;
     case 'raft.probe':
       context.send(context.from, { ...body, kind: 'raft.probed', listening: memory.manager !== undefined });

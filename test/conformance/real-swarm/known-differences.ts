@@ -163,11 +163,6 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     isUnusual: true,
   },
   {
-    script: 'power-cut-after-demotion',
-    cause: 'a demoted node has its worker certificate within 1.5 s here, and real nodes needed longer',
-    observations: ['the output'],
-  },
-  {
     script: 'traefik',
     cause: 'about half of the seeds also answer 502, which the only recording did not',
     observations: ['crash, statuses'],

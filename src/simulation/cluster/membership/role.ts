@@ -105,7 +105,7 @@ export function renewalAnswered(
   memory.expiredAt = undefined;
   setIdentity(context, memory, { ...identity, nodeId, role, validity });
   if (role === 'worker') {
-    dropManager(context, memory);
+    dropManager(context, config, memory);
     removeLock(context, memory);
     clearFailure(memory);
   } else {
@@ -118,7 +118,8 @@ export function renewalAnswered(
 }
 
 /** Stops the manager and deletes its Raft data. */
-function dropManager(context: NodeContext, memory: NodeMemory): void {
+function dropManager(context: NodeContext, config: NodeConfig, memory: NodeMemory): void {
+  keepFirstSession(context, config, memory);
   stopManager(context, memory);
   breakStaleStreams(context, memory);
   if (memory.joining !== undefined) context.cancel(memory.joining.timer);
@@ -128,12 +129,31 @@ function dropManager(context: NodeContext, memory: NodeMemory): void {
 }
 
 /**
+ * Lets the first session of a manager that has joined outlast that manager (R-R187). The real session uses the join
+ * address from the start. The simulated one uses the node's own manager until now, and the leader already sends its
+ * streams straight to the agent.
+ */
+function keepFirstSession(
+  context: NodeContext,
+  { addr }: NodeConfig,
+  { agent, manager, joinedThrough }: NodeMemory,
+): void {
+  if (agent?.ownSocket !== 'join address' || agent.session.phase !== 'open') return;
+  const peer = joinedThrough && agent.remotes.get(joinedThrough.host)?.peer;
+  if (peer === undefined) return;
+  manager?.sessionCalls?.delete(context.host);
+  agent.session = { ...agent.session, manager: peer.host };
+  agent.connection = { peer, source: addr };
+  agent.ownSocket = undefined;
+}
+
+/**
  * Stops a manager that has learned of its removal from the Raft group. The node then waits for the worker
  * role. Call it after every manager event.
  */
-export function handleRemoval(context: NodeContext, memory: NodeMemory): void {
+export function handleRemoval(context: NodeContext, config: NodeConfig, memory: NodeMemory): void {
   if (memory.manager?.expelled !== true || memory.identity === undefined) return;
-  dropManager(context, memory);
+  dropManager(context, config, memory);
   awaitWorkerRole(context, memory);
 }
 

@@ -47,6 +47,21 @@ describe('demoting a manager', () => {
     expect(members(swarm, 'manager1')).toEqual(['manager1', 'manager2']);
   });
 
+  it('R-R187: a follower keeps its first session', () => {
+    const swarm = assembledSwarm(3, 0);
+    const sessionCall = () => {
+      const session = swarm.memoryOf('manager3')?.agent?.session;
+      return session?.phase === 'open' ? session.call : undefined;
+    };
+    swarm.advance(second);
+    const first = sessionCall();
+    expect(first).toBeDefined();
+    expect(demote(swarm, 'manager3')).toBeUndefined();
+    swarm.advance(20 * second);
+    expect(swarm.managerOf('manager3')).toBeUndefined();
+    expect(sessionCall()).toBe(first);
+  });
+
   it('E-63: of 3 with one dead only the dead one is allowed', () => {
     const swarm = assembledSwarm(3, 0);
     crash(swarm, 'manager3');

@@ -7,7 +7,16 @@ import { TaskState } from '../../../../src/simulation/model/state.ts';
 import { serviceSpec } from '../../model/specs.ts';
 import { Client, forceNewCluster, leaveSwarm } from '../client.ts';
 import { assembledSwarm, awaitLeader, createRunning, record, refusal } from '../helpers.ts';
-import { crash, isolate, members, nodeOf, restart, swarmWithoutInvariants, until } from './helpers.ts';
+import {
+  crash,
+  isolate,
+  members,
+  nodeOf,
+  restart,
+  setRole,
+  swarmWithoutInvariants,
+  until,
+} from './helpers.ts';
 
 describe('removing a node', () => {
   it('R-R140: that is unknown is not found', () => {
@@ -99,6 +108,17 @@ describe('removing a node', () => {
     swarm.join('worker1', 'manager2', new Client(swarm, 'manager1').cluster().joinTokens.worker);
     until(swarm, 'it is ready', () => nodeOf(swarm, 'worker1')?.status.state === 'ready', 10 * second);
     expect(nodeOf(swarm, 'worker1')?.id).not.toBe(id);
+  });
+
+  it('R-R141, R-R187: just after its demotion stops its containers, because its first session is remote', () => {
+    const swarm = assembledSwarm(3, 0);
+    createRunning(swarm, 'manager1', 'web', 3);
+    setRole(swarm, 'manager1', 'manager3', 'worker');
+    until(swarm, 'its manager stops', () => swarm.managerOf('manager3') === undefined, 2 * second);
+    new Client(swarm, 'manager1').removeNode('manager3', true);
+    swarm.advance(20 * second);
+    const containers = [...(swarm.memoryOf('manager3')?.agent?.containers.values() ?? [])];
+    expect(containers.map(({ phase }) => phase)).toEqual(['exited']);
   });
 
   /**
