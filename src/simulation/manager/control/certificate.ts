@@ -31,6 +31,9 @@ export function issueCertificate(context: ControlContext, tx: Transaction, call:
 export function renewCertificate(context: ControlContext, tx: Transaction, nodeId: string): ControlResult {
   const node = tx.get('node', nodeId);
   if (node === undefined) throw new CallFailure('NotFound', `node ${nodeId} not found`);
+  // SwarmKit stores every request in the node's record. That matters only during a demotion, because the role manager
+  // takes its next step at any update of the node (R-R132).
+  if (node.role !== node.spec.role) tx.assign('node', nodeId, { status: { ...node.status } });
   return certificate(context, tx, nodeId, node.role);
 }
 

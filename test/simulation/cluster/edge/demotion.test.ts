@@ -177,6 +177,16 @@ describe('demoting a manager', () => {
     expect(swarm.leader()).toBe('manager1');
   });
 
+  it('R-R132: its first renewal brings a manager certificate, and makes the leader change its role', () => {
+    const swarm = assembledSwarm(3, 0);
+    expect(demote(swarm, 'manager3')).toBeUndefined();
+    swarm.advance(0.4 * second);
+    expect(nodeOf(swarm, 'manager3')?.role).toBe('manager');
+    swarm.advance(0.2 * second);
+    expect(nodeOf(swarm, 'manager3')?.role).toBe('worker');
+    expect(swarm.memoryOf('manager3')?.identity?.role).toBe('manager');
+  });
+
   it('R-R131, R-R132: a demotion that has become unsafe waits', () => {
     const swarm = assembledSwarm(4, 0);
     crash(swarm, 'manager4');
@@ -212,6 +222,17 @@ describe('promoting a node', () => {
     until(swarm, 'both have the role', () => roles().every((role) => role === 'manager'), second);
     expect(new Client(swarm, 'manager1').nodes().managers.size).toBe(1);
     until(swarm, 'both are members', () => members(swarm, 'manager1').length === 3, 5 * second);
+  });
+
+  it('R-R134: that has no worker certificate since its demotion starts its manager after two waits of 16 s', () => {
+    const swarm = assembledSwarm(3, 0);
+    expect(demote(swarm, 'manager3')).toBeUndefined();
+    swarm.advance(second);
+    setRole(swarm, 'manager1', 'manager3', 'manager');
+    swarm.advance(30 * second);
+    expect(swarm.managerOf('manager3')).toBeUndefined();
+    swarm.advance(3 * second);
+    expect(members(swarm, 'manager3')).toEqual(['manager1', 'manager2', 'manager3']);
   });
 
   it('R-R130: and demoting it before it is a member is rejected', () => {
