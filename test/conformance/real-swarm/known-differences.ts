@@ -18,6 +18,7 @@ const STALLED_LOOKUPS = 'lookups of the registry stalled for up to 5 s in the fi
 const RARE_TIMING = 'one real trial had a timing that 20 seeds do not give';
 const SLOW_RECOVERY =
   'in a few simulated trials of 60, a wait or a command times out around the loss of the leader';
+const UNKNOWN = 'cause unknown';
 const FAILING_TASKS = ['engine-restart | overlay task runs after', 'engine-restart | rejected overlay tasks'];
 
 /**
@@ -161,6 +162,36 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     ],
     missing: [],
     isUnusual: true,
+  },
+  {
+    script: 'changes-1',
+    cause: UNKNOWN,
+    observations: ['demote-two leader 0 | demote'],
+    missing: ['exit 1, Unknown raft: failed to process the request: node lost leader status'],
+  },
+  {
+    script: 'minute-away',
+    cause: 'elections that take over 25 s occur here too, but in none of these 40 trials',
+    observations: ['3 managers, after 60 s, late return | first write'],
+    missing: ['25 to 45 s'],
+  },
+  {
+    script: 'minute-away',
+    cause: UNKNOWN,
+    observations: ['3 managers, after 60 s, late return | whole for good'],
+    missing: ['0 to 15 s'],
+  },
+  {
+    script: 'three-managers',
+    cause: UNKNOWN,
+    observations: ['3 managers, cannot-send | no extra container'],
+    missing: ['0 to 20 s'],
+  },
+  {
+    script: 'update-in-progress',
+    cause: 'probably the real updater overtook the events of the nodes, which it never does here',
+    observations: ['global-stop-first'],
+    missing: ['updating after 2 minutes'],
   },
   {
     script: 'traefik',

@@ -58,7 +58,7 @@ export const realSwarmSuite = suiteOf(QUICK_SCRIPTS);
 export const outcomesSuite = suiteOf(
   [
     ...QUICK_SCRIPTS,
-    ...ownScripts(TRIALS, 'trials'),
+    ...ownScripts(TRIALS, 'trials', 'elections', 'membership', 'restarts'),
     ...ownScripts(RANDOM_UPDATES, 'random-updates', 'disturbed-updates'),
   ].map((script) => ({ ...script, minSeeds: 5 })),
 );
