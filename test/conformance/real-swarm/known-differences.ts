@@ -17,7 +17,7 @@ const STALE_VXLAN = 'the overlay was unusable after an engine restart';
 const STALLED_LOOKUPS = 'lookups of the registry stalled for up to 5 s in the first recording';
 const RARE_TIMING = 'one real trial had a timing that 20 seeds do not give';
 const SLOW_RECOVERY =
-  'in a few simulated trials of 60, a wait or a command times out around the loss of the leader';
+  'a leader that was away for over 53 s can reconnect late and force an election, as real ones do in minute-away';
 const UNKNOWN = 'cause unknown';
 const FAILING_TASKS = ['engine-restart | overlay task runs after', 'engine-restart | rejected overlay tasks'];
 
