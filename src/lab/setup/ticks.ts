@@ -4,14 +4,17 @@ import type { MachineShape } from '../../simulation/cluster/shape.ts';
 import { areDefaultTicks, daemonTicks, maxTick } from '../../simulation/model/raft-ticks.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 
-/** Raft's timers, in ticks of one second. Each option of a machine replaces that option of the cluster. */
+/**
+ * Raft's timers, in ticks of one second. Each option of a machine replaces that option of the cluster. They are for
+ * experiments, because Docker's daemon rejects both settings in `daemon.json`.
+ */
 export interface TickOptions {
   /**
-   * `swarm-raft-election-tick` of `daemon.json`. A follower asks for votes after one to two times as many seconds
+   * The daemon's `swarm-raft-election-tick`. A follower asks for votes after one to two times as many seconds
    * without a leader. Must be greater than `heartbeatTick`. Default, also for 0: ten times `heartbeatTick`.
    */
   readonly electionTick?: number;
-  /** `swarm-raft-heartbeat-tick` of `daemon.json`: the seconds between a leader's heartbeats. Default, also for 0: 1. */
+  /** The daemon's `swarm-raft-heartbeat-tick`: the seconds between a leader's heartbeats. Default, also for 0: 1. */
   readonly heartbeatTick?: number;
 }
 

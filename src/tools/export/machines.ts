@@ -62,21 +62,14 @@ export function sizeNotes(machines: readonly MachineShape[]): readonly string[] 
     [cpus, memoryBytes, platform, generic, plugins, csi].some((each) => each !== undefined),
   );
   const engines = [...new Set(machines.flatMap(({ engineVersion }) => engineVersion ?? []))];
-  const valuesOf = ({ ticks }: MachineShape) => ticks && `${ticks.electionTick} and ${ticks.heartbeatTick}`;
-  const ticks = [...new Set(machines.flatMap((machine) => valuesOf(machine) ?? []))].map((values) => {
-    const names = machines.filter((machine) => valuesOf(machine) === values).map(({ name }) => name);
-    return `${values} on ${names.length === machines.length ? 'every machine' : listOf(names)}`;
-  });
   const own = sized.length === 0 ? '' : `, except as set for ${listOf(sized.map(({ name }) => name))}`;
   return [
     `the sizes, platforms and plugins of the machines are not checked: swarmlab's have 4 CPUs and 8 GiB${own}`,
     ...(engines.length === 0
       ? []
       : [`the versions of the engines are not checked: the prediction is for ${listOf(engines)}`]),
-    ...(ticks.length === 0
-      ? []
-      : [
-          `the Raft ticks are not set or checked: swarm-raft-election-tick and swarm-raft-heartbeat-tick in daemon.json must be ${ticks.join('; ')}`,
-        ]),
+    ...(machines.some(({ ticks }) => ticks !== undefined)
+      ? ['the Raft ticks are left out: Docker rejects them in daemon.json, so real managers have 10 and 1']
+      : []),
   ];
 }

@@ -1,4 +1,4 @@
-// The Raft ticks of daemon.json (R-R2, R-R3, R-R10), as options of a cluster and of a machine.
+// The Raft ticks of a daemon (R-R2, R-R3, R-R10), as options of a cluster and of a machine.
 
 import { expect, test } from 'vitest';
 import { createLab } from '../../../src/apps/testing/create-lab.ts';
@@ -124,7 +124,7 @@ test('a follower stays connected between rare heartbeats, while it forwards call
   expect(swarm.runUntil(hasStalled, 2 * minute)).toBe(false);
 });
 
-test('an export says which ticks the real machines need', () => {
+test('an export says that real machines have the default ticks', () => {
   const { machines } = clusterShape({ managers: 2, nodes: { manager2: { electionTick: 3 } } });
-  expect(sizeNotes(machines).at(-1)).toMatch(/daemon\.json must be 3 and 1 on manager2$/);
+  expect(sizeNotes(machines).at(-1)).toMatch(/^the Raft ticks are left out/);
 });
