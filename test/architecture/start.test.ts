@@ -34,6 +34,7 @@ test('the command line is read without the lab', () => {
     'src/apps/cli/output-option.ts',
     'src/cli.ts',
     'src/lab/base/exit-codes.ts',
+    'src/lab/base/json-text.ts',
     'src/lab/base/release.ts',
     'src/simulation/model/engine-versions.ts',
     'src/simulation/model/failure.ts',
