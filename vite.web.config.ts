@@ -26,6 +26,13 @@ export default defineConfig({
       output: {
         minify: true,
         comments: false,
+        // The playground needs all its static imports at once. As one chunk, they need no lists of exports.
+        codeSplitting: {
+          groups: [
+            { name: 'start', tags: ['$initial'], priority: 1 },
+            { name: 'lab', test: /worker[\\/]playground\.ts$/ },
+          ],
+        },
       },
     },
   },
