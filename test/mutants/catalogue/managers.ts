@@ -119,7 +119,8 @@ export const managers: readonly Mutant[] = [
     id: 'M-59',
     title: 'a demoted leader removes itself',
     file: 'src/simulation/manager/membership/roles.ts',
-    anchor: 'if (context.now() - state.transferSince < transferTimeout && context.handOver()) return;',
+    anchor:
+      'if (context.now() - state.transferSince < raftRequestTimeout(context.ticks) && context.handOver()) return;',
     replacement: '',
     caughtIn: 'test/simulation/cluster/edge/demotion.test.ts',
   },

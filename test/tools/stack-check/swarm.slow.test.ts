@@ -32,7 +32,7 @@ const found = ({ findings }: Awaited<ReturnType<typeof checkStack>>) =>
 test('the services of an existing swarm are checked on its nodes', async () => {
   const result = await checkStack([], { cluster: swarm(3) });
   expect(found(result)).toEqual(['update-loses production_web']);
-  expect([result.managers, result.workers, result.tried]).toEqual([3, 2, 17]);
+  expect([result.managers, result.workers, result.tried]).toEqual([3, 2, 18]);
 });
 
 test('the loss of the quorum is not blamed on the services', async () => {
