@@ -55,7 +55,7 @@ function isUnreadableCondition(error: unknown): error is MalformedCondition | Un
 
 /**
  * Records that a script has taken an unreadable condition for a false one. No handler excuses that.
- * @throws LimitExceeded if a script repeats a malformed condition, for which its loop would wait in vain
+ * @throws LimitExceeded if a script repeats a malformed condition, because its loop could never succeed
  */
 function refuseCondition(
   call: Pick<Check, 'command' | 'place'>,
