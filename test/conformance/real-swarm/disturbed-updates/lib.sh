@@ -35,3 +35,5 @@ lose_leader() {
   sleep 20; must is "$leader" down
 }
 return_leader() { lab restart "$leader" >/dev/null; must is "$leader" ready; }
+# After any election, the agents of managers use their local socket.
+earlier_election() { leader=$(manager_that_is Leader); lab pause "$leader" >/dev/null; sleep 26; lab resume "$leader" >/dev/null; sleep 5; must is "$leader" ready; }

@@ -10,11 +10,16 @@ export interface UpdateProfile {
   readonly fault: string;
   readonly begin: string;
   readonly end: string;
+  /** Runs before the first trial. With it, the fault hits all twelve updates, six at a time. */
+  readonly history?: string;
 }
+
+const LOST_LEADER: UpdateProfile = { managers: 3, fault: 'lost-leader', begin: 'lose_leader', end: 'return_leader' };
 
 export const UPDATE_PROFILES: ReadonlyMap<string, UpdateProfile> = new Map([
   ['updates-drain', { managers: 1, fault: 'drain', begin: 'availability drain', end: 'availability active' }],
-  ['updates-leader', { managers: 3, fault: 'lost-leader', begin: 'lose_leader', end: 'return_leader' }],
+  ['updates-leader', LOST_LEADER],
+  ['updates-history', { ...LOST_LEADER, history: 'earlier_election' }],
 ]);
 
 const VERSIONS = Object.entries({
@@ -34,16 +39,24 @@ interface Update {
   readonly description: string;
 }
 
-/** Three trials of twelve updates, of which the profile's fault hits four. Each trial prints one line. */
-export function updateTrials(dice: Dice, { managers, fault, begin, end }: UpdateProfile): string[] {
-  const separate = Array.from({ length: 8 }, (_, i) => disturb(dice, drawUpdate(dice, `a${i}`)));
-  const together = Array.from({ length: 4 }, (_, i) => drawUpdate(dice, `b${i}`)).map((update) => ({
-    ...update,
-    description: `${update.description} ${fault}`,
-  }));
-  const trial = [...batch(separate, 'settle'), ...batch(together, `${begin}; settle`), end];
+/** Three trials of twelve updates, of which the profile's fault hits four or all. Each trial prints one line. */
+export function updateTrials(dice: Dice, { managers, fault, begin, end, history }: UpdateProfile): string[] {
+  const separate = (): string[] =>
+    batch(
+      Array.from({ length: 8 }, (_, i) => disturb(dice, drawUpdate(dice, `a${i}`))),
+      'settle',
+    );
+  const together = (letter: string, length: number): string[] => {
+    const updates = Array.from({ length }, (_, i) => drawUpdate(dice, `${letter}${i}`)).map((update) => ({
+      ...update,
+      description: `${update.description} ${fault}`,
+    }));
+    return [...batch(updates, `${begin}; settle`), end];
+  };
+  const trial = history === undefined ? [...separate(), ...together('b', 4)] : [...together('a', 6), ...together('b', 6)];
   return [
     `prepare ${managers} ${NODES - managers}`,
+    ...(history === undefined ? [] : [history]),
     'for trial in 1 2 3; do',
     ...trial.map((line) => `  ${line}`),
     'done',
