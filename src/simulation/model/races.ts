@@ -13,6 +13,7 @@ export const raceNames = [
   'early-agent',
   'early-scheduler',
   'silent-manager',
+  'early-updater',
 ] as const;
 export type RaceName = (typeof raceNames)[number];
 
@@ -174,6 +175,22 @@ const table = {
     forcedFrom: 'start',
     avoidedBy: [],
     isSaved: false,
+  },
+  // SwarmKit: global/global.go, `reconcileOneNode` against update/updater.go, `worker`. Recordings: the tasks of
+  // disturbed-updates/updates-history-303 and 304, 2 of 6.
+  'early-updater': {
+    name: 'early-updater',
+    subjectKind: 'service',
+    harm: (service = 'a global service') =>
+      `after an election, the update of ${service} waits for a node that may be lost`,
+    harmLasts: 'indefinitely',
+    odds: { num: 1, den: 3 },
+    rule: 'R-O136',
+    caveat: 'early-updater',
+    forcedFrom: 'start',
+    avoidedBy: [],
+    isSaved: true,
+    harmlessSeed,
   },
 } as const satisfies { readonly [Name in RaceName]: RaceRecord & { readonly name: Name } };
 

@@ -2,6 +2,7 @@
 // service's constraints (R-O49 to R-O57). It handles services, nodes and failed tasks in order of arrival.
 
 import type { Node, Service, Task } from '../../model/objects.ts';
+import { races } from '../../model/races.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
@@ -26,7 +27,7 @@ import { isUnusable, meetsConstraints } from './placement.ts';
 import { updatable } from './restart.ts';
 import { groupTasks, type Slot } from './slot.ts';
 import { raiseDesired } from './task.ts';
-import { startUpdate } from './update.ts';
+import { advanceUpdate, startUpdate } from './update.ts';
 
 type Work =
   | { readonly kind: 'restart'; readonly taskId: string }
@@ -102,7 +103,7 @@ function next(context: OrchestratorContext, state: GlobalState, tx: Transaction)
     case 'service': {
       const service = tx.get('service', work.id);
       if (service !== undefined) reconcileService(context, state, tx, service);
-      return true;
+      return !yieldsToUpdater(context, state, work.id);
     }
     case 'service gone':
       removeTasksOf(tx, work.id, state.operations);
@@ -118,6 +119,23 @@ function next(context: OrchestratorContext, state: GlobalState, tx: Transaction)
       }
       return true;
   }
+}
+
+/**
+ * Lets an updater that has just resumed write its first slots before the queued changes of their nodes, if it wins
+ * that race (R-O136). A new leader marks every node as unknown, and `reconcileNode` then replaces all outdated tasks
+ * at once. A stop-first updater skips such slots, but in a slot that it reaches first it waits for its own task.
+ */
+function yieldsToUpdater(context: OrchestratorContext, { updates, work }: GlobalState, id: string): boolean {
+  const update = updates.active.get(id);
+  if (update?.phase !== 'assigning' || update.nextSlot > 0 || update.config.order !== 'stop-first')
+    return false;
+  const isContested = update.slots
+    .slice(0, update.idleWorkers)
+    .some(([task]) => work.some((each) => each.kind === 'node' && each.id === task?.nodeId));
+  if (!isContested || !context.race(races['early-updater'], update.service.spec.name)) return false;
+  advanceUpdate(context, updates, update);
+  return true;
 }
 
 /**

@@ -139,7 +139,11 @@ export function restartUnlessOvertaken(
     !supervisor.starts.parked.has(task.id) &&
     mayRestart(supervisor.history, task) &&
     !runnable(tx.tasksOfService(service.id)).some(sharesSlot);
-  if (isOrderVisible && context.race(races['short-rollback'], service.spec.name)) return;
+  if (isOrderVisible) {
+    // Tasks that fail together are restarted in one transaction, so they take the same side.
+    update.overtakesRestarts ??= context.race(races['short-rollback'], service.spec.name);
+    if (update.overtakesRestarts) return;
+  }
   restart(context, supervisor, tx, service, task);
 }
 
@@ -157,7 +161,7 @@ export function orchestratorHandlers<S extends Orchestrator>({
   queueRestart,
 }: {
   readonly hasWork: (state: S) => boolean;
-  /** Handles one queued item; false when there is none. */
+  /** Handles one queued item; false when there is none, or the others must wait for the next tick. */
   readonly next: (context: OrchestratorContext, state: S, tx: Transaction) => boolean;
   /** Queues the restart of a task if it must be restarted. */
   readonly queueRestart: (reader: Reader, state: S, task: Task) => void;
@@ -202,6 +206,9 @@ export function orchestratorHandlers<S extends Orchestrator>({
         if (hasWork(state)) requestTick(context, state);
       } else if (isLaneJob(job)) {
         laneJobWritten(context, updates, job);
+      } else if (job.kind === 'tick' && hasWork(state)) {
+        // The tick has yielded to an updater.
+        requestTick(context, state);
       }
       advanceUpdates(context, updates);
     },

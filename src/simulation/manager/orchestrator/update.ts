@@ -72,6 +72,8 @@ export interface Update {
   monitoringPeriod: number;
   /** Whether the updater sees its next failure only after it has assigned one more slot. */
   isFailureLate?: boolean;
+  /** Whether its queued rollback is written before the restarts of its failed tasks. */
+  overtakesRestarts?: boolean;
   /** Whether the failure action is queued. */
   isFailureActionQueued: boolean;
   /** Whether the failure action ends this update, so that no more slots are assigned. */
@@ -317,7 +319,7 @@ function handleTaskStarted(
   }
 }
 
-function advanceUpdate(context: UpdateContext, updates: Updates, update: Update): void {
+export function advanceUpdate(context: UpdateContext, updates: Updates, update: Update): void {
   if (update.phase === 'assigning') assignSlots(context, update);
   if (update.phase === 'awaiting workers' && update.lanes.size === 0 && !update.isFailureActionQueued) {
     if (update.stopped) {

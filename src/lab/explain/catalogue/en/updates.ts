@@ -94,6 +94,8 @@ export const updates = {
         'The updater wins a race against the restart, so the restored task waits for the restart delay.',
       'leftover-tasks':
         'The updater loses a race: it exits too late, so no second update stops the leftover tasks.',
+      'early-updater':
+        "The new leader's updater wins a race: it replaces a task itself, and waits for that task's node.",
     })[race],
   raceSet: (race: string, mode: string) => `The operator sets the race ${race} to ${mode}.`,
   ruleRace: (race: string, percent: number) =>

@@ -24,6 +24,7 @@ export const trials: typeof english = {
       'early-agent': '节点以管理节点身份加入失败之后，仍暂时显示为就绪',
       'early-scheduler': '新的领导者把等待中的任务分配给可能已经宕机的节点',
       'silent-manager': '管理节点在领导者丢失之后不再报告它的任务',
+      'early-updater': '选举之后，全局服务的更新要等待一个可能已经宕机的节点',
     }[race];
     const frequency =
       races[race].history === undefined
