@@ -3,6 +3,7 @@
 
 import { millisecond, second } from '../model/duration.ts';
 import { equalData } from '../model/equal.ts';
+import { managerStopTimes } from '../model/measured.ts';
 import { agentCallTimeout, type DispatcherReply } from '../model/messages.ts';
 import { assert, unreachable } from '../sim/assert.ts';
 import { applyAssignments } from './assignments.ts';
@@ -67,12 +68,23 @@ export function closeSession(context: AgentContext, state: AgentState): void {
   state.session = { phase: 'closed' };
 }
 
-/** Handles a broken session: reconnects after a random, exponentially growing backoff (R-R185). */
-function fail(context: AgentContext, state: AgentState, error: string): void {
+/**
+ * Keeps an agent that is looking for a session on its own manager until that manager has stopped. The local socket
+ * stays open while the manager waits for the calls that it holds (R-R245).
+ */
+export function awaitManagerStop(context: AgentContext, state: AgentState): void {
+  const { phase } = state.session;
+  if (state.ownSocket === undefined || phase === 'open' || phase === 'closed') return;
+  const stopTime = managerStopTimes[context.random(`manager-stop/${context.host}`, managerStopTimes.length)];
+  fail(context, state, 'rpc error: code = Canceled desc = grpc: the client connection is closing', stopTime);
+}
+
+/** Handles a broken session: reconnects after `delay` and a random, exponentially growing backoff (R-R185). */
+function fail(context: AgentContext, state: AgentState, error: string, delay = 0): void {
   end(context, state);
   state.sessionError = error;
   state.backoff = Math.min(backoffBase + 2 * state.backoff, backoffMax);
-  const wait = context.random(`backoff/${context.host}`, state.backoff);
+  const wait = delay + context.random(`backoff/${context.host}`, state.backoff);
   state.session = { phase: 'waiting', timer: context.later(wait, { kind: 'agent.connect' }) };
 }
 

@@ -36,7 +36,7 @@ import {
 import { raftEnvironment } from './raft-environment.ts';
 import { stepAndReport } from './raft-notes.ts';
 import { campaignIfAlone, expel, roundSaved, runRounds } from './round.ts';
-import { closeSessions, forwardQueuedCalls, retryCalls, routeCall } from './router.ts';
+import { blacklistOf, closeSessions, forwardQueuedCalls, retryCalls, routeCall } from './router.ts';
 import type { ManagerOptions, ManagerState } from './state.ts';
 import { type StoredManager, writeIdentity } from './storage.ts';
 
@@ -264,7 +264,8 @@ export function handleManager(
       context.send(body.host, { kind: 'raft', message: body.message });
       break;
     case 'raft.removed':
-      if (body.raftId === manager.self.raftId) expel(context, manager);
+      if (body.raftId === manager.self.raftId && !body.blacklist?.includes(manager.self.nodeId))
+        expel(context, manager);
       break;
     case 'raft.probe':
       context.send(from, { kind: 'raft.probed', raftId: body.raftId, listening: true });
@@ -319,7 +320,12 @@ function onTick(context: ManagerContext, manager: ManagerState): void {
 /** Filters a message from the network and passes it to Raft (R-R41, R-R42, R-R43). */
 function receive(context: ManagerContext, manager: ManagerState, message: RaftMessage, from: string): void {
   if (manager.removed.has(message.from)) {
-    context.send(from, { kind: 'raft.removed', raftId: message.from });
+    const blacklist = blacklistOf(manager);
+    context.send(from, {
+      kind: 'raft.removed',
+      raftId: message.from,
+      ...(blacklist.length > 0 && { blacklist }),
+    });
     return;
   }
   if (message.to !== manager.self.raftId) {

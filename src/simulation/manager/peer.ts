@@ -37,8 +37,11 @@ export type RaftMessage = Message<EntryData, SnapshotData>;
 /** The messages between managers. */
 export type PeerMessage =
   | { readonly kind: 'raft'; readonly message: RaftMessage }
-  /** The response to a message from a removed member (R-R42). */
-  | { readonly kind: 'raft.removed'; readonly raftId: number }
+  /**
+   * The response to a message from a removed member (R-R42). Messages carry no certificate, so the member checks
+   * whether the responder would have refused its own (R-R244).
+   */
+  | { readonly kind: 'raft.removed'; readonly raftId: number; readonly blacklist?: readonly string[] }
   /**
    * TCP's acknowledgement, where no Raft message stands in for it: of a message that reached a manager with another
    * Raft ID, or of a forwarded call.

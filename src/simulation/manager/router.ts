@@ -172,7 +172,7 @@ function unexpired(context: ManagerContext, { queued = [] }: Peer): readonly Wai
 /** Serves a call. A manager without a running leadership can read but not write (R-R28, R-R31). */
 function serve(context: ManagerContext, manager: ManagerState, message: CallMessage<ManagerCall>): void {
   const { call, route } = message;
-  if (isOwnCall(call) && isBlacklisted(manager, call.nodeId)) {
+  if (isOwnCall(call) && blacklistOf(manager).includes(call.nodeId)) {
     const error = `node ${call.nodeId} was removed from swarm`;
     reject(context, message, { code: 'PermissionDenied', message: error });
     return;
@@ -240,13 +240,9 @@ function isOwnCall(call: ManagerCall): call is ManagerCall & { readonly nodeId: 
   return 'nodeId' in call && call.method !== 'node.update' && call.method !== 'node.remove';
 }
 
-/**
- * Whether a node was removed: its certificate is never accepted again. Commands about the node are not its
- * own calls (R-R141).
- */
-function isBlacklisted(manager: ManagerState, nodeId: string): boolean {
-  const cluster = manager.store.tables.cluster.values().next().value;
-  return cluster?.blacklist.includes(nodeId) === true;
+/** The IDs of the removed nodes, whose certificates are never accepted again (R-R141). */
+export function blacklistOf({ store }: ManagerState): readonly string[] {
+  return store.tables.cluster.values().next().value?.blacklist ?? [];
 }
 
 /** Responds to a call with an error. */

@@ -26,3 +26,9 @@ export const syncCollisionOdds: Ratio = { num: 17, den: 144 };
  * Docker Engine 26.1.5, as the time between the events `start` and `die`.
  */
 export const earliestExitReport: DurationRange = { min: 100 * millisecond, spread: 70 * millisecond };
+
+/**
+ * Equally likely times that a manager needs to stop while agents are looking for sessions. Of 16 demoted leaders on
+ * Docker Engine 26.1.5, nine needed up to 150 ms, two 1 s, and five 5 s.
+ */
+export const managerStopTimes = [100, 100, 100, 100, 1_000, 5_000, 5_000].map((time) => time * millisecond);

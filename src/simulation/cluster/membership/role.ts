@@ -1,6 +1,7 @@
 // Certificate renewal, and with it the promotion and demotion of a node: it learns its new role from its
 // session, renews its certificate, and starts or stops its manager (R-R128, R-R134).
 
+import { awaitManagerStop } from '../../agent/session.ts';
 import { callManager } from '../../manager/manager.ts';
 import { sendToAddress } from '../../manager/peers.ts';
 import { managerFiles } from '../../manager/storage.ts';
@@ -11,7 +12,7 @@ import { breakStaleStreams } from '../logs.ts';
 import type { Identity, NodeConfig, NodeMemory } from '../types.ts';
 import { knownPeer } from './address.ts';
 import { checkExpiry, isRenewalDue, isValidAt, validityFrom } from './certificate.ts';
-import { type NodeContext, nextCallId, setIdentity, stopManager } from './identity.ts';
+import { type NodeContext, nextCallId, setIdentity, stopManager, withAgent } from './identity.ts';
 import { joinManagers } from './join.ts';
 import { removeLock } from './lock.ts';
 import { awaitsRestart, awaitWorkerRole, clearFailure, restartAgent } from './restart.ts';
@@ -120,6 +121,7 @@ export function renewalAnswered(
 /** Stops the manager and deletes its Raft data. */
 function dropManager(context: NodeContext, config: NodeConfig, memory: NodeMemory): void {
   keepFirstSession(context, config, memory);
+  if (memory.manager !== undefined) withAgent(context, config, memory, awaitManagerStop);
   stopManager(context, memory);
   breakStaleStreams(context, memory);
   if (memory.joining !== undefined) context.cancel(memory.joining.timer);

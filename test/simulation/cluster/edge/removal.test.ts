@@ -121,6 +121,35 @@ describe('removing a node', () => {
     expect(containers.map(({ phase }) => phase)).toEqual(['exited']);
   });
 
+  it('R-R244: while its manager is off leaves that manager running after its return', () => {
+    const swarm = assembledSwarm(3, 0);
+    crash(swarm, 'manager3');
+    swarm.advance(4 * second);
+    setRole(swarm, 'manager1', 'manager3', 'worker');
+    swarm.advance(2 * second);
+    new Client(swarm, 'manager1').removeNode('manager3', true);
+    restart(swarm, 'manager3');
+    swarm.advance(40 * second);
+    expect(refusal(() => new Client(swarm, 'manager3').nodes())).toContain(
+      'The swarm does not have a leader',
+    );
+    expect(members(swarm, 'manager1')).toEqual(['manager1', 'manager2']);
+  });
+
+  it('R-R245: a second after its demotion as the leader can come before its next session', () => {
+    const phases = ['1', '2', '3', '4'].map((seed) => {
+      const swarm = assembledSwarm(3, 0, seed);
+      createRunning(swarm, 'manager1', 'web', 3);
+      setRole(swarm, 'manager2', 'manager1', 'worker');
+      swarm.advance(second);
+      new Client(swarm, 'manager2').removeNode('manager1', true);
+      swarm.advance(20 * second);
+      return [...(swarm.memoryOf('manager1')?.agent?.containers.values() ?? [])].map(({ phase }) => phase);
+    });
+    // Each occurred in two of four trials of membership/changes-2.
+    expect(new Set(phases.flat())).toEqual(new Set(['running', 'exited']));
+  });
+
   /**
    * manager3 is a member without a node, and manager4 is dead: n = 3 and R = 1, so no member can be removed.
    */
