@@ -84,6 +84,8 @@ export function handleNode(
       if (memory.manager === undefined) refuseConnection(context, config, body);
       else if (body.call.method === 'swarm.root' && body.call.port !== undefined) {
         refuseConnection(context, config, body);
+      } else if (memory.agent?.ownSocket === 'join address' && context.from === context.host) {
+        callManager(context, memory.manager, { ...body, isFirstSession: true });
       } else callManager(context, memory.manager, withPresentedCertificate(memory, body));
       return;
     case 'reply':

@@ -4,6 +4,7 @@
 // not affect them. The managers share one network segment, where a silent peer also stops answering ARP.
 
 import { millisecond, second } from '../model/duration.ts';
+import { agentCallTimeout } from '../model/messages.ts';
 import { unreachable } from '../sim/assert.ts';
 
 export type Connection =
@@ -11,8 +12,16 @@ export type Connection =
   | { readonly state: 'idle' }
   /** Not used since either manager restarted. If the peer turns out to be silent, it was never established. */
   | { readonly state: 'new'; readonly elapsed: number | undefined }
-  /** Data has been unacknowledged for `elapsed`, and TCP retransmits it. `slow` selects the schedule. */
-  | { readonly state: 'unacknowledged'; readonly elapsed: number; readonly slow?: true }
+  /**
+   * Data has been unacknowledged for `elapsed`, and TCP retransmits it. `slow` selects the schedule. `early`: all
+   * that data belongs to the first session of this manager's agent.
+   */
+  | {
+      readonly state: 'unacknowledged';
+      readonly elapsed: number;
+      readonly slow?: true;
+      readonly early?: true;
+    }
   /** A connection attempt has been running for `elapsed`, after `failures` earlier ones. */
   | { readonly state: 'dialing'; readonly elapsed: number; readonly failures: number }
   /** gRPC waits before the next attempt. */
@@ -63,6 +72,13 @@ const retransmissions = {
   slow: retransmissionSchedule(longestTimeouts.slow),
 };
 
+/**
+ * A real agent's first session has its own connection (R-R187), so this one stalls only with the next session, one
+ * call timeout later. The clock is set back at this time, between two retransmissions. In a shorter outage, the
+ * stalled connection stands in for that session's own retransmissions.
+ */
+const earlyStallCorrectedAt = 40 * second;
+
 /** The longest that a connection stays unusable after its peer is reachable again, in whole ticks. */
 export const maxReconnectDelay = Math.ceil(longestTimeouts.slow / second) * second;
 
@@ -86,8 +102,10 @@ export function hasFailed(connection: Connection): boolean {
 }
 
 /** The connection after a message was sent that the peer will respond to. */
-export function afterSend(connection: Connection): Connection {
-  if (connection.state === 'idle') return { state: 'unacknowledged', elapsed: 0 };
+export function afterSend(connection: Connection, early?: true): Connection {
+  if (connection.state === 'idle') return { state: 'unacknowledged', elapsed: 0, ...(early && { early }) };
+  if (connection.state === 'unacknowledged' && connection.early && !early)
+    return { state: 'unacknowledged', elapsed: connection.elapsed };
   return connection.state === 'new' ? { state: 'new', elapsed: connection.elapsed ?? 0 } : connection;
 }
 
@@ -119,11 +137,13 @@ export function advanceConnection(
     }
     case 'unacknowledged': {
       const elapsed = connection.elapsed + interval;
+      if (connection.early && elapsed >= earlyStallCorrectedAt)
+        return { connection: { state: 'unacknowledged', elapsed: elapsed - agentCallTimeout }, probe: false };
       const slow = connection.slow || (isDue([eighthRetransmission], elapsed) && random(2) === 0);
       const { times, giveUpAt } = retransmissions[slow ? 'slow' : 'fast'];
       if (elapsed >= giveUpAt) return dial(0);
       return {
-        connection: { state: 'unacknowledged', elapsed, ...(slow && { slow }) },
+        connection: { ...connection, elapsed, ...(slow && { slow }) },
         probe: isDue(times, elapsed),
       };
     }

@@ -104,9 +104,9 @@ export function holdsCalls({ peers }: ManagerState, raftId: number): boolean {
 }
 
 /** Records that data is on its way to a peer. If the peer stays silent, the connection stalls. */
-export function awaitAcknowledgement({ peers }: ManagerState, raftId: number): void {
+export function awaitAcknowledgement({ peers }: ManagerState, raftId: number, isFirstSession?: true): void {
   const peer = peers.get(raftId);
-  if (peer !== undefined) peer.connection = afterSend(peer.connection);
+  if (peer !== undefined) peer.connection = afterSend(peer.connection, isFirstSession);
 }
 
 /**

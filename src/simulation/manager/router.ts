@@ -151,7 +151,7 @@ function forward(
   member: Member,
   message: CallMessage<ManagerCall>,
 ): void {
-  awaitAcknowledgement(manager, member.raftId);
+  awaitAcknowledgement(manager, member.raftId, message.isFirstSession);
   const route = message.route.at(-1) === context.host ? message.route : [...message.route, context.host];
   sendToMember(context, manager, member, { kind: 'call', route, forwarded: true, call: message.call });
 }

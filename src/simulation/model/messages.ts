@@ -16,6 +16,8 @@ export interface CallMessage<C> {
   readonly route: readonly string[];
   /** Whether a manager has forwarded it. A call may be forwarded only once (R-R31). */
   readonly forwarded: boolean;
+  /** Marks a call of a manager's own agent that a real one would send to its join address (R-R187). */
+  readonly isFirstSession?: true;
   readonly call: C;
 }
 

@@ -74,6 +74,25 @@ it.each([
   },
 );
 
+// In elections/minute-away, 8 of 20 old leaders of new swarms were reached that soon, and none of 20 after an election.
+it.each([
+  ['a first session', false, 58, 65],
+  ['a command', true, 52, 55],
+])('R-R187, R-R235: the eighth retransmission after %s', (_, hasCommand, earliest, latest) => {
+  const swarm = assembledSwarm(2, 0);
+  const leaderId = managerAt(swarm, 'manager1').raft.id;
+  crash(swarm, 'manager1');
+  if (hasCommand)
+    swarm.sendCommand('manager2', { kind: 'node.call', call: { method: 'list', kind: 'node' } });
+  swarm.advance(40 * second);
+  restart(swarm, 'manager1');
+  const follower = managerAt(swarm, 'manager2');
+  const at =
+    40 + timed(swarm, () => swarm.runUntil(() => isConnected(follower, leaderId), 60 * second)) / second;
+  expect(at).toBeGreaterThan(earliest);
+  expect(at).toBeLessThan(latest);
+});
+
 it("R-R235: a follower's connection to a dead leader stalls before it campaigns", () => {
   const swarm = assembledSwarm(2, 0);
   const leaderId = managerAt(swarm, 'manager1').raft.id;
