@@ -15,7 +15,7 @@ interface KnownDifference {
 
 const STALE_VXLAN = 'the overlay was unusable after an engine restart';
 const STALLED_LOOKUPS = 'lookups of the registry stalled for up to 5 s in the first recording';
-const RARE_TIMING = 'one real trial had a timing that 20 seeds do not give';
+const NOT_REPEATED = 'cause unknown: one real trial gave it, and a second recording did not';
 const SLOW_RECOVERY =
   'a leader that was away for over 53 s can reconnect late and force an election, as real ones do in minute-away';
 const UNKNOWN = 'cause unknown';
@@ -103,7 +103,7 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     script: 'updates-leader-104',
-    cause: `${STALLED_LOOKUPS}, and ${RARE_TIMING}`,
+    cause: `${STALLED_LOOKUPS}; the cause of the outcome with a new task is unknown`,
     observations: ['b2 exits-later 1 start-first rollback 1 4s 0 lost-leader'],
     missing: [
       'completed, slots hit 1, old running 0, running 1',
@@ -112,36 +112,21 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     script: 'updates-drain-202',
-    cause: RARE_TIMING,
+    cause: NOT_REPEATED,
     observations: ['b2 exits-later 4 start-first rollback 1 0s 0 drain'],
     missing: ['completed, slots hit 4, old running 2, running 2'],
   },
   {
     script: 'updates-leader-203',
-    cause: RARE_TIMING,
-    observations: ['a3 exits-later global stop-first rollback 2 4s 0'],
-    missing: ['rollback_completed, slots hit 2, old running 1, running 1'],
-  },
-  {
-    script: 'updates-leader-203',
-    cause: RARE_TIMING,
+    cause: NOT_REPEATED,
     observations: ['a4 bad-mount 3 stop-first rollback 1 0s 0.4 second-update-after-3s'],
     missing: ['completed, slots hit 3, old running 0, running 2'],
   },
   {
     script: 'updates-leader-203',
-    cause: RARE_TIMING,
-    observations: ['b2 unhealthy 3 stop-first rollback 1 4s 0 lost-leader'],
-    missing: ['updating, slots hit 3, old running 0, running 0'],
-  },
-  {
-    script: 'updates-leader-203',
-    cause: RARE_TIMING,
-    observations: ['b3 unhealthy 4 stop-first rollback 1 4s 0 lost-leader'],
-    missing: [
-      'updating, slots hit 3, old running 1, running 1',
-      'rollback_started, slots hit 2, old running 1, running 1',
-    ],
+    cause: 'the scale-down removed only the old task of a slot that the updater was replacing at that moment',
+    observations: ['a6 good 2 start-first rollback 1 0s 0 scale-to-1-after-1s'],
+    missing: ['none, slots hit 2, old running 0, running 2'],
   },
   {
     script: 'updates-leader-203',
@@ -164,34 +149,49 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     isUnusual: true,
   },
   {
+    script: 'updates-history-304',
+    cause: 'the update has over twelve outcomes here, and this one occurs in about one of 100 trials',
+    observations: ['b4 exits-later 3 start-first rollback 1 4s 0.4 lost-leader'],
+    missing: ['rollback_completed, slots hit 2, old running 1, running 1'],
+    isUnusual: true,
+  },
+  {
     script: 'changes-1',
-    cause: UNKNOWN,
+    cause: NOT_REPEATED,
     observations: ['demote-two leader 0 | demote'],
     missing: ['exit 1, Unknown raft: failed to process the request: node lost leader status'],
   },
   {
-    script: 'minute-away',
-    cause: 'elections that take over 25 s occur here too, but in none of these 40 trials',
-    observations: ['3 managers, after 60 s, late return | first write'],
-    missing: ['25 to 45 s'],
+    script: 'changes-2',
+    cause:
+      'the real second update came after the transfer of the leadership, and here it often comes during it',
+    observations: ['demote-two leader 0 | demote'],
+    missing: [],
+    isUnusual: true,
   },
   {
-    script: 'minute-away',
-    cause: UNKNOWN,
-    observations: ['3 managers, after 60 s, late return | whole for good'],
-    missing: ['0 to 15 s'],
+    script: 'changes-in-faults-2',
+    cause:
+      'the nodes are listed while they register after a late election, and the seeds meet other moments of it',
+    observations: ['cut-demote-other follower 0 | nodes'],
+    missing: [
+      '1 X Ready Member 1 manager Ready 1 manager Unknown Member 1 worker Ready 1 worker Unknown',
+      '1 X Ready Member 2 manager Ready Member 2 worker Ready',
+    ],
+    isUnusual: true,
+  },
+  {
+    script: 'changes-in-faults-2',
+    cause: 'the election after a lost quorum can outlast the script, which no real one of four did',
+    observations: ['cut-demote-other follower 0 | nodes:', 'xargs'],
+    missing: [],
+    isUnusual: true,
   },
   {
     script: 'three-managers',
     cause: UNKNOWN,
     observations: ['3 managers, cannot-send | no extra container'],
     missing: ['0 to 20 s'],
-  },
-  {
-    script: 'update-in-progress',
-    cause: 'probably the real updater overtook the events of the nodes, which it never does here',
-    observations: ['global-stop-first'],
-    missing: ['updating after 2 minutes'],
   },
   {
     script: 'traefik',
