@@ -8,6 +8,7 @@ import { identityFile, identityIn } from '../../cluster/membership/identity.ts';
 import type { Swarm } from '../../cluster/swarm.ts';
 import { canRemove } from '../../manager/membership/quorum.ts';
 import { isConnected } from '../../manager/peers.ts';
+import { blacklistOf } from '../../manager/router.ts';
 import type { ManagerState } from '../../manager/state.ts';
 import type { Member } from '../../model/calls.ts';
 import type { Node, Service, Task } from '../../model/objects.ts';
@@ -66,9 +67,14 @@ export function* differencesOf(
     yield { kind: 'leader', swarm, managers: [], text: `no manager runs in the swarm of ${host}` };
 }
 
-/** At least one group. A manager that has no records yet belongs to the swarm that lists it. */
+/**
+ * At least one group. A manager that has no records yet belongs to the swarm that lists it. The manager of a removed
+ * node belongs to none, although it may keep running (R-R244).
+ */
 function managersBySwarm(swarm: Swarm): readonly Managers[] {
-  const all = swarm.managers();
+  const running = swarm.managers();
+  const removed = running.flatMap(([, manager]) => blacklistOf(manager));
+  const all = running.filter(([, { self }]) => !removed.includes(self.nodeId));
   const ownId = ({ store }: ManagerState): string | undefined => [...store.tables.cluster.keys()][0];
   const known = all.map(([, manager]) => manager).filter((manager) => ownId(manager) !== undefined);
   const idOf = (manager: ManagerState): string | undefined =>

@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Swarm } from '../../../../src/simulation/cluster/swarm.ts';
+import { differencesOf } from '../../../../src/simulation/invariants/harness/convergence.ts';
 import { second } from '../../../../src/simulation/model/duration.ts';
 import { TaskState } from '../../../../src/simulation/model/state.ts';
 import { serviceSpec } from '../../model/specs.ts';
@@ -133,7 +134,7 @@ describe('removing a node', () => {
     expect(refusal(() => new Client(swarm, 'manager3').nodes())).toContain(
       'The swarm does not have a leader',
     );
-    expect(members(swarm, 'manager1')).toEqual(['manager1', 'manager2']);
+    expect([...differencesOf(swarm, () => [])].map(({ text }) => text)).toEqual([]);
   });
 
   it('R-R245: a second after its demotion as the leader can come before its next session', () => {
