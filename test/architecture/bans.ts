@@ -31,6 +31,8 @@ export const mayAwait: readonly string[] = [
   'src/tools/tolerance/further-seeds.ts',
   'src/apps/testing/systems.ts',
   'src/tools/campaign/reliability.ts',
+  'src/tools/campaign/odds.ts',
+  'src/tools/diagnosis/outage.ts',
   'src/tools/self-test/run-plan.ts',
   'src/tools/campaign/shrink-schedule.ts',
   'src/tools/self-test/shrink.ts',

@@ -73,8 +73,12 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
       ]),
     );
     const { report } = reviewed;
-    const isDiagnosed = stop.received() === undefined && (flags.json !== true || html !== undefined);
-    const failures = await failuresOf(report, isDiagnosed ? prepared : [], options, required);
+    const skipsFixes = flags.json === true && html === undefined;
+    const isDiagnosed = stop.received() === undefined && !(skipsFixes && shard !== undefined);
+    const failures = await failuresOf(report, isDiagnosed ? prepared : [], options, {
+      require: required,
+      skipsFixes,
+    });
     const subjects = prepared.map(({ runner }) => runner.subject);
     const links = await causeLinks(flags.playground, report, subjects);
     const context = { required: flags.require, problems: reviewed.problems, failures, subjects, links };
@@ -143,12 +147,12 @@ async function failuresOf(
   { files }: ToleranceReport,
   searches: readonly PreparedSearch[],
   options: readonly CaveatOptions[],
-  require: number,
+  scope: { readonly require: number; readonly skipsFixes: boolean },
 ): Promise<NonNullable<SearchContext['failures']>> {
   const found = [];
   for (const [i, file] of files.entries()) {
     const search = searches[i];
-    if (search !== undefined) found.push(...(await diagnosed(file, search, { ...options[i], require })));
+    if (search !== undefined) found.push(...(await diagnosed(file, search, { ...options[i], ...scope })));
   }
   return new Map(found);
 }

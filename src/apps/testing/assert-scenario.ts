@@ -154,7 +154,7 @@ function errorOf(
   const repeat = `seeds: ${literalOf([seed])}, // an option of assertScenario()`;
   const hint = row('hint', thrown instanceof Rejection && thrown.remedy);
   const assumed = guesses.flatMap(({ about, text }) => row('assumed', about === 'swarm' && text));
-  const log = (): string => eventLog(session, violation?.subject);
+  const log = (): string => eventLog(session, violation?.subject, diagnosed.outage);
   const report = runReport(headline, diagnosed, { repeat, rows: [...hint, ...assumed], log });
   if (!isError(thrown) || Object.isFrozen(thrown) || violation !== undefined)
     return appendToMessage(

@@ -4,6 +4,7 @@
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import {
   defaultRestartDelay,
+  defaultStopGracePeriod,
   defaultUpdateConfig,
   defaultUpdateMonitor,
 } from '../../simulation/model/defaults.ts';
@@ -12,9 +13,11 @@ import { formatBytes } from '../../simulation/model/encoding/size.ts';
 import { isJob } from '../../simulation/model/job.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
+import { taskName } from '../../simulation/model/task-name.ts';
 import { groupsOf } from '../base/groups.ts';
 import type {
   Cause,
+  Crowding,
   Loss,
   NoNode,
   Outage,
@@ -118,7 +121,11 @@ function serviceParts(cause: ServiceCause): Parts {
   const { spec, updateStatus } = cause.service;
   switch (cause.kind) {
     case 'shortfall':
-      return [...shortfallParts(cause), ...crowdingDetails(cause)];
+      return [
+        ...shortfallParts(cause),
+        ...otherLossDetails(cause),
+        ...(cause.crowding ? [crowdingText(cause.crowding)] : []),
+      ];
     case 'replaced':
       return [
         msg('wasReplaced', cause.task, lossClause(cause.loss, msg('itsPredecessor'))),
@@ -257,17 +264,32 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
       return obstacleFirst(clause, ...(cause.hasHealthCheck ? [] : [msg('readyWithoutCheck')]));
     }
     case 'starting':
+      if (loss !== undefined && obstacle.step === 'pull')
+        return obstacleFirst(msg('pullsImage', first, shortImage(cause.tasks[0].spec.container.image)));
+      if (loss !== undefined && obstacle.step === 'old task') {
+        const grace = loss.task.spec.container.stopGracePeriod ?? defaultStopGracePeriod;
+        return lossFirst(msg('awaitsOldTask', first, formatDuration(grace)));
+      }
       return lossFirst(msg('about', who, msg('tasksInState', n, msg('state', 'starting'))));
   }
 }
 
-/** Adds a sentence if the service has several replicas and all of them were lost with one machine. */
-function crowdingDetails({ tasks, loss, obstacle, wanted }: Shortfall & ServiceCount): readonly Message[] {
-  const [machine, other] =
-    loss?.kind === 'machine' && obstacle.kind === 'not noticed'
-      ? loss.outages.flatMap(({ machines }) => machines)
-      : [];
-  return wanted > 1 && tasks.length === wanted && machine && !other ? [msg('allRanOn', machine)] : [];
+function otherLossDetails(cause: Shortfall & ServiceCount): readonly Message[] {
+  const { otherLoss: loss } = cause;
+  if (loss === undefined) return [];
+  return [msg('inAnotherSlot', lossClause(loss, taskName(loss.task))), ...lossDetails(loss, cause)];
+}
+
+/** Says where the replicas ran, and why there. */
+export function crowdingText({ places, descriptor = '', why }: Crowding): Message {
+  const isZone = descriptor !== '';
+  const [fullest, next] = places;
+  const shares = places.map(({ name, tasks }) => msg('replicasIn', tasks, name, isZone));
+  const where =
+    fullest !== undefined && next?.tasks === 0
+      ? msg('allRanIn', fullest.name, isZone)
+      : msg('ranUnevenly', list(shares, 4));
+  return msg('because', where, msg('whyCrowded', why, descriptor));
 }
 
 function noNodeParts(

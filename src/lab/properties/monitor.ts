@@ -59,7 +59,7 @@ export class Monitor {
   readonly #world: SwarmWorld;
   readonly #onFailure: (failure: Omit<PropertyFailure, 'subject'>) => void;
   readonly state: MonitorState;
-  /** How long an outage may exceed its limit, in microseconds (`Properties.grace`). */
+  /** How long an outage may exceed its limit, in microseconds (`Properties.graceOf`). */
   readonly #grace: number;
   /** What has happened to the property's services, for its start-up, crash loops and caveats. */
   readonly #history: ServiceHistory | undefined;

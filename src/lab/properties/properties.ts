@@ -120,10 +120,10 @@ export class Properties {
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
   keepsGoing = false;
   /**
-   * For how long an outage may exceed its limit, in microseconds. Only for a run that measures outages and
-   * gives no verdict.
+   * For how long an outage of a property may exceed its limit, in microseconds. Only for a run that follows outages
+   * and gives no verdict.
    */
-  grace = 0;
+  graceOf: (text: string) => number = () => 0;
   /** Chooses properties by their text, for a run that asks only about some of them. Default: all. */
   isMonitored: ((text: string) => boolean) | undefined;
   /** Whether the workload listens to events. Its listeners cannot be saved, and a condition may depend on them. */
@@ -134,6 +134,8 @@ export class Properties {
   onFailure: (failure: PropertyFailure, probed: ProbedCondition | undefined) => void = () => {};
   /** Called for each property of each world, before it is first evaluated. */
   onStated: (stated: StatedProperty) => void = () => {};
+  /** Called once for each virtual second, between events. */
+  onTick: (stated: readonly StatedProperty[]) => void = () => {};
 
   constructor(host: PropertyHost) {
     this.#host = host;
@@ -314,7 +316,7 @@ export class Properties {
         );
       },
       saved?.monitor,
-      this.grace,
+      this.graceOf(result.text),
       new ServiceHistory(swarm, result),
     );
     this.#abandoned.delete(property.text);
@@ -477,6 +479,7 @@ export class Properties {
       if (world.now < wait.tick) continue;
       this.exposures.recheck();
       startups.check(this.#stated);
+      this.onTick(this.#stated);
     }
   }
 

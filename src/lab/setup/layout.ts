@@ -2,7 +2,7 @@
 
 import type { MachineShape } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
-import { lookupLabel, makeLabels } from '../../simulation/model/labels.ts';
+import { isZoneKey, lookupLabel, makeLabels } from '../../simulation/model/labels.ts';
 import type { Labels } from '../../simulation/model/spec.ts';
 import type { NodeRole } from '../../simulation/model/state.ts';
 import { ScenarioFailure } from '../base/failure.ts';
@@ -54,11 +54,9 @@ function machineOf({ name, role, labels = [], engineLabels = [] }: MachineShape,
   return { name, role, labels: makeLabels([...engineLabels, ...labels]), isAlive };
 }
 
-const domainKey = /(?:^|[./_-])(?:zone|az|rack|region|dc|datacenter|site)$/i;
-
 /** @param spread the labels over which services are spread */
 function domainsOf(machines: readonly Machine[], spread: readonly string[]): readonly string[] {
-  return labelKeys(machines).filter((key) => domainKey.test(key) || spread.includes(key));
+  return labelKeys(machines).filter((key) => isZoneKey(key) || spread.includes(key));
 }
 
 function labelKeys(machines: readonly Machine[]): readonly string[] {

@@ -17,6 +17,11 @@ export function lookupLabel(labels: Labels, key: string): string | undefined {
   return undefined;
 }
 
+/** Whether machines with one value of this label may fail together, by the label's name. */
+export function isZoneKey(key: string): boolean {
+  return /(?:^|[./_-])(?:zone|az|rack|region|dc|datacenter|site)$/i.test(key);
+}
+
 /** The labels with `key` set to `value`. */
 export function setLabel(labels: Labels, key: string, value: string): Labels {
   return makeLabels([...labels, [key, value]]);

@@ -6,13 +6,12 @@ import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { type FaultSchedule, parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { LostZone } from '../../lab/session/faults/zones.ts';
 import type { Session } from '../../lab/session/session.ts';
-import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { savedRaces } from '../../simulation/model/races.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
 import type { SeedOutcome } from './outcome.ts';
-import { noteHits, type SavedCounterexample } from './saved.ts';
+import { type SavedCounterexample, servicesHit } from './saved.ts';
 import { shrinkSchedule } from './shrink-schedule.ts';
 
 export interface Counterexample {
@@ -20,11 +19,6 @@ export interface Counterexample {
   readonly failure: PropertyFailure;
   /** The run under that schedule. */
   readonly checked: CheckedRun;
-  /**
-   * The world just before the last repair that came too late for the property. A shrunk fault ends as early as it
-   * can, so by the time of the violation the world shows the recovery, and no longer the cause.
-   */
-  readonly beforeRepair?: SwarmWorld;
 }
 
 export interface FailedRun {
@@ -38,6 +32,9 @@ export function failedRunOf({ seed, schedule, broken: failure }: SeedOutcome): F
   if (failure === undefined || schedule === undefined) return undefined;
   return { seed, schedule: parseSchedule('schedule', schedule), failure };
 }
+
+/** The number of events that shrinking one counterexample may take. Trying it with other seeds may take as many. */
+export const eventBudget = 1_500_000;
 
 /** Awaited before each further run, with the number of events simulated so far. False keeps the best result so far. */
 export type MayContinue = (events: number) => Promise<boolean> | boolean;
@@ -95,24 +92,11 @@ export async function confirm(
   subject: TestDefinition,
   { seed, schedule, failure }: FailedRun,
 ): Promise<Counterexample | undefined> {
-  let beforeRepair: SwarmWorld | undefined;
-  const onSession = (session: Session): void => {
-    session.faults.onLine = (_, isRepair) => {
-      if (isRepair && outageStartOf(session, failure) !== undefined)
-        beforeRepair = session.swarm.world.fork();
-    };
-  };
-  const checked = await checkDefinition(subject, { seed, faults: fromSchedule(schedule) }, { onSession });
-  const { broken, run } = checked;
-  if (broken === undefined || !isSameFailure(broken, failure)) return undefined;
-  // Keep `beforeRepair` only if it was copied during the outage that led to the violation.
-  const since = outageStartOf(run.session, broken) ?? Number.POSITIVE_INFINITY;
-  return {
-    schedule,
-    failure: broken,
-    checked,
-    ...(beforeRepair && beforeRepair.now >= since && { beforeRepair }),
-  };
+  const checked = await checkDefinition(subject, { seed, faults: fromSchedule(schedule) });
+  const { broken } = checked;
+  return broken !== undefined && isSameFailure(broken, failure)
+    ? { schedule, failure: broken, checked }
+    : undefined;
 }
 
 /** Runs a counterexample once more, and records its `races`, and in `hit` which service ran on each target machine. */
@@ -120,24 +104,13 @@ export async function withMeaning(
   subject: TestDefinition,
   saved: SavedCounterexample,
 ): Promise<SavedCounterexample> {
-  const hit = new Map<string, string>();
   const faults = fromSchedule(parseSchedule('a counterexample', saved.faults));
-  const onSession = (session: Session): void => noteHits(session, saved.property, hit);
-  const { run } = await checkDefinition(subject, { seed: saved.seed, faults }, { onSession });
+  const checked = await checkDefinition(subject, { seed: saved.seed, faults });
+  const hit = servicesHit(checked, saved.property);
   const races = savedRaces.filter((name) =>
-    run.session.metRaces.some((met) => met.name === name && met.isHarmful),
+    checked.run.session.metRaces.some((met) => met.name === name && met.isHarmful),
   );
-  return {
-    ...saved,
-    ...(hit.size > 0 && { hit: Object.fromEntries(hit) }),
-    ...(races.length > 0 && { races }),
-  };
-}
-
-/** When the property's current outage began; undefined if it has none. */
-function outageStartOf({ properties }: Session, { property }: PropertyFailure): number | undefined {
-  const outage = properties.results.find(({ text }) => text === property)?.outages.at(-1);
-  return outage?.to === undefined ? outage?.from : undefined;
+  return { ...saved, ...(Object.keys(hit).length > 0 && { hit }), ...(races.length > 0 && { races }) };
 }
 
 /** A filter for `isMonitored` that selects only the property `focus`. Without a focus, all are monitored. */

@@ -8,11 +8,13 @@ import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { checkPlan } from '../../lab/session/plan/read.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
+import type { RunFailure } from '../diagnosis/diagnose.ts';
 import { withKeysRenamed } from '../io/json-keys.ts';
 import { notSimulatedIn } from '../run/not-simulated.ts';
 import { caveatsMember } from '../sweep/caveats.ts';
 import { damagedText, type Output, type ShardFormat, type SummaryLine } from '../sweep/merge.ts';
 import type { Observation, RunVerdict } from '../sweep/outcome.ts';
+import { outageMembers } from './odds.ts';
 import { type SeedOutcome, verdictOfFailure } from './outcome.ts';
 import { isRunRecord, type RunRecord } from './record.ts';
 import { type CampaignSummary, totalsOf } from './summary.ts';
@@ -29,8 +31,23 @@ export function outcomeLine<Outcome extends { readonly broken?: PropertyFailure 
   return JSON.stringify({ ...outcome, broken });
 }
 
-/** @param wall wall-clock time in milliseconds; undefined for a merge */
-export function summaryLine(summary: CampaignSummary, wall: number | undefined): string {
+/**
+ * @param wall wall-clock time in milliseconds; undefined for a merge
+ * @param failures one for each cause
+ */
+export function summaryLine(
+  summary: CampaignSummary,
+  wall: number | undefined,
+  failures: readonly (RunFailure & { readonly outcome: SeedOutcome })[] = [],
+): string {
+  const counterexamples = failures
+    .filter(({ outage, odds }) => (outage ?? odds) !== undefined)
+    .map((found) => ({
+      property: found.failure.property,
+      seed: found.outcome.seed,
+      schedule: found.outcome.schedule,
+      ...outageMembers(found),
+    }));
   const { outcomes, seeds, cases, passed, failedSeeds, verdict, faults, run, properties, gaps } = summary;
   // Only a shard lists its cases, because the output of a merge is not merged again.
   const listsCases = run !== undefined && 'shard' in run && cases.length > 0;
@@ -47,6 +64,7 @@ export function summaryLine(summary: CampaignSummary, wall: number | undefined):
     ...(gaps && { properties, notTested: gaps }),
     ...notSimulatedIn(outcomes),
     ...caveatsMember(summary.caveats),
+    ...(counterexamples.length > 0 && { counterexamples }),
     // `case` is the first key, because `nextResult` would split the line at an object that starts with
     // `seed`.
     ...(listsCases && { cases: cases.map((each) => ({ case: each.case, ...each })) }),

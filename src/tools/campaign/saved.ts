@@ -10,7 +10,7 @@ import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { servicesBehind } from '../../lab/properties/dependencies.ts';
 import { limitOf } from '../../lab/properties/properties.ts';
 import { type FaultSource, withRaces } from '../../lab/session/faults/injector.ts';
-import { parseSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
+import { type FaultSchedule, parseSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import { type LostZone, withZoneLabels } from '../../lab/session/faults/zones.ts';
 import { harmlessExcept } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -46,17 +46,17 @@ export interface SavedCounterexample extends RunIdentity, Pick<FaultScope, 'targ
   readonly workers?: number;
 }
 
-/** Records in `hit`, for each machine that a fault hits, a service there that the property depends on. */
-export function noteHits(session: Session, property: string, hit: Map<string, string>): void {
+/** For each machine that the faults of a run have hit, a service there that the property depends on. */
+export function servicesHit({ run, hits }: CheckedRun, property: string): Readonly<Record<string, string>> {
   const condition = propertyOf(property)?.condition;
-  session.faults.beforeFault = ({ targets }) => {
-    const services = (condition && servicesBehind(condition, session.swarm)) ?? [];
-    for (const machine of targets) {
+  const services = (condition && servicesBehind(condition, run.session.swarm)) ?? [];
+  return Object.fromEntries(
+    [...hits.services].flatMap(([machine, hosted]) => {
       // Prefer the last service of a route, such as its database: it is the likeliest to run nowhere else.
-      const service = services.findLast((name) => runsOn(session.swarm, machine, name));
-      if (service !== undefined && !hit.has(machine)) hit.set(machine, service);
-    }
-  };
+      const service = services.findLast((name) => hosted.has(name));
+      return service === undefined ? [] : [[machine, service]];
+    }),
+  );
 }
 
 /**
@@ -69,8 +69,25 @@ export function withSelectors(
   { by, targets, spare }: FaultScope = {},
 ): SavedCounterexample {
   if (by === undefined && ![...(targets ?? []), ...(spare ?? [])].some(isLabel)) return saved;
-  const { hit: byMachine = {}, ...rest } = saved;
-  const faults = withZoneLabels(saved.faults, by === undefined ? [] : lost);
+  const { hit: _, ...rest } = saved;
+  const { faults, hit } = withZones(saved, by === undefined ? [] : lost);
+  return {
+    ...rest,
+    faults,
+    ...(Object.keys(hit).length > 0 && { hit }),
+    ...(targets && { targets }),
+    ...(spare && { spare }),
+  };
+}
+
+type AimedFaults = Pick<SavedCounterexample, 'faults' | 'hit'>;
+
+/** Puts zones in the place of their machines. */
+export function withZones(
+  { faults: given, hit: byMachine = {} }: AimedFaults,
+  lost: readonly LostZone[],
+): Required<AimedFaults> {
+  const faults = withZoneLabels(given, lost);
   const hit = parseSchedule('a counterexample', faults)
     .faults.flatMap((fault) => fault.targets)
     .flatMap((target) => {
@@ -79,25 +96,26 @@ export function withSelectors(
       // A zone cannot follow several services, which may move to different zones.
       return services.size === 1 ? Array.from(services, (service) => [target, service] as const) : [];
     });
-  return {
-    ...rest,
-    faults,
-    ...(hit.length > 0 && { hit: Object.fromEntries(hit) }),
-    ...(targets && { targets }),
-    ...(spare && { spare }),
-  };
+  return { faults, hit: Object.fromEntries(hit) };
 }
 
 /** The fault source that replays a saved counterexample. */
 export function fromSaved(saved: SavedCounterexample): FaultSource {
-  const schedule = parseSchedule('a saved counterexample', saved.faults);
-  const savedProperty = propertyOf(saved.property);
-  const { races = [] } = schedule;
+  const { races = [], requestFaults: _, ...schedule } = parseSchedule('a saved counterexample', saved.faults);
   const harmless = harmlessExcept(saved.races ?? []).filter(({ name }) =>
     races.every((set) => set.name !== name),
   );
-  return withRaces([...harmless, ...races], function* (injector, session) {
-    const retarget = targetMapper(session, saved, schedule.faults);
+  return aimedFaults({ ...schedule, races: [...harmless, ...races] }, saved, propertyOf(saved.property));
+}
+
+/** Which services the faults follow, and which machines they may hit. */
+type Aim = Pick<SavedCounterexample, 'hit' | 'targets' | 'spare'>;
+
+/** @param savedProperty the faults last as much longer as its limit has been raised */
+export function aimedFaults(schedule: FaultSchedule, aim: Aim, savedProperty?: Property): FaultSource {
+  return withRaces(schedule.races ?? [], function* (injector, session) {
+    injector.requests.plan(schedule.requestFaults ?? []);
+    const retarget = targetMapper(session, aim, schedule.faults);
     const extraTime = savedProperty === undefined ? 0 : raiseOfLimit(savedProperty, session);
     const planned = schedule.faults.map((fault) => ({
       ...fault,
@@ -136,7 +154,7 @@ export function savedOutcome(saved: SavedCounterexample, checked: CheckedRun): S
  */
 function targetMapper(
   { swarm, faults: { unmatchedSelectors } }: Session,
-  saved: SavedCounterexample,
+  saved: Aim,
   faults: readonly ScheduledFault[],
 ): (target: string) => readonly string[] {
   const hit = new Map(Object.entries(saved.hit ?? {}));

@@ -123,7 +123,7 @@ function serviceChanges(cause: ServiceCause, session: Session, machines: Machine
 }
 
 function shortfallChanges(
-  { obstacle, loss }: Shortfall,
+  { obstacle, loss, otherLoss }: Shortfall,
   edit: ServiceCandidates,
   spread: Candidates,
 ): Candidates {
@@ -135,7 +135,7 @@ function shortfallChanges(
     obstacle.kind === 'program starts' && edit.healthCheck,
     obstacle.kind === 'health check' && edit.shorterHealthInterval,
     loss?.kind === 'update' && edit.oneAtATime,
-    loss?.kind === 'update' && edit.startFirst,
+    (loss?.kind === 'update' || otherLoss?.kind === 'update') && edit.startFirst,
     ...spread,
     edit.oneMoreReplica,
     edit.onePerNode,

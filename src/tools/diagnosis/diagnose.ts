@@ -1,5 +1,6 @@
-// Investigates a failed run for its report. It looks first for a culprit, the command of a script whose
-// failure led to the violation. If there is none, it looks for a fix, a change with which the test passes.
+// Investigates a failed run for its report. It follows the outage to its end, and then looks for a culprit, the
+// command of a script whose failure led to the violation. If there is none, it looks for a fix, a change with which
+// the test passes.
 
 import { InvalidArgument } from '../../lab/base/failure.ts';
 import { groupsOf } from '../../lab/base/groups.ts';
@@ -16,6 +17,7 @@ import { optionalStep, type StepErrors } from '../run/optional-step.ts';
 import type { CommandError } from '../run/workload.ts';
 import { findCulprit } from './culprit.ts';
 import { fixSearch } from './fix-search.ts';
+import { type WholeOutage, wholeOutage } from './outage.ts';
 import type { UserTest } from './user-test.ts';
 
 export interface Advice {
@@ -25,14 +27,36 @@ export interface Advice {
   readonly noFix?: string | undefined;
 }
 
+/** How many other seeds fail under the same faults. Part of the JSON of searches, so the keys are fixed. */
+export interface Odds {
+  readonly failed: number;
+  readonly seeds: number;
+  /** Set if these services ran on other machines with some seeds, and the faults followed them. */
+  readonly aimedAt?: readonly string[];
+}
+
 export interface RunFailure extends StepErrors, Advice {
   readonly failure: PropertyFailure;
   /** The failed run, with its session. Absent if the run cannot be repeated here. */
   readonly checked?: CheckedRun | undefined;
+  readonly outage?: WholeOutage | undefined;
+  readonly odds?: Odds | undefined;
   /** The command that failed only under the faults, and so caused the failure. */
   readonly culprit?: CommandError | undefined;
   /** The URL of a page with the timeline of the run, or a message that says why there is no page. */
   readonly page?: string;
+}
+
+/** A failure whose run is at hand. */
+export interface CheckedFailure extends RunFailure {
+  readonly checked: CheckedRun;
+}
+
+export async function withOutage(subject: TestDefinition, found: CheckedFailure): Promise<CheckedFailure> {
+  return await optionalStep<CheckedFailure>('follow the outage', found, async () => ({
+    ...found,
+    outage: await wholeOutage(subject, found.checked, found.failure),
+  }));
 }
 
 /** @param test the test that found the failure, and that a fix must pass */
@@ -41,29 +65,27 @@ export async function diagnose(
   checked: CheckedRun,
   failure: PropertyFailure,
   test: UserTest,
-): Promise<RunFailure> {
-  return await optionalStep<RunFailure>('look for a fix', { failure, checked }, async () => {
+): Promise<CheckedFailure> {
+  const found = await withOutage(subject, { failure, checked });
+  return await optionalStep<CheckedFailure>('look for a fix', found, async () => {
     const culprit = await findCulprit(subject, checked, failure);
-    const hasCause =
-      causeOfFailure(checked, failure) !== undefined || racesBehind(checked, failure).length > 0;
-    if (culprit !== undefined || !fixSearch.isEnabled || !hasCause) return { failure, checked, culprit };
+    const hasCause = causeOfFailure(found) !== undefined || racesBehind(found).length > 0;
+    if (culprit !== undefined || !fixSearch.isEnabled || !hasCause) return { ...found, culprit };
     // Imported late, because find-fix.ts loads the search code, which a passing run does not need.
     const { findFix } = await import('./find-fix.ts');
-    return { failure, checked, ...(await findFix(subject, checked, failure, test)) };
+    return { ...found, ...(await findFix(subject, found, test)) };
   });
 }
 
 /**
- * A violated property has the cause that was recorded at the violation. If the workload itself failed, the
- * cause is looked for among the services that a command still waits for, and those that the failed command or
- * check named.
+ * A violated property has the cause of its outage. If the workload itself failed, the cause is looked for among
+ * the services that a command still waits for, and those that the failed command or check named.
  */
-export function causeOfFailure(
-  { causes, failed, run }: CheckedRun,
-  failure: PropertyFailure,
-): Cause | undefined {
+export function causeOfFailure({ checked, failure, outage }: RunFailure): Cause | undefined {
+  if (checked === undefined) return undefined;
+  const { causes, failed, run } = checked;
   const { location } = failure;
-  if (location === undefined) return causes.of(failure);
+  if (location === undefined) return outage?.cause ?? causes.of(failure);
   if (run.failure?.cause instanceof InvalidArgument) return undefined;
   const { swarm, commands } = run.session;
   // Compare only the ends, because the location of an assertion names its script without the folder.
@@ -78,9 +100,10 @@ export function causeOfFailure(
 }
 
 /** The harmful sides that came before a failure, and can have caused it. */
-export function racesBehind(checked: CheckedRun, failure: PropertyFailure): readonly MetRace[] {
+export function racesBehind(found: CheckedFailure): readonly MetRace[] {
+  const { checked, failure } = found;
   const { metRaces, faults } = checked.run.session;
-  const cause = causeOfFailure(checked, failure);
+  const cause = causeOfFailure(found);
   if (failure.verdict === 'not tested' || cause?.kind === 'no quorum') return [];
   const service = cause?.service.spec.name;
   const harms = metRaces.filter(({ name, subject, isHarmful, at }) => {

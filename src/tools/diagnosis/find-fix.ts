@@ -7,38 +7,34 @@
 // breadth-first, so that ever more replicas cannot use up the attempts.
 
 import { count, listOf } from '../../lab/base/wording.ts';
-import type { PropertyFailure } from '../../lab/properties/failure.ts';
-import { type CheckedRun, type TestDefinition, workloadSucceeds } from '../run/check-test.ts';
-import { type Attempt, AttemptRunner, type FailedAttempt, type Remedy } from './attempts.ts';
+import { type TestDefinition, workloadSucceeds } from '../run/check-test.ts';
+import { type Attempt, AttemptRunner, type Remedy } from './attempts.ts';
 import { changesAgainst, changesFor, dataObstacle } from './candidates.ts';
-import { type Advice, causeOfFailure, racesBehind } from './diagnose.ts';
+import { type Advice, type CheckedFailure, causeOfFailure, racesBehind } from './diagnose.ts';
 import { MachineCandidates } from './machine-candidates.ts';
 import type { Candidate } from './service-candidates.ts';
-import { replayOf, type UserTest } from './user-test.ts';
+import { type Replay, replayOf, type UserTest } from './user-test.ts';
 
 const maxChanges = 3;
 const maxAttempts = 12;
 
 export async function findFix(
   subject: TestDefinition,
-  first: CheckedRun,
-  firstFailure: PropertyFailure,
+  found: CheckedFailure,
   test: UserTest,
 ): Promise<Advice> {
+  const { checked: first, failure: firstFailure } = found;
   const { beginning, faults, properties } = first.run.session;
   const machines = new MachineCandidates(first.run.session, test.faults);
-  const firstCause = causeOfFailure(first, firstFailure);
+  const firstCause = causeOfFailure(found);
   const { service } = properties.results.find(({ text }) => text === firstFailure.property) ?? {};
   const runner = new AttemptRunner(test, first, firstFailure);
   const queue: Attempt[] = [];
   const seen = new Set<string>();
-  const queueFollowUps = (
-    { changes, replays }: Attempt,
-    { checked, failure, replay }: FailedAttempt,
-  ): void => {
-    const { session } = checked.run;
-    const cause = causeOfFailure(checked, failure);
-    const againstRaces = racesBehind(checked, failure).flatMap((race) => changesAgainst(race, session));
+  const queueFollowUps = ({ changes, replays }: Attempt, failed: CheckedFailure, replay: Replay): void => {
+    const { session } = failed.checked.run;
+    const cause = causeOfFailure(failed);
+    const againstRaces = racesBehind(failed).flatMap((race) => changesAgainst(race, session));
     for (const change of [...againstRaces, ...(cause ? changesFor(cause, session, machines, service) : [])]) {
       const next = withChange(changes, change);
       const key = JSON.stringify(next.map(({ text }) => text).sort((a, b) => (a < b ? -1 : 1)));
@@ -47,17 +43,13 @@ export async function findFix(
       queue.push({ changes: next, replays: [...new Set([...replays, replay])] });
     }
   };
-  const replay = replayOf(subject, beginning.seed, faults.schedule);
-  queueFollowUps(
-    { changes: [], replays: [] },
-    { kind: 'failed', checked: first, failure: firstFailure, replay },
-  );
+  queueFollowUps({ changes: [], replays: [] }, found, replayOf(subject, beginning.seed, faults.schedule));
   for (let attempts = 0; attempts < maxAttempts && runner.hasBudget; attempts++) {
     const attempt = queue.shift();
     if (attempt === undefined) break;
     const result = await runner.run(attempt);
     if (result.kind === 'remedy') return { fix: fixText(attempt.changes, result, test, subject) };
-    if (result.kind === 'failed') queueFollowUps(attempt, result);
+    if (result.kind === 'failed') queueFollowUps(attempt, result, result.replay);
   }
   return { noFix: firstCause && (machines.obstacle(firstCause) ?? dataObstacle(firstCause)) };
 }

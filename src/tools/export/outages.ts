@@ -38,7 +38,7 @@ export async function followOutages(
       hasStory: false,
       isOverdue: ({ properties }) => properties.endsRun,
       onSession: ({ properties }) => {
-        properties.grace = grace;
+        properties.graceOf = () => grace;
       },
     },
   );

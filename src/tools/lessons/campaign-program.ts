@@ -20,6 +20,7 @@ import type { AsyncProgram } from '../../lab/shell/async-programs.ts';
 import { runBaseline } from '../campaign/baseline.ts';
 import { type Counterexample, counterexampleOf, failedRunOf } from '../campaign/counterexample.ts';
 import { firstFailures } from '../campaign/first-failures.ts';
+import { withOdds } from '../campaign/odds.ts';
 import { faultLinesOf, scheduleReport } from '../campaign/report/counterexample-text.ts';
 import { campaignStrategy, runnerOf } from '../campaign/strategy.ts';
 import { summaryOf } from '../campaign/summary.ts';
@@ -221,14 +222,12 @@ async function failureText(
 ): Promise<string> {
   const { checked, failure } = found;
   const replay = `bash ${counterexampleFile}`;
-  const entry = failureEntry(
-    await diagnose(subject, checked, failure, campaignTest(subject, { file, seeds })),
-    replay,
-  );
+  const diagnosed = await diagnose(subject, checked, failure, campaignTest(subject, { file, seeds }));
+  const entry = failureEntry(await withOdds(subject, diagnosed), replay);
   const report = {
     verdict: verdictTags[failure.verdict ?? 'violated'],
     headline: `${file}, seed ${checked.run.session.beginning.seed}`,
-    entries: [{ ...entry, log: () => scheduleReport(found, replay) }],
+    entries: [{ ...entry, log: () => scheduleReport(found, replay, diagnosed.outage) }],
   };
   return reportText(report, { level: isVerbose ? 'full' : 'short', columns });
 }

@@ -7,17 +7,18 @@ import { explanationText } from '../../lab/explain/text.ts';
 import { storyText } from '../../lab/observe/story/story-text.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
+import type { WholeOutage } from '../diagnosis/outage.ts';
 
 const maxEvents = 12;
 
 /**
  * @param subject the service or node to explain
- * @param beforeRepair the world before the faults were repaired, in which the subject is then explained
+ * @param outage the subject is explained as that leaves it, and not at the violation
  */
-export function eventLog(session: Session, subject: string | undefined, beforeRepair?: SwarmWorld): string {
+export function eventLog(session: Session, subject: string | undefined, outage?: WholeOutage): string {
   const story = session.story.slice(-maxEvents).map((line) => storyText(line, noColour));
-  const why = subject && explained(beforeRepair ?? session.swarm.world, subject);
-  const when = beforeRepair === undefined ? '' : `, before the repair at ${formatTime(beforeRepair.now)}`;
+  const why = subject && explained(outage?.world ?? session.swarm.world, subject);
+  const when = outage === undefined ? '' : ` at ${formatTime(outage.world.now)}, if the run goes on`;
   return [
     section('The last events', story.join('\n')),
     ...(why ? [section(`\`lab explain ${subject}\` says${when}`, why)] : []),

@@ -19,6 +19,7 @@ import { taskName } from '../../simulation/model/task-name.ts';
 import { causeOfFailure, type RunFailure, racesBehind } from '../diagnosis/diagnose.ts';
 import { type CheckedRun, workloadSucceeds } from '../run/check-test.ts';
 import type { CommandError } from '../run/workload.ts';
+import { outageRows, secondsText } from './outage-rows.ts';
 import { repeatRow, shortReplay } from './repeat.ts';
 import { atMost, codeRow, type Entry, lastOf, listRows, type Row, row } from './report.ts';
 
@@ -41,7 +42,7 @@ const maxClientLines = 5;
 export function failureEntry(
   found: RunFailure,
   repeat: string | undefined,
-  observed: readonly Row[] = propertyRows(found.failure, found.checked),
+  observed: readonly Row[] = propertyRows(found),
 ): Entry {
   const { checked } = found;
   const diagnosis = diagnosisOf(found);
@@ -56,13 +57,13 @@ export function failureEntry(
       ? []
       : [
           ...faultRowsOf(checked, found.failure),
-          ...listRows('race', racesBehind(checked, found.failure).map(harmText)),
+          ...listRows('race', racesBehind({ ...found, checked }).map(harmText)),
           ...clientRows(checked),
         ];
   return {
     title: diagnosis.title,
-    rows: [...observed, ...circumstances, ...causeRows(found, diagnosis), ...ending],
-    shorter: [[...observed, ...ending], []],
+    rows: [...observed, ...circumstances, ...outageRows(found), ...causeRows(found, diagnosis), ...ending],
+    shorter: [[...observed, ...outageRows(found), ...ending], []],
   };
 }
 
@@ -72,11 +73,12 @@ export function causeKey(found: RunFailure): string {
   return found.culprit?.location ?? key ?? title;
 }
 
-export function propertyRows(failure: PropertyFailure, checked?: CheckedRun): readonly Row[] {
+export function propertyRows(found: RunFailure): readonly Row[] {
+  const { failure, checked } = found;
   const { condition } =
     checked?.run.session.properties.results.find(({ text }) => text === failure.property) ?? {};
   // The title already says how many containers run, so the row omits that.
-  if (condition?.kind === 'running' && !failure.never && checked?.causes.of(failure)?.kind === 'shortfall')
+  if (condition?.kind === 'running' && !failure.never && causeOfFailure(found)?.kind === 'shortfall')
     return row('property', `${failure.property}: violated at ${formatTime(failure.at)}`);
   if (failure.property === workloadSucceeds) return listRows('error', failure.found.split('\n'));
   return listRows('property', failureLine(failure).split('\n'));
@@ -89,13 +91,14 @@ export function failureLine({ property, invariant, verdict, at, found }: Propert
   return `${name}: ${result}: ${found}`;
 }
 
-function diagnosisOf({ failure, checked }: RunFailure): Diagnosis {
+function diagnosisOf(found: RunFailure): Diagnosis {
+  const { failure, checked } = found;
   const { property, verdict, location, ownMachine } = failure;
   if (verdict === 'not tested') return { title: `"${property}" was not tested.` };
   const title = location === undefined ? `"${property}" does not hold.` : `${location} fails.`;
   if (ownMachine !== undefined)
     return { title, why: `Its commands go to ${ownMachine}, which the fault made unreachable.` };
-  const cause = checked && causeOfFailure(checked, failure);
+  const cause = causeOfFailure(found);
   if (checked === undefined || cause === undefined) return { title };
   return checked.causes.attempt(() => diagnosisOfCause(cause, title, checked, failure)) ?? { title };
 }
@@ -139,7 +142,7 @@ function unknownText(service: string, { run }: CheckedRun, failure: PropertyFail
 }
 
 function causeRows(
-  { failure, checked, culprit, fix, noFix }: RunFailure,
+  { failure, checked, outage, culprit, fix, noFix }: RunFailure,
   { why }: Diagnosis,
 ): readonly Row[] {
   if (culprit !== undefined)
@@ -148,7 +151,16 @@ function causeRows(
       ...row('fix', 'Check its exit status, and retry it until it succeeds.'),
     ];
   const suspect = checked?.failed.find(({ words }) => words[0] !== 'lab');
-  const rows = [...row('why', why), ...row('fix', fix), ...row('no fix', noFix)];
+  const { seconds = 0, text } = outage?.election ?? {};
+  const election = text && `For about ${secondsText(seconds)}, no leader has a quorum. ${text}`;
+  const rows = [
+    ...listRows(
+      'why',
+      [why, election].flatMap((each) => each || []),
+    ),
+    ...row('fix', fix),
+    ...row('no fix', noFix),
+  ];
   if (suspect === undefined || failure.location !== undefined) return rows;
   return [...rows, ...commandRows('note', 'this command failed too, which may be related', suspect)];
 }
@@ -159,10 +171,10 @@ function commandRows(label: string, text: string, { location, line, message }: C
 }
 
 function faultRowsOf(
-  { run: { session }, faults, causes }: CheckedRun,
+  { run: { session }, faults, hits }: CheckedRun,
   failure: PropertyFailure,
 ): readonly Row[] {
-  const scheduled = faultRows(session.faults.schedule, session.faults.zones, causes.firstLeader);
+  const scheduled = faultRows(session.faults.schedule, session.faults.zones, hits.firstLeader);
   if (scheduled.length > 0 || failure.verdict === 'not tested') return scheduled;
   if (faults.total === 0) return row('fault', 'none was injected');
   // A workload that injects its own faults has no schedule.

@@ -11,7 +11,6 @@ import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import type { ProbedCondition } from '../../lab/properties/properties.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { violationCause } from './violation-causes.ts';
 
 /** The keys are part of the JSON of sweeps. */
 export const causeKinds = {
@@ -40,12 +39,11 @@ export interface ReportedCause {
 export function reportedCause(
   failure: PropertyFailure,
   probed: ProbedCondition | undefined,
+  detailed: Cause | undefined,
   session: Session,
 ): ReportedCause {
   const hop = probed?.probe.brokenAt?.();
   const service = hop ?? (probed?.condition && serviceOf(probed.condition));
-  const detailed =
-    probed && failure.verdict !== 'not tested' ? violationCause(failure, probed, session) : undefined;
   const cause = { ...sentenceOf(failure, detailed, service, session), ...(hop !== undefined && { hop }) };
   if (cause.causeKind === 'data lost') return { ...cause, harm: 'data is lost' };
   const isDown =
@@ -71,11 +69,11 @@ function sentenceOf(
   // only unreadable while its task waits is not lost either.
   const isAboutData = condition?.kind === 'keeps its data';
   if (within === 0 && !isAboutData) return { cause: found, causeKind: 'interrupted' };
-  if (cause.kind === 'no quorum')
-    return {
-      cause: `${found}, and without a quorum no task is replaced: ${quorumProbe(swarm).found()}`,
-      causeKind: 'no quorum',
-    };
+  if (cause.kind === 'no quorum') {
+    const quorum = quorumProbe(swarm);
+    const state = quorum.holds() ? 'it has returned too late' : quorum.found();
+    return { cause: `${found}, and without a quorum no task is replaced: ${state}`, causeKind: 'no quorum' };
+  }
   const error = taskErrorOf(swarm, cause);
   if (error === undefined)
     return isAboutData

@@ -11,6 +11,7 @@ import type { FaultScope } from '../../lab/setup/layout.ts';
 import { BrokenInvariant } from '../../simulation/invariants/harness/invariant.ts';
 import { type ReportedCause, reportedCause } from './cause.ts';
 import { FaultCounter, type FaultCounts, withRequestFaults } from './fault-counts.ts';
+import { FaultHits } from './fault-hits.ts';
 import {
   isFailedCommand,
   runTest,
@@ -54,6 +55,7 @@ export interface CheckedRun extends RunResult {
   /** The programs of a script that failed after an injected fault, handled or not. */
   readonly errorsUnderFaults: readonly CommandError[];
   readonly causes: ViolationCauses;
+  readonly hits: FaultHits;
   /**
    * Set if the workload was held up until a lost machine returned. `took` is how long it ran after faults
    * began, and `usual` is that time in a run without faults, in microseconds. Only campaigns record it.
@@ -109,6 +111,7 @@ export async function checkTest(
   const reported = new Map<PropertyFailure, ReportedCause>();
   const errorsUnderFaults: CommandError[] = [];
   const causes = new ViolationCauses();
+  const hits = new FaultHits();
   let startedSession: Session | undefined;
   const counter = new FaultCounter();
   const run = await runTest(test, {
@@ -119,14 +122,17 @@ export async function checkTest(
       counter.watch(session);
       session.onWorldReplaced(() => counter.watch(session));
       if (maxEvents !== undefined) stopAfter(session, maxEvents);
+      causes.watch(session);
       // The swarm goes on changing after a violation, so the cause is read at once.
       session.properties.onFailure = (failure, probed) =>
-        causes.attempt(() => {
-          reported.set(failure, reportedCause(failure, probed, session));
-          if (probed !== undefined) causes.add(failure, probed, session);
-        });
+        causes.attempt(() =>
+          reported.set(
+            failure,
+            reportedCause(failure, probed, causes.add(failure, probed, session), session),
+          ),
+        );
       options.onSession?.(session);
-      causes.watch(session);
+      hits.watch(session);
     },
     onFailure: (failure) => {
       const hasTimedOut = startedSession !== undefined && isTimedOutWait(failure, startedSession);
@@ -143,6 +149,7 @@ export async function checkTest(
     failed,
     errorsUnderFaults,
     causes,
+    hits,
     broken: run.error === undefined ? (failures[0] ?? ofWorkload) : ofWorkload,
     // A malformed property has a failure but no entry in `results`. It counts as a failure of the workload.
     workloadFailure:

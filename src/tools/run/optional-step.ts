@@ -4,6 +4,8 @@
 type Step =
   | 'shrink the faults'
   | 'explain the failure'
+  | 'follow the outage'
+  | 'try other seeds'
   | 'look for a fix'
   | 'draw the page'
   | 'repeat the run'

@@ -44,6 +44,7 @@ export interface TestOptions
   readonly excuses?: (ownMachine: string) => boolean;
   /** Called before the workload starts. */
   readonly onSession?: (session: Session) => void;
+  readonly onWorkloadEnd?: () => void;
 }
 
 export interface TestRun {
@@ -144,6 +145,7 @@ function* stepsOf(
   try {
     failure = yield execution.run();
     workloadEnd = now();
+    options.onWorkloadEnd?.();
     if (session.properties.hasOnlyDefault) recordProperty(defaultProperty, session);
     if (options.isOverdue?.(session) === true)
       failure = { exitCode: 1, message: 'it still waits long after the fault', wasStopped: true };

@@ -1,16 +1,19 @@
-// Finds the cause of each property violation in a run, for reports and suggested fixes. The cause is read
-// from the swarm at the moment of the violation, because the swarm keeps changing afterwards.
+// Finds the cause of each property violation in a run, from its outage up to the violation. Sweeps group failures by
+// these causes. A report follows the outage to its end (diagnosis/outage.ts), and so may find another.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
-import { causeAmong, causeOf, isBlocked, type Question } from '../../lab/observe/cause/cause-of.ts';
+import { causeAmong, causeOf, type Question } from '../../lab/observe/cause/cause-of.ts';
+import { causeOfOpenOutage } from '../../lab/observe/cause/outage-causes.ts';
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
 import { boundsOf } from '../../lab/properties/bounds.ts';
 import { type Condition, isAboutRequests, serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { isAboutManagers } from '../../lab/properties/dependencies.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
-import type { ProbedCondition } from '../../lab/properties/properties.ts';
+import type { ProbedCondition, StatedProperty } from '../../lab/properties/properties.ts';
+import type { Outage, PropertyResult } from '../../lab/properties/result.ts';
 import type { Session } from '../../lab/session/session.ts';
+import { second } from '../../simulation/model/duration.ts';
 import { stepErrorText } from './optional-step.ts';
 
 /** The current cause. Undefined if the condition is about no service, and the managers are not to blame. */
@@ -47,26 +50,41 @@ function aspectOf(condition: Condition): Question['about'] {
   return condition.kind === 'image' || condition.kind === 'update' ? 'update' : undefined;
 }
 
-/** The key for the cause at the managers, among the names of services. No service has this name. */
-const managersKey = '';
+/** As `violationCause`, for a property that is being monitored. */
+export function currentCause(
+  { monitor: { result, probe } }: StatedProperty,
+  session: Session,
+): Cause | undefined {
+  return violationCause({ property: result.text }, { condition: result.condition, probe }, session);
+}
+
+/** The outage that has led to a violation. Lost data has none, because no time or repair brings it back. */
+export function openOutageOf({ properties }: Session, failure: PropertyFailure): Outage | undefined {
+  const result = properties.results.findLast(({ text }) => text === failure.property);
+  const outage = failure.verdict === 'not tested' || isAboutData(result) ? undefined : result?.outages.at(-1);
+  return outage?.to === undefined ? outage : undefined;
+}
+
+function isAboutData(result: Pick<PropertyResult, 'condition'> | undefined): boolean {
+  return result?.condition?.kind === 'keeps its data';
+}
+
+/** Most outages end within their limits, so their causes are read only this often in the time of a limit. */
+const readingsPerLimit = 8;
 
 export class ViolationCauses {
-  /** The manager that led at the first scheduled fault. */
-  firstLeader: string | undefined;
   readonly #byFailure = new Map<PropertyFailure, Cause | undefined>();
-  /**
-   * The causes just before each repair of a fault. If a repair comes too late, the swarm at the violation
-   * shows only the recovery. For example, a pinned service has a limit of 60 s, and its machine returns after
-   * 58 s. At 60 s its task may be merely starting, so the cause from before the repair is used: no suitable
-   * node.
-   */
-  readonly #beforeRepairs: {
-    readonly at: number;
-    readonly causes: ReadonlyMap<string, Cause | undefined>;
-  }[] = [];
+  readonly #readings = new WeakMap<Outage, (Cause | undefined)[]>();
 
   /** One sentence for each error that `attempt` has caught. */
   readonly errors = new Set<string>();
+
+  /** Reads the causes of the session's outages while they last. The caller passes each failure to `add`. */
+  watch(session: Session): void {
+    session.properties.onTick = (all) => {
+      for (const stated of all) if (stated.monitor.metSince === undefined) this.#read(stated, session);
+    };
+  }
 
   /**
    * Calls code that explains a failure. Returns undefined if it throws, because its error must not replace
@@ -81,58 +99,31 @@ export class ViolationCauses {
     }
   }
 
-  /** Wraps the listeners of the session's faults, so call it after the other listeners are set. */
-  watch(session: Session): void {
-    const { faults } = session;
-    const { onLine, beforeFault } = faults;
-    faults.beforeFault = (fault) => {
-      if (faults.schedule.faults.length === 0) this.firstLeader = session.swarm.leader();
-      beforeFault(fault);
-    };
-    faults.onLine = (line, isRepair) => {
-      if (isRepair) this.attempt(() => this.#noteCauses(session));
-      onLine(line, isRepair);
-    };
-  }
-
   /** Undefined if nothing is known beyond what the property has observed. */
   of(failure: PropertyFailure): Cause | undefined {
     return this.#byFailure.get(failure);
   }
 
-  add(failure: PropertyFailure, probed: ProbedCondition, session: Session): void {
-    const cause = failure.verdict === 'not tested' ? undefined : violationCause(failure, probed, session);
-    const result = session.properties.results.find(({ text }) => text === failure.property);
-    // Only repairs during the last outage count. An `eventually` outage starts after the last repair.
-    const since =
-      result?.operator === 'eventually'
-        ? Number.POSITIVE_INFINITY
-        : (result?.outages.at(-1)?.from ?? failure.at);
-    const service = cause === undefined || cause.kind === 'no quorum' ? managersKey : cause.service.spec.name;
-    const isRecovering = cause === undefined ? isAboutManagers(probed.condition) : showsOnlyRecovery(cause);
-    const earlier = this.#beforeRepairs
-      .filter(({ at }) => isRecovering && at >= since)
-      .map(({ causes }) => causes.get(service))
-      .findLast((each) => each !== undefined && !['unknown', 'replaced'].includes(each.kind));
-    this.#byFailure.set(failure, earlier ?? cause);
+  /** Call it at the moment of the failure. @returns its cause */
+  add(failure: PropertyFailure, probed: ProbedCondition | undefined, session: Session): Cause | undefined {
+    if (probed === undefined || failure.verdict === 'not tested') return undefined;
+    const outage = openOutageOf(session, failure);
+    const readings = [
+      ...((outage && this.#readings.get(outage)) ?? []),
+      violationCause(failure, probed, session),
+    ];
+    const cause = causeOfOpenOutage(readings.filter((each) => each !== undefined));
+    this.#byFailure.set(failure, cause);
+    return cause;
   }
 
-  /** Records the current cause for each service by its name, and for the managers under `managersKey`. */
-  #noteCauses({ swarm }: Session): void {
-    const names = (swarm.state()?.list('service') ?? []).map(({ spec }) => spec.name);
-    const causes = new Map([managersKey, ...names].map((service) => [service, causeOf(swarm, { service })]));
-    this.#beforeRepairs.push({ at: swarm.world.now, causes });
+  #read(stated: StatedProperty, session: Session): void {
+    const { isActive, now, result, state } = stated.monitor;
+    if (!isActive || state.outage === undefined || isAboutData(result)) return;
+    const readings = this.#readings.get(state.outage) ?? [];
+    const interval = Math.max(second, result.within / readingsPerLimit);
+    if (now < state.outage.from + (readings.length + 0.5) * interval) return;
+    readings.push(this.attempt(() => currentCause(stated, session)));
+    this.#readings.set(state.outage, readings);
   }
-}
-
-/** Whether the cause shows only that the service is recovering, and not what took it down. */
-function showsOnlyRecovery(cause: Cause): boolean {
-  if (cause.kind !== 'shortfall') return cause.kind === 'unknown' || cause.kind === 'replaced';
-  // If no machine is unavailable, the scheduler has yet to see a machine that has just returned.
-  if (cause.obstacle.kind === 'no node') return cause.obstacle.outages.length === 0;
-  return (
-    !isBlocked(cause) &&
-    cause.loss?.kind !== 'machine' &&
-    ['starting', 'undecided', 'restart delay'].includes(cause.obstacle.kind)
-  );
 }

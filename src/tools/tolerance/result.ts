@@ -13,6 +13,8 @@ import {
   type ToleranceKind,
   usualName,
 } from '../../simulation/faults/kinds.ts';
+import type { Odds } from '../diagnosis/diagnose.ts';
+import type { OutageLength } from '../diagnosis/outage.ts';
 import type { Assumption } from '../project/assumptions.ts';
 import type { ProjectAddress } from '../project/routes/addresses.ts';
 import type { ReportedCause } from '../run/cause.ts';
@@ -149,6 +151,9 @@ export interface Counterexample extends Omit<ReportedCause, 'waitsFor'> {
   readonly zones?: readonly LostZone[];
   /** When the property was violated in that run. */
   readonly at: number;
+  /** How long the outage of that run lasts. Like `odds`, it is set for one counterexample of each of the first three causes. */
+  readonly outage?: OutageLength;
+  readonly odds?: Odds;
   /** The command that repeats the run, or with `needsTypeScript` the option of `tolerance()`. */
   readonly replay: string;
 }

@@ -90,7 +90,7 @@ test('a stack file is deployed, and its replay command names the stack', async (
   const { code, out } = await campaign(file, 1, flags);
   expect(code).toBe(1);
   expect(out).toMatch(/swarmlab run \S+shop.yml .*--name shop .*--faults 'crash worker2 at/);
-  expect(out).toContain('It fails in 20 of 20 other seeds.');
+  expect(out).toContain('5 of 5 other seeds fail');
   expect(readFileSync(html, 'utf8')).toContain('long loss');
 });
 
@@ -105,20 +105,9 @@ describe('a counterexample', () => {
       property: ['web.running >= 1 within 30s'],
       faultKinds: ['crash'],
     });
-    expect(out).toContain('It fails in 20 of 20 other seeds.');
+    expect(out).toContain('5 of 5 other seeds fail');
     const [, seconds] = /--faults 'crash worker1 at 0s for ([\d.]+)s'/.exec(out) ?? [];
     expect(Number(seconds)).toBeLessThanOrEqual(31);
-  });
-
-  test('says that it depends on where a task runs', async () => {
-    const file = write(
-      'placed.sh',
-      'lab cluster --managers 1 --workers 3',
-      `${web} --constraint node.role==worker nginx`,
-    );
-    const { out } = await campaign(file, 1, { property: ['web.running >= 1 within 5s'] });
-    const [, failing] = /It fails in (\d+) of 20 other seeds/.exec(out) ?? [];
-    expect(out).toMatch(new RegExp(`it fails only if worker\\d runs web, as it does in ${failing} of them`));
   });
 
   test('says that it depends on who leads', async () => {

@@ -2,7 +2,7 @@
 
 import process from 'node:process';
 import { quoted } from '../../../lab/base/shell-words.ts';
-import type { MayContinue } from '../../../tools/campaign/counterexample.ts';
+import { eventBudget, type MayContinue } from '../../../tools/campaign/counterexample.ts';
 import { firstOfEachCause } from '../../../tools/campaign/first-failures.ts';
 import type { SeedOutcome } from '../../../tools/campaign/outcome.ts';
 import type { SeedFailure } from '../../../tools/campaign/report/report.ts';
@@ -25,25 +25,21 @@ export interface Replayer {
   readonly link: (address: string, outcome: SeedOutcome) => Promise<PlaygroundLink | undefined>;
   /** Returns the failure with its log, and with the smallest schedule or plan in its outcome. */
   readonly shrink: (found: SeedFailure, mayContinue: MayContinue, mayFix: MayFix) => Promise<SeedFailure>;
+  /** Returns the failure with its outage and odds, under all its faults. Absent if runs have no fault schedule. */
+  readonly examine?: (found: SeedFailure, mayContinue: MayContinue) => Promise<SeedFailure>;
 }
 
 type MayFix = NonNullable<UserTest['mayContinue']>;
 
 interface Options {
   /**
-   * `skip` leaves the runs as they are. `stop` gives them their logs, but makes no further runs to shrink
-   * them.
+   * `skip` leaves the runs as they are, and `examine` only adds their outages and odds. `stop` gives them their
+   * logs, but makes no further runs to shrink them.
    */
-  readonly shrinking: 'run' | 'stop' | 'skip';
+  readonly shrinking: 'run' | 'stop' | 'skip' | 'examine';
   /** The address of the playground to which counterexamples link. */
   readonly playground: string | undefined;
 }
-
-/**
- * The number of events that shrinking one counterexample may take. Trying it with other seeds may take as
- * many.
- */
-const eventBudget = 1_500_000;
 
 /** Ctrl-C ends the shrinking, and the counterexamples are reported as they are by then. */
 export async function counterexamplesOf(
@@ -71,14 +67,15 @@ export async function counterexamplesOf(
     };
     const mayContinue: MayContinue = (events) =>
       step(events / eventBudget, 'shrinking the counterexample of');
+    const mayTry: MayContinue = (events) => step(events / eventBudget, 'trying other seeds for');
     const mayFix: MayFix = (share) => step(share, 'looking for a fix for');
     const original = { failure, outcome, replay: replayOf(outcome) };
-    const found =
-      shrinking === 'skip'
-        ? original
-        : await optionalStep<SeedFailure>('shrink the faults', original, () =>
-            replayer.shrink(original, mayContinue, mayFix),
-          );
+    const investigate = async (): Promise<SeedFailure> => {
+      if (shrinking === 'skip') return original;
+      if (shrinking === 'examine') return (await replayer.examine?.(original, mayTry)) ?? original;
+      return await replayer.shrink(original, mayContinue, mayFix);
+    };
+    const found = await optionalStep<SeedFailure>('shrink the faults', original, investigate);
     progress.end();
     const link = playground === undefined ? undefined : await replayer.link(playground, found.outcome);
     all.push({ ...found, replay: replayOf(found.outcome), run: replayer.run(found), link });

@@ -58,17 +58,19 @@ export async function printReport(result: SeedsResult, options: ReportOptions): 
   const { wall, isTerminated } = result;
   const summary = reviewed(result.summary, result.summary.caveats, options);
   const { verdict, outcomes, problems, warnings, notes } = summary;
+  // A shard leaves the outage and the odds of a failure to the merge.
+  const isShard = summary.run !== undefined && 'shard' in summary.run && summary.run.shard.of > 1;
   // Shrinking takes a while, and the process may be killed meanwhile.
   junitFile?.writeDraft(junitText(summary, replayer.command));
   const failures = await counterexamplesOf(outcomes, replayer, {
-    shrinking: json === true ? 'skip' : isTerminated ? 'stop' : 'run',
+    shrinking: json === true ? (isTerminated || isShard ? 'skip' : 'examine') : isTerminated ? 'stop' : 'run',
     playground: json !== true || html !== undefined ? playground : undefined,
   });
   const shrunk = (outcome: SeedOutcome): SeedOutcome =>
     failures.find((each) => each.outcome.run === outcome.run)?.outcome ?? outcome;
   const report = campaignReport(summary, failures, { replayOf: replayer.command, wall, facts });
   if (json === true) {
-    print(summaryLine(summary, wall));
+    print(summaryLine(summary, wall, failures));
     for (const { message } of notes) printError(`note: ${message}`);
   } else if (outcomes.length > 0) {
     print([reportText(report, textOptionsOf(process.stdout, options)), ...linkParagraphs(report)].join('\n'));

@@ -2,14 +2,15 @@
 
 import { parseSchedule, scheduleLines, scheduleText } from '../../../lab/session/faults/schedule.ts';
 import { zonesMember } from '../../../lab/session/faults/zones.ts';
-import { counterexampleOf } from '../../../tools/campaign/counterexample.ts';
+import { confirm, counterexampleOf, failedRunOf } from '../../../tools/campaign/counterexample.ts';
+import { withOdds } from '../../../tools/campaign/odds.ts';
 import { isSaved, type SeedOutcome } from '../../../tools/campaign/outcome.ts';
 import { namedFile } from '../../../tools/campaign/record.ts';
 import { mostReliable } from '../../../tools/campaign/reliability.ts';
 import { scheduleReport, unshrunkReport } from '../../../tools/campaign/report/counterexample-text.ts';
 import type { CampaignSummary } from '../../../tools/campaign/summary.ts';
 import { campaignTest, type RepeatedCampaign } from '../../../tools/campaign/user-test.ts';
-import { diagnose } from '../../../tools/diagnosis/diagnose.ts';
+import { diagnose, withOutage } from '../../../tools/diagnosis/diagnose.ts';
 import { underSchedule } from '../../../tools/report/rerun.ts';
 import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
@@ -75,14 +76,21 @@ export function scheduleReplayer(
         ...zonesMember(found.checked.run.session.faults.zones),
         ...(lostOwnMachine !== undefined && { lostOwnMachine }),
       };
-      const log = (): string => scheduleReport(found, command(outcome) ?? replay);
       const userTest = {
         ...campaignTest(subject, { ...run, seeds, saved, caveats }),
         mayContinue: mayFix,
       };
-      const diagnosed =
-        (await mayFix(0)) && (await diagnose(subject, found.checked, found.failure, userTest));
-      return { ...(diagnosed || found), outcome, replay, log, reliability: found.reliability };
+      const diagnosed = (await mayFix(0))
+        ? await diagnose(subject, found.checked, found.failure, userTest)
+        : undefined;
+      const log = (): string => scheduleReport(found, command(outcome) ?? replay, diagnosed?.outage);
+      return { ...found, ...diagnosed, outcome, replay, log, isShrunk: true };
+    },
+    examine: async (original, mayContinue) => {
+      const failed = failedRunOf(original.outcome);
+      const found = subject && failed && (await confirm(subject, failed));
+      if (subject === undefined || found === undefined) return original;
+      return { ...original, ...(await withOdds(subject, await withOutage(subject, found), mayContinue)) };
     },
   };
 }

@@ -57,7 +57,8 @@ async function causesOf(
   // A failed command or assertion gets an entry only after a fault, or if the swarm shows a cause for it.
   const { workloadFailure } = checked;
   const hasCauseInSwarm =
-    workloadFailure?.location !== undefined && causeOfFailure(checked, workloadFailure) !== undefined;
+    workloadFailure?.location !== undefined &&
+    causeOfFailure({ checked, failure: workloadFailure }) !== undefined;
   if (workloadFailure !== undefined && (faults.hasInjected || hasCauseInSwarm))
     failures.push(workloadFailure);
   const found = failures.flatMap((failure) => (failure.verdict === 'not tested' ? [] : { failure, checked }));

@@ -12,6 +12,7 @@ import { propertyFailureText } from '../../../lab/properties/failure.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import { masked } from '../../../tools/io/hiding/masks.ts';
 import type { Row } from '../../../tools/report/report.ts';
+import { ViolationCauses } from '../../../tools/run/violation-causes.ts';
 import { causeRows, labReport, quorumRows } from './report.ts';
 
 export class LabErrors {
@@ -23,9 +24,13 @@ export class LabErrors {
   constructor(session: Session) {
     this.#session = session;
     this.#setupLength = session.swarm.world.journal.length;
+    const causes = new ViolationCauses();
+    causes.watch(session);
     session.properties.onFailure = (failure, probed) => {
       if (failure.verdict !== 'not tested')
-        this.#report ??= this.#reportWith(causeRows(session, probed, failure));
+        this.#report ??= this.#reportWith(
+          causeRows(session, probed, (known) => causes.add(failure, known, session)),
+        );
     };
     // The caller has caught the violations of the former world.
     session.onWorldReplaced(() => {

@@ -14,7 +14,6 @@ import { causeAmong, causeOf } from '../../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../../lab/observe/cause/reads.ts';
 import { quorumCause } from '../../../lab/observe/cause/votes.ts';
 import { ContainerTracker } from '../../../lab/observe/running.ts';
-import type { PropertyFailure } from '../../../lab/properties/failure.ts';
 import type { ProbedCondition } from '../../../lab/properties/properties.ts';
 import { harmText, racesMetIn } from '../../../lab/session/races.ts';
 import type { Session } from '../../../lab/session/session.ts';
@@ -61,17 +60,19 @@ export function quorumRows(swarm: Swarm): readonly Row[] {
   return row('state', cause && sentencesOf(cause));
 }
 
-/** @param probed the condition that was not met, if it is known */
+/**
+ * @param probed the condition that was not met, if it is known
+ * @param causeOfCondition default: its present cause
+ */
 export function causeRows(
   session: Session,
   probed: ProbedCondition | undefined,
-  failure: Partial<PropertyFailure> = {},
+  causeOfCondition = (known: ProbedCondition): Cause | undefined => violationCause({}, known, session),
 ): readonly Row[] {
   const { swarm } = session;
   try {
     const reads = probed === undefined ? namesRead(swarm.world) : (probed.probe.reads?.() ?? []);
-    const cause =
-      probed?.condition === undefined ? causeOfReads(swarm, reads) : violationCause(failure, probed, session);
+    const cause = probed?.condition === undefined ? causeOfReads(swarm, reads) : causeOfCondition(probed);
     if (cause !== undefined && cause.kind !== 'unknown') return row('why', sentencesOf(cause));
     // Nothing ties the state of a service to the failure, so it is not given as the reason.
     const services =

@@ -10,7 +10,7 @@ import type { Outage } from '../../../lab/properties/result.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { reportedCause } from '../../../tools/run/cause.ts';
-import { violationCause } from '../../../tools/run/violation-causes.ts';
+import { ViolationCauses } from '../../../tools/run/violation-causes.ts';
 import type { PropertyEvent, PropertyView } from '../property-view.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -27,6 +27,7 @@ interface Entry extends Pick<StatedProperty, 'monitor' | 'statedAt'> {
 
 export class PropertyHistory {
   readonly #session: Session;
+  readonly #causes = new ViolationCauses();
   #entries: Entry[] = [];
   readonly #newEvents: PropertyEvent[] = [];
   /** The number of violations, in all worlds. */
@@ -36,6 +37,7 @@ export class PropertyHistory {
     this.#session = session;
     const { properties } = session;
     properties.keepsGoing = true;
+    this.#causes.watch(session);
     properties.onStated = ({ monitor, statedAt }) => {
       const earlierOutages = new Set(monitor.result.outages);
       this.#entries.push({ monitor, statedAt, swarm: session.swarm, earlierOutages });
@@ -70,10 +72,10 @@ export class PropertyHistory {
 
   #onFailure(failure: PropertyFailure, probed: ProbedCondition | undefined): void {
     const { property, verdict = 'violated', never: wasNeverTrue = false, subject } = failure;
-    const { cause, causeKind } = reportedCause(failure, probed, this.#session);
+    const detailed = this.#causes.add(failure, probed, this.#session);
+    const { cause, causeKind } = reportedCause(failure, probed, detailed, this.#session);
     // If too few tasks run (a shortfall), the event uses the wording of the explanations instead of `cause`.
-    const detailedCause =
-      probed?.condition?.kind === 'running' ? violationCause(failure, probed, this.#session) : undefined;
+    const detailedCause = probed?.condition?.kind === 'running' ? detailed : undefined;
     const event: PropertyEvent = {
       what: 'property',
       at: this.#session.swarm.world.now,

@@ -2,11 +2,13 @@
 // the service was down earlier, its newest task lacks the old data, a placement preference has no effect, its
 // name is ambiguous, or a task was replaced. An "outage" is a period in which no container was healthy.
 
+import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import type { ServiceCause } from '../../observe/cause/cause.ts';
+import { serviceCause } from '../../observe/cause/cause-of.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { lossClause } from '../cause-text.ts';
+import { crowdingText, lossClause } from '../cause-text.ts';
 import { causesOf } from '../causes/causes.ts';
 import { inputName, linkAt } from '../causes/links.ts';
 import { originLinks } from '../causes/origins.ts';
@@ -18,7 +20,7 @@ import { explainSharedName, sharedNameAround, sharingClause } from '../network/s
 import { returnLinks } from '../nodes/node.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { missedPreference } from '../placement/near-misses.ts';
-import { isExternal, type RunRecord, stateOf } from '../record.ts';
+import { isExternal, type RunRecord } from '../record.ts';
 import { findTask } from '../tasks/task.ts';
 import type { Outage } from './outage-history.ts';
 
@@ -136,15 +138,16 @@ function outageCauses(record: RunRecord, { start: { event, task }, end }: Outage
 }
 
 /**
- * Reports that all of several replicas were on the machine where the outage began. The link is dated at the
- * end of the outage, because `chainOf` keeps the latest links when it shortens a chain.
+ * Says where the replicas ran, if that is why the outage took them all. The link is dated at the end of the outage,
+ * because `chainOf` keeps the latest links when it shortens a chain.
  */
 function crowdingLinks(record: RunRecord, { start: { event, task }, end }: Outage): readonly ChainLink[] {
-  const before = stateOf(record.worldAfter(event.seq))?.tasksOfService(task.serviceId) ?? [];
-  const mode = record.state()?.get('service', task.serviceId)?.spec.mode;
-  const slots = new Set(before.filter(({ nodeId }) => nodeId === task.nodeId).map(({ slot }) => slot));
-  if (mode?.kind !== 'replicated' || mode.replicas < 2 || slots.size < mode.replicas) return [];
-  return [linkAt(end.event, 'scheduler', msg('allWereOn', record.nodeName(task.nodeId), mode.replicas))];
+  const swarm = SwarmView.of(record.worldAfter(event.seq));
+  const state = swarm.state();
+  const service = state?.get('service', task.serviceId);
+  const cause = state && service && serviceCause({ swarm, state, service });
+  const crowding = cause?.kind === 'shortfall' ? cause.crowding : undefined;
+  return crowding === undefined ? [] : [linkAt(end.event, 'scheduler', crowdingText(crowding))];
 }
 
 /** For each node that comes back up in the chain, the faults or commands that took it down and back up. */

@@ -14,7 +14,7 @@ import { releaseFailure } from '../../observe/cause/no-rollback.ts';
 import { hasEndedByItself, type ServiceScope, slotsOf } from '../../observe/cause/slots.ts';
 import { desiredTaskCount, shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { causeText, noRollbackText } from '../cause-text.ts';
+import { causeText, crowdingText, noRollbackText } from '../cause-text.ts';
 import { currentOutage, isContainerRunning } from '../causes/availability.ts';
 import { causesOf } from '../causes/causes.ts';
 import { withOrigins } from '../causes/fact-origins.ts';
@@ -119,7 +119,14 @@ function withFacts(record: RunRecord, scope: ServiceScope, cause: ServiceCause, 
   const failure = releaseFailure(scope, slotsOf(scope));
   const youCan =
     found.youCan ?? (failure && !isUpdating(record, service) ? releaseAdvice(record, service) : undefined);
-  const diagnosis = { ...found, ...(youCan && { youCan }) };
+  const crowding = cause.kind === 'shortfall' ? cause.crowding : undefined;
+  const diagnosis = {
+    ...found,
+    ...(crowding && {
+      chain: chainOf([...found.chain, linkAt(record.last, 'scheduler', crowdingText(crowding))]),
+    }),
+    ...(youCan && { youCan }),
+  };
   // A task in a crash loop runs for a moment, and the cause is then no shortfall.
   const isLooping = cause.kind === 'replaced' && cause.loss.times > 1;
   const facts = isLooping ? lossFacts(scope, cause.loss) : serviceFacts(scope, cause);

@@ -21,6 +21,7 @@ import { desiredTaskCount, eligibleNodesOf, shouldRun } from '../converged.ts';
 import { isUpdating } from '../quiescence.ts';
 import { runningContainersOn } from '../running.ts';
 import type { Cause, Loss, Obstacle, ServiceCause, ServiceCount, Shortfall, Surplus } from './cause.ts';
+import { crowdingOf } from './crowding.ts';
 import { whyNoRollback } from './no-rollback.ts';
 import { machineOutage, outagesOf } from './outages.ts';
 import { findUnreported } from './silence.ts';
@@ -117,7 +118,10 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1 }: Questi
   if (stopped && about === 'update') return { ...count, ...stopped };
   // For a question about a running update, skip a shortfall that will go away by waiting.
   if (shortfall && (about !== 'update' || isBlocked(shortfall) || !isUpdating(service)))
-    return { ...count, ...(silenceBehind(scope, slots, shortfall) ?? shortfall) };
+    return {
+      ...count,
+      ...(silenceBehind(scope, slots, shortfall) ?? withCrowding(scope, slots, shortfall, atLeast)),
+    };
   const stuck = isUpdating(service) ? stuckSuccessor(scope, slots) : undefined;
   if (stuck) return { ...count, ...stuck };
   if (wanted < atLeast) return { ...count, kind: 'too few wanted', ...whyTooFewNodes(scope) };
@@ -199,13 +203,26 @@ function shortfallOf(scope: ServiceScope, slots: readonly Slot[], wanted: number
   }));
   const shared = loss?.kind === 'machine' ? { ...loss, outages } : loss;
   const tasks = [task, ...others.map((gap) => gap.task)] as const;
+  const otherLoss = loss && gaps.find((gap) => gap.loss !== undefined && gap.loss.kind !== loss.kind)?.loss;
   return {
     kind: 'shortfall',
     tasks,
     names: namesOf(scope, tasks),
     obstacle,
     ...(shared && { loss: shared }),
+    ...(otherLoss && { otherLoss }),
   };
+}
+
+function withCrowding(
+  scope: ServiceScope,
+  slots: readonly Slot[],
+  shortfall: Shortfall,
+  atLeast: number,
+): Shortfall {
+  const isLoss = shortfall.loss?.kind === 'machine' && shortfall.obstacle.kind !== 'no node';
+  const crowding = isLoss ? crowdingOf(scope, slots, atLeast) : undefined;
+  return { ...shortfall, ...(crowding && { crowding }) };
 }
 
 /** Finds a task that keeps a slot of the shortfall empty, because its end has not been reported. */

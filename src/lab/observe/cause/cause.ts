@@ -75,6 +75,19 @@ export interface Shortfall {
   /** Why the slot's last task ended. Absent if the slot has had no task before. */
   readonly loss?: Loss;
   readonly obstacle: Obstacle;
+  readonly crowding?: Crowding;
+  /** Why the tasks of further empty slots have ended, if that is another kind of loss. */
+  readonly otherLoss?: Loss;
+}
+
+/** The replicas were spread so unevenly that the lost machines had more than their share. */
+export interface Crowding {
+  /** The machines or zones that could have run replicas, with the number that each ran. The fullest comes first. */
+  readonly places: readonly { readonly name: string; readonly tasks: number }[];
+  /** Set if the places are zones: their label, such as `node.labels.zone`. */
+  readonly descriptor?: string;
+  /** `preference`: a placement preference divides by zones, and not by machines. `no preference`: none spreads by zones. */
+  readonly why: 'start-first' | 'preference' | 'no preference' | 'never moved';
 }
 
 /** A container that runs in addition to the wanted ones. */
@@ -120,7 +133,9 @@ export type Obstacle =
   | NoNode
   | NoAddress
   /** `not noticed`: the managers do not know that the task is lost. `undecided`: its replacement is due. */
-  | { readonly kind: 'not noticed' | 'undecided' | 'not restarted' | 'paused' | 'starting' }
+  | { readonly kind: 'not noticed' | 'undecided' | 'not restarted' | 'paused' }
+  /** `step` is what the start waits for: the end of the slot's old container, or the image. */
+  | { readonly kind: 'starting'; readonly step?: 'old task' | 'pull' }
   /** The scheduler has dropped the pending task (R-S38). */
   | { readonly kind: 'not retried' }
   /** `time` is in microseconds. */

@@ -114,11 +114,17 @@ function obstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obstacle | und
   if (task.nodeId !== '' && machineLoss(scope, task) !== undefined) return { kind: 'not noticed' };
   // The task is listed as running on an available machine, but its container does not run.
   if (state === TaskState.Running) return restartObstacle(task);
+  if (task.desiredState === TaskState.Ready && slot.some((old) => old !== task && isStopping(scope, old)))
+    return { kind: 'starting', step: 'old task' };
   // A task that is held at `ready` waits for its restart delay, unless it replaces another spec (an update).
   const isDelayed = task.desiredState === TaskState.Ready && equalData(slot[1]?.spec, task.spec);
   return isDelayed
     ? { kind: 'restart delay', time: task.spec.restart?.delay ?? defaultRestartDelay }
-    : { kind: 'starting' };
+    : { kind: 'starting', ...(state === TaskState.Preparing && { step: 'pull' }) };
+}
+
+function isStopping(scope: ServiceScope, task: Task): boolean {
+  return runs(scope, task) && containerOf(scope, task)?.stopped === true;
 }
 
 /** Whether the scheduler has dropped a pending task, because its spec was outdated (R-S38). */

@@ -8,8 +8,8 @@ import { stepLines } from '../../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { raceLine } from '../../../lab/session/races.ts';
 import type { Session } from '../../../lab/session/session.ts';
-import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import type { WholeOutage } from '../../diagnosis/outage.ts';
 import { eventLog, section } from '../../report/event-log.ts';
 import { failureLine } from '../../report/failure-entry.ts';
 import type { Counterexample } from '../counterexample.ts';
@@ -21,8 +21,8 @@ export function planReport(failure: PropertyFailure, plan: Plan, session: Sessio
 }
 
 /** Describes a workload under a fault schedule. */
-export function scheduleReport(counterexample: Counterexample, replay: string): string {
-  const { failure, checked, beforeRepair } = counterexample;
+export function scheduleReport(counterexample: Counterexample, replay: string, outage?: WholeOutage): string {
+  const { failure, checked } = counterexample;
   const { session, requests, output } = checked.run;
   const { isDuringWorkload, beganAt = 0 } = session.faults;
   const lines = faultLinesOf(counterexample);
@@ -38,7 +38,7 @@ export function scheduleReport(counterexample: Counterexample, replay: string): 
   const sent =
     requests === undefined ? [] : [section("The client's requests", requests.join('\n') || 'none')];
   const printed = output === undefined ? [] : [section('The end of its output', output.join('\n') || 'none')];
-  return report(failure, [...races, cause, ...sent, ...printed].join('\n\n'), session, replay, beforeRepair);
+  return report(failure, [...races, cause, ...sent, ...printed].join('\n\n'), session, replay, outage);
 }
 
 /** Returns the part of the schedule that the run has reached, as `lab` command lines. */
@@ -66,12 +66,12 @@ function report(
   cause: string,
   session: Session | undefined,
   replay: string,
-  beforeRepair?: SwarmWorld,
+  outage?: WholeOutage,
 ): string {
   const { verdict, subject, location } = failure;
   const again = section('Run it again', replay);
   if (verdict === 'not tested') return [failureLine(failure), cause, again].join('\n\n');
   // The failure of a script's line has its own message, and needs no explanation.
-  const events = session && eventLog(session, location === undefined ? subject : undefined, beforeRepair);
+  const events = session && eventLog(session, location === undefined ? subject : undefined, outage);
   return [failureLine(failure), cause, ...(events === undefined ? [] : [events]), again].join('\n\n');
 }

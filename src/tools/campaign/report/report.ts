@@ -39,8 +39,8 @@ export interface SeedFailure extends RunFailure {
   readonly outcome: SeedOutcome;
   /** The command line that repeats the run. */
   readonly replay: string;
-  /** Sentences on how often other seeds fail under the same faults. Absent if the faults were not shrunk. */
-  readonly reliability?: readonly string[];
+  readonly isShrunk?: true;
+  readonly leaderNote?: string | undefined;
   readonly log?: Entry['log'];
   readonly run?: Run | undefined;
   readonly link?: PlaygroundLink | undefined;
@@ -112,13 +112,13 @@ function violationGroups(failed: readonly SeedOutcome[]): readonly Group<Violati
 
 /** @param similar the violations in all runs that have the same cause as this counterexample */
 function entryOf(found: SeedFailure, similar: Group<Violation> | undefined): Entry {
-  const { checked, failure, outcome, replay, run, link, reliability } = found;
+  const { checked, failure, outcome, replay, run, link, isShrunk, leaderNote } = found;
   const entry = failureEntry(found, replay, checked === undefined ? recordedRows(found) : undefined);
   const details = [
     ...(similar === undefined ? [] : row('found as', violationText(similar))),
     ...(similar?.some(({ property }) => property !== failure.property) ? violatedRows(similar) : []),
-    ...listRows('seeds', reliability ?? []),
-    ...row('note', reliability === undefined && outcome.schedule && 'The faults were not shrunk.'),
+    ...row('leader', leaderNote),
+    ...row('note', !isShrunk && outcome.schedule && 'The faults were not shrunk.'),
     ...codeRow('watch', playCommandLine(replay)),
   ];
   const name = `${isSaved(outcome) ? 'saved counterexample, ' : ''}seed ${outcome.seed}`;
@@ -135,7 +135,7 @@ function entryOf(found: SeedFailure, similar: Group<Violation> | undefined): Ent
 function recordedRows({ failure, outcome }: SeedFailure): readonly Row[] {
   const { cause } = violationsOf(outcome).find((each) => each.property === failure.property) ?? {};
   return [
-    ...propertyRows(failure),
+    ...propertyRows({ failure }),
     ...faultRows(parseSchedule('schedule', outcome.schedule ?? 'none'), outcome.zones),
     ...row('why', cause !== failure.found && cause),
   ];

@@ -2,7 +2,8 @@
 // fixes.
 
 import { isSameFailure, type PropertyFailure } from '../../../lab/properties/failure.ts';
-import { diagnose, type RunFailure } from '../../diagnosis/diagnose.ts';
+import { outageMembers, withOdds } from '../../campaign/odds.ts';
+import { diagnose, type RunFailure, withOutage } from '../../diagnosis/diagnose.ts';
 import type { UserTest } from '../../diagnosis/user-test.ts';
 import { printErrorOnce } from '../../io/output.ts';
 import { shortReplay } from '../../report/repeat.ts';
@@ -23,19 +24,27 @@ export interface DiagnosedRun extends RunFailure {
 /** Each diagnosis costs further runs. */
 const maxDiagnosed = 3;
 
-/** @param options `require` is the number of failures that the user wants to tolerate */
+/**
+ * Also adds `outage` and `odds` to the counterexamples that it runs.
+ * @param options `require` is the number of failures that the user wants to tolerate. `skipsFixes` is for JSON
+ */
 export async function diagnosed(
   file: FileTolerance,
   search: RepeatedSearch,
-  options: CaveatOptions & { readonly require?: number | undefined },
+  options: CaveatOptions & { readonly require?: number | undefined; readonly skipsFixes?: boolean },
 ): Promise<readonly (readonly [Counterexample, DiagnosedRun])[]> {
   const all: (readonly [Counterexample, DiagnosedRun])[] = [];
   for (const [{ breakages }] of causesOf(file).slice(0, maxDiagnosed)) {
     const [{ answer, example }] = breakages;
     try {
       const test = toleranceTest(search, Math.max(1, example.set.length, options.require ?? 0), options);
-      const found = await diagnoseExample(test, search.runner, answer.property, example);
-      if (found !== undefined) all.push([example, found]);
+      const found = await diagnoseExample(
+        options.skipsFixes ? undefined : test,
+        search.runner,
+        answer.property,
+        example,
+      );
+      if (found !== undefined) all.push([Object.assign(example, outageMembers(found)), found]);
     } catch (error) {
       printErrorOnce(`note: ${stepErrorText('explain the failure', error)}`);
     }
@@ -43,9 +52,12 @@ export async function diagnosed(
   return all;
 }
 
-/** @returns undefined if the property does not fail again */
+/**
+ * @param test what a fix must pass; undefined to look for none
+ * @returns undefined if the property does not fail again
+ */
 async function diagnoseExample(
-  test: UserTest,
+  test: UserTest | undefined,
   runner: Runner,
   violated: string,
   example: Counterexample,
@@ -56,8 +68,15 @@ async function diagnoseExample(
       ? checked.workloadFailure
       : checked.run.session.properties.failures.find(({ property }) => property === violated);
   if (failure === undefined) return undefined;
-  const found = await diagnose(runner.subject, checked, failure, test);
-  return { ...found, failsAlone: await failsAlone(runner, example, failure) };
+  const { subject } = runner;
+  const found =
+    test === undefined
+      ? await withOutage(subject, { checked, failure })
+      : await diagnose(subject, checked, failure, test);
+  return {
+    ...(await withOdds(subject, found)),
+    failsAlone: test !== undefined && (await failsAlone(runner, example, failure)),
+  };
 }
 
 /**

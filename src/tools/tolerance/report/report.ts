@@ -3,6 +3,7 @@
 import type { Group } from '../../../lab/base/groups.ts';
 import { count } from '../../../lab/base/wording.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import { causeOfFailure } from '../../diagnosis/diagnose.ts';
 import { caveatRows, footerOf } from '../../report/caveats.ts';
 import { failureEntry, faultRows } from '../../report/failure-entry.ts';
 import type { PlaygroundLink } from '../../report/playground-link.ts';
@@ -146,7 +147,10 @@ function entryOf(group: CauseGroup, similar: readonly Row[], context: EntryConte
     ...similar,
   ];
   const found = failures?.get(example);
-  const isExplained = (found?.checked?.causes.of(found.failure)?.kind ?? 'unknown') !== 'unknown';
+  const isExplained =
+    found !== undefined &&
+    found.failure.location === undefined &&
+    (causeOfFailure(found)?.kind ?? 'unknown') !== 'unknown';
   const entry: Entry = found
     ? failureEntry(found, found.failsAlone ? shortReplay(replay, found.failure.property) : replay, [
         ...observed,

@@ -90,7 +90,9 @@ test('the replay command shows the same violation, and JUnit and merge have it t
 
 test('the explanation is about the fault, not about a repair that came too late', async () => {
   const { out } = await swarmlab('check', ...campaign.map((word) => (word === 'pause' ? 'crash' : word)));
-  expect(out).toMatch(/lab restart worker1\n.*says, before the repair at .*worker1 loses power.*\[fault\]/s);
+  expect(out).toMatch(
+    /lab restart worker1\n.*says at .*, if the run goes on.*worker1 loses power.*\[fault\]/s,
+  );
 });
 
 test('an assertion counts with every seed', async () => {

@@ -14,7 +14,12 @@ export interface UpdateProfile {
   readonly history?: string;
 }
 
-const LOST_LEADER: UpdateProfile = { managers: 3, fault: 'lost-leader', begin: 'lose_leader', end: 'return_leader' };
+const LOST_LEADER: UpdateProfile = {
+  managers: 3,
+  fault: 'lost-leader',
+  begin: 'lose_leader',
+  end: 'return_leader',
+};
 
 export const UPDATE_PROFILES: ReadonlyMap<string, UpdateProfile> = new Map([
   ['updates-drain', { managers: 1, fault: 'drain', begin: 'availability drain', end: 'availability active' }],
@@ -53,7 +58,8 @@ export function updateTrials(dice: Dice, { managers, fault, begin, end, history 
     }));
     return [...batch(updates, `${begin}; settle`), end];
   };
-  const trial = history === undefined ? [...separate(), ...together('b', 4)] : [...together('a', 6), ...together('b', 6)];
+  const trial =
+    history === undefined ? [...separate(), ...together('b', 4)] : [...together('a', 6), ...together('b', 6)];
   return [
     `prepare ${managers} ${NODES - managers}`,
     ...(history === undefined ? [] : [history]),

@@ -3,7 +3,7 @@
 import type { UpdateState } from '../../../../simulation/model/state.ts';
 import { majority } from '../../../../simulation/raft/quorum.ts';
 import { count } from '../../../base/wording.ts';
-import type { Outage } from '../../../observe/cause/cause.ts';
+import type { Crowding, Outage } from '../../../observe/cause/cause.ts';
 import type { AbsentMember } from '../../../observe/cause/votes.ts';
 
 const outageStates: Readonly<Record<Outage['state'], string>> = {
@@ -52,7 +52,6 @@ export const reasons = {
     `The scheduler had placed all tasks of ${service} before ${host} became available.`,
   unlabelledShare: (label: string) => `the nodes without ${label} get a share too`,
   changedInPlace: (settings: string) => `its last change, of ${settings}, has replaced no task`,
-  allWereOn: (host: string, n: number) => `The scheduler had put all ${n} running tasks on ${host}.`,
   staysMember: (host: string, lost: string) =>
     `${host} joins as one more manager: ${lost} still counts, because nobody has removed it.`,
   networkNotChanged: (network: string, settings: string) =>
@@ -99,8 +98,21 @@ export const reasons = {
   schedulerSays: (error: string) => `The scheduler reports ${error}.`,
   policyForbids: (tasks: string, condition: string, maxAttempts: number) =>
     `the restart policy (${condition}${maxAttempts > 0 ? `, at most ${count(maxAttempts, 'attempt')}` : ''}) does not replace ${tasks}`,
-  allRanOn: (machine: string) =>
-    `All its replicas ran on ${machine}: Swarm does not move running tasks to a machine that becomes available.`,
+  allRanIn: (place: string, isZone: boolean) => `All its replicas ran ${isZone ? 'in' : 'on'} ${place}`,
+  ranUnevenly: (shares: string) => `Its replicas ran unevenly (${shares})`,
+  replicasIn: (n: number, place: string, isZone: boolean) =>
+    `${n || 'none'} ${isZone ? 'in' : 'on'} ${place}`,
+  whyCrowded: (why: Crowding['why'], label: string): string =>
+    ({
+      'start-first': 'a start-first update counts the old task when it places the new one',
+      preference: 'its placement preference gives each zone an equal share, however few machines it has',
+      'no preference': `Swarm ignores zones without --placement-pref spread=${label}`,
+      'never moved': 'Swarm does not move running tasks to a machine that becomes available',
+    })[why],
+  inAnotherSlot: (loss: string) => `Another slot is empty too, because ${loss}.`,
+  pullsImage: (task: string, image: string) => `${task} waits for the pull of ${image}`,
+  awaitsOldTask: (task: string, grace: string) =>
+    `${task} waits until the old task has stopped, which has a grace period of ${grace}`,
   notNoticedYet: () => 'the managers wait for missed heartbeats before they replace a task',
   notReplacedYet: (tasks: string) => `the managers have yet to replace ${tasks}`,
   tasksAwaitDelay: (n: number, delay: string) =>

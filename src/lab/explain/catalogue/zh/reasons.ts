@@ -46,7 +46,6 @@ export const reasons: typeof english = {
   leavesEmpty: (host, service) => zh`调度器在 ${host} 可用之前就已安排好 ${service} 的所有任务。`,
   unlabelledShare: (label) => zh`没有 ${label} 的节点也会分到一份`,
   changedInPlace: (settings) => zh`上次更改的是 ${settings}，没有替换任何任务`,
-  allWereOn: (host, n) => zh`调度器此前把全部 ${n} 个运行中的任务都放在了 ${host} 上。`,
   staysMember: (host, lost) => zh`${host} 作为新增的管理节点加入：${lost} 未被移除，仍然计入成员。`,
   networkNotChanged: (network, settings) => zh`部署没有更改 ${network} 的 ${settings}：已有的网络保持原样。`,
   deploySkipsNetwork: (network) => zh`客户端跳过已存在的 ${network}。只有新建的网络才会采用文件中的设置。`,
@@ -84,7 +83,19 @@ export const reasons: typeof english = {
   schedulerSays: (error) => zh`调度器报告${error}。`,
   policyForbids: (tasks, condition, maxAttempts) =>
     zh`重启策略（${maxAttempts > 0 ? zh`${condition}，最多 ${maxAttempts} 次` : condition}）不再替换 ${tasks}`,
-  allRanOn: (machine) => zh`它的所有副本都在 ${machine} 上：Swarm 不会把运行中的任务移到新近可用的机器上。`,
+  allRanIn: (place) => zh`它的所有副本都在 ${place} 上`,
+  ranUnevenly: (shares) => zh`它的副本分布不均（${shares}）`,
+  replicasIn: (n, place) => zh`${place} 上 ${n} 个`,
+  whyCrowded: (why, label) =>
+    ({
+      'start-first': 'start-first 更新在放置新任务时仍把旧任务计算在内',
+      preference: '它的放置偏好让每个区域分得同样多的副本，不论该区域有几台机器',
+      'no preference': zh`没有 --placement-pref spread=${label} 时，Swarm 不考虑区域`,
+      'never moved': 'Swarm 不会把运行中的任务移到新近可用的机器上',
+    })[why],
+  inAnotherSlot: (loss) => zh`还有一个槽位也是空的，因为${loss}。`,
+  pullsImage: (task, image) => zh`${task} 在等待拉取 ${image}`,
+  awaitsOldTask: (task, grace) => zh`${task} 在等待旧任务停止，旧任务的宽限期为 ${grace}`,
   notNoticedYet: () => '管理节点要等到心跳超时才会替换任务',
   notReplacedYet: (tasks) => zh`管理节点还没有替换 ${tasks}`,
   tasksAwaitDelay: (_n, delay) => zh`在等待 ${delay} 的重启延迟`,

@@ -1,0 +1,109 @@
+// Finds out whether a service has lost too many replicas because they shared a machine or a zone.
+//
+// For example, three replicas on three workers survive the loss of any two. If two replicas are on worker1 and
+// none is on worker3, the loss of worker1 and worker2 takes all three.
+
+import { isZoneKey } from '../../../simulation/model/labels.ts';
+import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
+import { byDescending } from '../../base/order.ts';
+import { compareStrings } from '../../base/wording.ts';
+import { eligibleNodesOf, shouldRun } from '../converged.ts';
+import type { Crowding } from './cause.ts';
+import { outagesOf } from './outages.ts';
+import { gapOf, type ServiceScope, type Slot } from './slots.ts';
+
+/** One way to divide the machines: by their names, or by the values of a label. */
+interface Division {
+  /** As `--placement-pref` names the label, such as `node.labels.zone`. Absent for single machines. */
+  readonly descriptor?: string;
+  readonly placeOf: (node: Node) => string | undefined;
+}
+
+const byMachine: Division = { placeOf: ({ description }) => description?.hostname };
+
+/**
+ * Undefined unless fewer than `atLeast` replicas are left, and an even spread would have left enough.
+ * @param slots those of the service
+ */
+export function crowdingOf(
+  scope: ServiceScope,
+  slots: readonly Slot[],
+  atLeast: number,
+): Crowding | undefined {
+  const { swarm, state, service } = scope;
+  if (service.spec.mode.kind !== 'replicated') return undefined;
+  const lost: Task[] = [];
+  const left: Task[] = [];
+  for (const slot of slots) {
+    const loss = gapOf(scope, slot)?.loss;
+    if (loss?.kind === 'machine') lost.push(loss.task);
+    else left.push(...slot.filter(shouldRun).slice(0, 1));
+  }
+  if (lost.length < 2 || left.length >= atLeast) return undefined;
+  const nodesOf = (tasks: readonly Task[]) => tasks.flatMap(({ nodeId }) => state.get('node', nodeId) ?? []);
+  const available = eligibleNodesOf(state, service).filter((node) => outagesOf(swarm, [node]).length === 0);
+  const nodes = [...new Set([...nodesOf(lost), ...available])];
+  const sharesOf = ({ placeOf }: Division): Crowding['places'] => {
+    const ran = nodesOf([...lost, ...left]).map(placeOf);
+    return [...new Set(nodes.flatMap((node) => placeOf(node) ?? []))]
+      .sort(compareStrings)
+      .map((name) => ({ name, tasks: ran.filter((place) => place === name).length }))
+      .sort(byDescending(({ tasks }) => tasks));
+  };
+  const { spread } = service.spec.task.placement;
+  const zones = zonesOf(nodes, spread);
+  const crowded = [...(new Set(nodesOf(lost)).size > 1 ? zones : []), byMachine].find((division) => {
+    const lostPlaces = new Set(nodesOf(lost).map(division.placeOf));
+    if (lostPlaces.has(undefined) || available.some((node) => lostPlaces.has(division.placeOf(node))))
+      return false;
+    return leftOfEvenSpread(lost.length + left.length, sharesOf(division).length, lostPlaces.size) >= atLeast;
+  });
+  if (crowded === undefined) return undefined;
+  const { descriptor } = crowded;
+  const places = sharesOf(crowded);
+  if (descriptor !== undefined && !spread.includes(descriptor))
+    return { places, descriptor, why: 'no preference' };
+  const preferred =
+    descriptor === undefined ? zones.find((zone) => zone.descriptor === spread[0]) : undefined;
+  const why = wasUpdatedStartFirst(service, lost)
+    ? 'start-first'
+    : preferred && isEven(sharesOf(preferred))
+      ? 'preference'
+      : 'never moved';
+  return { places, ...(descriptor !== undefined && { descriptor }), why };
+}
+
+function isEven(places: Crowding['places']): boolean {
+  return (places[0]?.tasks ?? 0) - (places.at(-1)?.tasks ?? 0) <= 1;
+}
+
+/** The fewest replicas that are left if they are spread evenly over the places, and some places are lost. */
+function leftOfEvenSpread(replicas: number, places: number, lostPlaces: number): number {
+  return replicas - lostPlaces * Math.floor(replicas / places) - Math.min(lostPlaces, replicas % places);
+}
+
+function zonesOf(nodes: readonly Node[], spread: readonly string[]): readonly Division[] {
+  const labelsOf = ({ spec, description }: Node) => [
+    ...spec.labels.map(([key, value]) => ({ descriptor: `node.labels.${key}`, key, value })),
+    ...(description?.engineLabels ?? []).map(([key, value]) => ({
+      descriptor: `engine.labels.${key}`,
+      key,
+      value,
+    })),
+  ];
+  const zones = nodes
+    .flatMap(labelsOf)
+    .filter(({ key, descriptor }) => isZoneKey(key) || spread.includes(descriptor));
+  return Array.from(new Set(zones.map(({ descriptor }) => descriptor)), (descriptor) => ({
+    descriptor,
+    placeOf: (node) => {
+      const label = labelsOf(node).find((each) => each.descriptor === descriptor);
+      return label && `${label.key}=${label.value}`;
+    },
+  }));
+}
+
+function wasUpdatedStartFirst({ spec, updateStatus }: Service, tasks: readonly Task[]): boolean {
+  const updatedAt = spec.update?.order === 'start-first' ? updateStatus?.startedAt : undefined;
+  return updatedAt !== undefined && tasks.some(({ meta }) => meta.createdAt >= updatedAt);
+}

@@ -1,0 +1,59 @@
+// Chooses the cause of an outage from the causes that it had at regular times. No single moment will do: when a
+// limit ends, a service that has waited for its machine for a minute may just be starting.
+
+import { groupsOf } from '../../base/groups.ts';
+import { byDescending } from '../../base/order.ts';
+import type { Cause } from './cause.ts';
+import { isBlocked } from './cause-of.ts';
+
+/**
+ * The cause that the most readings have. Of those readings, it returns the latest with the fewest running tasks.
+ * @param readings at equal intervals, oldest first
+ */
+export function longestCause(readings: readonly Cause[]): Cause | undefined {
+  const [longest] = groupsOf(readings.toReversed(), phaseOf).toSorted(
+    byDescending(
+      ([{ kind }]) => kind !== 'unknown',
+      // A finished replacement is only history, which a condition with a window goes on seeing.
+      ([{ kind }]) => kind !== 'replaced',
+      ({ length }) => length,
+    ),
+  );
+  const [worst] = longest?.toSorted(byDescending((each) => ('running' in each ? -each.running : 0))) ?? [];
+  if (worst?.kind !== 'shortfall' || worst.obstacle.kind === 'no node') return worst;
+  // Later readings no longer show where the replicas ran.
+  const [crowding] = readings.flatMap((each) =>
+    each.kind === 'shortfall' && each.service.id === worst.service.id ? (each.crowding ?? []) : [],
+  );
+  return { ...worst, ...(crowding && { crowding }) };
+}
+
+/** The cause of an outage that goes on. If its last cause will not pass by itself, that one takes the most time. */
+export function causeOfOpenOutage(readings: readonly Cause[]): Cause | undefined {
+  const last = readings.at(-1);
+  return last !== undefined && isLasting(last) ? last : longestCause(readings);
+}
+
+/** False for a step of a recovery, such as an election, a restart delay or an update in progress. */
+function isLasting(cause: Cause): boolean {
+  if (cause.kind === 'no quorum') return cause.votes !== undefined && cause.absent.length > 0;
+  if (cause.kind === 'shortfall') return isBlocked(cause);
+  if (cause.kind === 'updating') return cause.lost !== undefined;
+  return cause.kind !== 'replaced' && cause.kind !== 'unknown';
+}
+
+export function isCrashLoop(cause: Cause): boolean {
+  return cause.kind === 'shortfall' && (cause.loss?.times ?? 0) > 1;
+}
+
+/** Equal for the readings of one phase. The restart delays and starts of a crash loop are one phase. */
+function phaseOf(cause: Cause): unknown {
+  if (cause.kind === 'no quorum') return [cause.kind, isLasting(cause)];
+  const step =
+    cause.kind === 'shortfall' &&
+    cause.obstacle.kind === 'starting' &&
+    !isCrashLoop(cause) &&
+    cause.obstacle.step;
+  const obstacle = cause.kind === 'shortfall' && (isCrashLoop(cause) ? 'loop' : cause.obstacle.kind);
+  return [cause.service.id, cause.kind, obstacle, step];
+}

@@ -1,0 +1,243 @@
+// A report says how long the whole outage lasts, what takes most of that time, and how many other seeds fail.
+
+import { inspect } from 'node:util';
+import { describe, expect, test } from 'vitest';
+import { assertScenario, holds, plans, tolerance } from '../../../src/testing.ts';
+import { inProcess } from '../../apps/cli/in-process.ts';
+import { folderWith } from '../project/folders.ts';
+import { unwrapped } from '../report/unwrapped.ts';
+
+const small = 'lab cluster --managers 1 --workers 2';
+const onWorkers = 'docker service create -q --name web --constraint node.role==worker';
+const pinned = [
+  small,
+  'lab image store:1 --healthy-after 70s',
+  'docker service create -q --name db --constraint node.hostname==worker1 store:1',
+];
+
+async function report(script: readonly string[], ...args: string[]) {
+  const { out, err } = await inProcess([...args, 'a.sh'], folderWith({ 'a.sh': script.join('\n') }));
+  return unwrapped(out + err);
+}
+
+const run = (script: readonly string[], property: string, faults: string) =>
+  report(script, 'run', '--property', property, '--faults', faults);
+const search = ['--seeds', '1', '--processes', '1', '--fault-kinds', 'crash', '--concurrent', '1'];
+
+describe('the outage', () => {
+  test('waits for the machine of a pinned service, although the limit ends during its health check', async () => {
+    const text = await run(pinned, 'db.running >= 1 within 2m', 'crash worker1 for 55s');
+    expect(text).toContain('db.1 waits for a node, because worker1 is off.');
+    expect(text).toMatch(/outage until worker1 is back, and then 1m[123]\ds more/);
+  });
+
+  test('is a limit with which the same run passes, while a second less fails', async () => {
+    const script = [small, `${onWorkers} --replicas 2 --restart-delay 40s nginx`];
+    const within = (limit: number) => run(script, `web.running >= 2 within ${limit}s`, 'crash worker1');
+    const text = await within(5);
+    const seconds = Number(/outage (\d+)s without a repair/.exec(text)?.[1]);
+    expect(text).toContain('waits for the restart delay of 40s');
+    expect([await within(seconds - 1), await within(seconds)].map((each) => each.includes('FAILED'))).toEqual(
+      [true, false],
+    );
+  });
+
+  test('goes on with the script, and does not claim to need no repair', async () => {
+    const script = [...pinned, 'lab crash worker1 worker2; sleep 300; lab restart worker1'];
+    const text = await run(script, 'db.running >= 1 within 1m', 'none');
+    expect(text).toMatch(/outage 6m\d+s why/);
+  });
+
+  test('counts from the fault, although the returning machine runs its old task for a second', async () => {
+    const script = [
+      small,
+      `${onWorkers.replace('-q', '-d')} --replicas 2 --restart-delay 2m nginx`,
+      "lab wait 'web.running >= 2'",
+    ];
+    const text = await run(script, 'web.running >= 2 within 90s', 'crash worker1 for 30s');
+    expect(text).toMatch(/outage 2m1\ds without a repair/);
+  });
+
+  test('does not wait for a node that the script has drained', async () => {
+    const script = [small, 'docker node update --availability drain worker2', `${onWorkers} nginx`];
+    expect(await run(script, 'web.running >= 1 within 1m', 'crash worker1')).toContain(
+      'until worker1 is back',
+    );
+  });
+
+  test.each([
+    ['--pull 2m', 'crash worker1', 'web.1 waits for the pull of app:1'],
+    [
+      '--stop ignores',
+      'drain worker1',
+      'web.1 waits until the old task has stopped, which has a grace period of 50s',
+    ],
+  ])('names the step of a start that takes the time: %s', async (image, faults, cause) => {
+    const script = [
+      small,
+      `lab image app:1 ${image}`,
+      'docker node update --availability pause worker2',
+      `${onWorkers} -p 80:80 --stop-grace-period 50s app:1`,
+      'docker node update --availability active worker2',
+    ];
+    expect(await run(script, 'web responds within 30s', faults)).toContain(cause);
+  });
+
+  test('does not end if the restart policy forbids it', async () => {
+    const script = [small, `${onWorkers} --replicas 2 --restart-condition none nginx`];
+    const text = await run(script, 'web.running >= 2 within 5s', 'crash worker1');
+    expect(text).toContain('the restart policy (none) does not replace');
+    expect(text).toContain('outage it does not end, even if the faults are repaired');
+  });
+
+  test('of a crash loop is not called endless', async () => {
+    const script = [small, 'lab image app:2 --exit 1 --after 1s', `${onWorkers} app:1`];
+    const text = await run(
+      [...script, 'docker service update -d --image app:2 web'],
+      'web.running >= 1 within 20s',
+      'none',
+    );
+    expect(text).toMatch(/keeps failing.*outage over 3m\d+s, and not over by then/);
+  });
+
+  test('behind a silent manager ends after a quarter of an hour', async () => {
+    const script = [
+      'lab cluster --managers 3 --workers 0',
+      'lab race silent-manager always',
+      'docker service create -q --name web --constraint node.hostname==manager2 nginx',
+    ];
+    const text = await run(script, 'web.running >= 1 within 2m', 'crash manager1; kill web at 2s');
+    expect(text).toMatch(/manager2 has stopped reporting.*outage 1[56]m\d*s? without a repair/);
+  });
+
+  test('names the election that a returning follower forces', async () => {
+    const script = ['lab cluster --managers 3 --workers 0'];
+    const text = await run(script, 'has quorum within 3s', 'partition manager3 for 1m');
+    expect(text).toMatch(/manager3 starts an election \w+( times)? without winning.*without pre-vote/);
+  });
+
+  test('names the election that delays the replacement of a task on the leader', async () => {
+    const script = [
+      'lab cluster --managers 3 --workers 0',
+      'docker service create -q --name web --replicas 3 nginx',
+    ];
+    const text = await run(script, 'web.running >= 3 within 30s', 'crash manager1');
+    expect(text).toMatch(/manager1 is off.*For about \d+s, no leader has a quorum\. manager[23] /);
+  });
+});
+
+describe('the placement', () => {
+  const zones = ['a', 'a', 'b', 'b'].map((zone, i) => `--label worker${i + 1}:zone=${zone}`).join(' ');
+  const lateWorkers = (late: string, flags: string) => [
+    `lab cluster --managers 1 --workers 4 ${zones}`,
+    `for node in ${late}; do docker node update --availability pause $node; done`,
+    `${onWorkers} --replicas 2 ${flags} nginx`,
+    `for node in ${late}; do docker node update --availability active $node; done`,
+  ];
+  const property = 'web.running >= 1 within 5s';
+
+  test.each([
+    [
+      'worker3 worker4',
+      '',
+      'worker1,worker2',
+      'in zone=a: Swarm ignores zones without --placement-pref spread=node.labels.zone',
+    ],
+    [
+      'worker3 worker4',
+      '--placement-pref spread=node.labels.zone',
+      'worker1,worker2',
+      'in zone=a: Swarm does not move',
+    ],
+    ['worker2 worker3 worker4', '', 'worker1', 'on worker1: Swarm does not move'],
+  ])('is named if %s came late (%s)', async (late, flags, lost, text) => {
+    expect(await run(lateWorkers(late, flags), property, `crash ${lost}`)).toContain(
+      `All its replicas ran ${text}`,
+    );
+  });
+
+  test('is not named if an even spread would have lost as much', async () => {
+    const text = await run(lateWorkers('worker2 worker4', ''), property, 'crash worker1,worker3');
+    expect(text).toContain('FAILED');
+    expect(text).not.toMatch(/replicas ran/);
+  });
+
+  test('is part of `lab explain`, during the outage and after it', async () => {
+    const explain = [
+      'lab crash worker1 worker2',
+      'sleep 5',
+      'lab explain web',
+      'sleep 60',
+      'lab explain web',
+    ];
+    const text = await report([...lateWorkers('worker3 worker4', ''), ...explain], 'run');
+    expect(text.match(/All its replicas ran in zone=a/g)).toHaveLength(2);
+  });
+});
+
+describe('the odds', () => {
+  const create = `${onWorkers} nginx`;
+  const script = [small, create];
+  const property = 'web.running >= 1 within 5s';
+  const certain = /outage [12]\ds without a repair odds 5 of 5 other seeds fail if the fault is aimed at web/;
+
+  test('stop after five failures, and follow the service', async () => {
+    expect(await report(script, 'campaign', '--property', property, ...search)).toMatch(certain);
+  });
+
+  test('are in the reports of tolerance and holds', async () => {
+    const flags = ['--seeds', '1', '--processes', '1', '--up-to', '1', '--spare', 'manager1'];
+    expect(await report(script, 'tolerance', '--property', property, ...flags)).toMatch(certain);
+    const test = holds(property).assert(
+      plans({ managers: [1], workers: [2], setup: [create], faults: { kinds: ['crash'], concurrent: 1 } }),
+      { numRuns: 1, seed: 1 },
+    );
+    expect(unwrapped(String(await test.catch(inspect)))).toMatch(
+      /outage [12]\ds without a repair odds 5 of 5/,
+    );
+  });
+
+  test('are left out by assertScenario, which gives the outage', async () => {
+    const test = assertScenario((lab) => void lab.docker(create), {
+      properties: [property],
+      faults: 'crash workers',
+    });
+    expect(unwrapped(String(await test.catch(inspect)))).toMatch(
+      /outage until worker1.* back, and then \d+s more why/,
+    );
+  });
+
+  test('call a failure rare that needs a forced race', async () => {
+    const update = [
+      small,
+      'lab image --missing app:2',
+      'docker service create -q --name web --replicas 4 app:1',
+      'docker service update -d --image app:2 web',
+      'sleep 60',
+    ];
+    const text = await report(update, 'campaign', '--property', 'web.running >= 3', ...search);
+    const [, failed] = /race .* odds (?:rare: )?(\d+) of 20 other seeds/.exec(text) ?? [];
+    expect(Number(failed)).toBeLessThan(10);
+    expect(text.includes('rare:')).toBe(Number(failed) <= 2);
+  });
+
+  test('are in JSON, with the outage', async () => {
+    const folder = folderWith({ 'a.sh': script.join('\n'), 'pinned.sh': pinned.join('\n') });
+    const { out } = await inProcess(
+      ['campaign', 'a.sh', '--json', '--property', property, ...search],
+      folder,
+    );
+    expect(JSON.parse(out.trim().split('\n').at(-1) ?? '').counterexamples).toMatchObject([
+      { property, outage: { isOver: true, needsNoRepair: true }, odds: { failed: 5, seeds: 5 } },
+    ]);
+    const { properties } = await tolerance(`${folder}/pinned.sh`, {
+      seeds: [1],
+      upTo: 1,
+      spare: ['manager1'],
+      properties: ['db.running >= 1 within 2m'],
+    });
+    expect(properties[0]?.counterexamples).toMatchObject([
+      { outage: { isOver: false, repair: { machines: ['worker1'] } }, odds: { failed: 5, seeds: 5 } },
+    ]);
+  });
+});
