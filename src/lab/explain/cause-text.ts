@@ -106,9 +106,11 @@ export function waitText(
     : msg('because', waits, causeText(cause).clause);
 }
 
-function quorumParts({ votes, locked, absent }: QuorumCause): Parts {
+function quorumParts({ votes, locked, absent, hasNoManager }: QuorumCause): Parts {
   const clause =
-    votes === undefined ? msg('hasNoLeader') : msg('tooFewVotes', votes.has, votes.of, votes.leader ?? '');
+    votes === undefined
+      ? msg('hasNoLeader', hasNoManager === true)
+      : msg('tooFewVotes', votes.has, votes.of, votes.leader ?? '');
   return [
     clause,
     ...absenceTexts(absent.filter(({ why }) => why !== 'locked')).map(([, text]) => text),
@@ -266,6 +268,8 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
     case 'starting':
       if (loss !== undefined && obstacle.step === 'pull')
         return obstacleFirst(msg('pullsImage', first, shortImage(cause.tasks[0].spec.container.image)));
+      if (loss !== undefined && obstacle.step === 'container')
+        return obstacleFirst(msg('startsSlowly', first));
       if (loss !== undefined && obstacle.step === 'old task') {
         const grace = loss.task.spec.container.stopGracePeriod ?? defaultStopGracePeriod;
         return lossFirst(msg('awaitsOldTask', first, formatDuration(grace)));

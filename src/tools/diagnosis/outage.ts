@@ -3,7 +3,7 @@
 // makes the same run again, without the limit and with the faults left in force.
 
 import type { Cause } from '../../lab/observe/cause/cause.ts';
-import { isCrashLoop, longestCause } from '../../lab/observe/cause/outage-causes.ts';
+import { isCrashLoop, isLasting, longestCause } from '../../lab/observe/cause/outage-causes.ts';
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import { Quiescence, quietPeriod } from '../../lab/observe/quiescence.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
@@ -12,6 +12,7 @@ import type { Outage } from '../../lab/properties/result.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { endOf, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { repairFault } from '../../simulation/faults/inject.ts';
 import { isFault, recordOf } from '../../simulation/faults/records.ts';
@@ -50,8 +51,8 @@ export interface WholeOutage {
 }
 
 /**
- * For how long an outage is followed in a swarm that keeps changing, or whose workload goes on. The longest recovery
- * of Swarm is that of a silent manager, after 16 minutes (R-R243).
+ * For how long an outage is followed, unless its cause will not pass and nothing changes any more. The longest
+ * recovery of Swarm is that of a silent manager, after 16 minutes (R-R243).
  */
 const horizon = 20 * minute;
 /** The same for a crash loop, which costs many events and seldom ends. */
@@ -122,9 +123,7 @@ class Follower {
   #secondsWithoutLeader = 0;
   #isWorkloadOver = false;
   /** Since when the outage is waited for: since its limit, or since the repair. */
-  #wait:
-    | { readonly since: number; readonly quiescence: Quiescence; quietSince?: number | undefined }
-    | undefined;
+  #wait: { readonly since: number; readonly quiescence: Quiescence } | undefined;
   #isEndless = false;
   #beforeRepair: SwarmWorld | undefined;
   /** The nodes whose drain was an injected fault, which the repair has undone. */
@@ -163,30 +162,24 @@ class Follower {
     // The outage may go on after a moment, if a new task crashes. An `eventually` property waits for that itself.
     if (this.#outage.to !== undefined)
       return result.operator !== 'eventually' && now - this.#outage.to > quietPeriod;
+    const cause = currentCause(stated, session);
     if (this.#beforeRepair === undefined) {
-      const cause = currentCause(stated, session);
       if (cause !== undefined) this.#readings.push(cause);
       if (quorumCause(swarm) !== undefined) this.#secondsWithoutLeader += 1;
     }
-    if (now <= this.#deadline || this.#mayStillEnd(stated, session)) return false;
+    if (now <= this.#deadline || this.#mayStillEnd(cause, swarm)) return false;
     return this.#beforeRepair !== undefined || !this.#repair(session);
   }
 
-  #mayStillEnd({ monitor: { result } }: StatedProperty, { swarm }: Session): boolean {
+  #mayStillEnd(cause: Cause | undefined, swarm: Swarm): boolean {
     const { now } = swarm.world;
     this.#wait ??= { since: now, quiescence: new Quiescence(swarm) };
-    const wait = this.#wait;
-    const isSilent = swarm.machines.some(
-      ({ name }) => swarm.memoryOf(name)?.agent?.stuckReport !== undefined,
-    );
-    const isQuiet = wait.quiescence.isReached() && this.#isWorkloadOver && !isSilent;
-    wait.quietSince = isQuiet ? (wait.quietSince ?? now) : undefined;
-    // Failed requests count until they have left the window of `success`.
-    const window = result.condition?.kind === 'success' ? result.condition.window : 0;
-    this.#isEndless = wait.quietSince !== undefined && now - wait.quietSince >= window;
-    const isLooping =
-      this.#beforeRepair === undefined && this.#readings.slice(-quietPeriod / second).some(isCrashLoop);
-    return !this.#isEndless && now - wait.since < (isLooping ? loopHorizon : horizon) + window;
+    this.#isEndless = this.#wait.quiescence.isReached() && this.#isWorkloadOver;
+    // Some recoveries change nothing in the swarm until their end, such as the start of a program.
+    if (this.#isEndless && cause !== undefined && isLasting(cause) && cause.kind !== 'silent manager')
+      return false;
+    const isLooping = cause !== undefined && isCrashLoop(cause);
+    return now - this.#wait.since < (isLooping ? loopHorizon : horizon);
   }
 
   /** @returns false if no fault is in force */

@@ -58,6 +58,27 @@ describe('the outage', () => {
     expect(text).toMatch(/outage 2m1\ds without a repair/);
   });
 
+  test('is not called endless while a program starts, which changes nothing in the swarm', async () => {
+    const script = [
+      small,
+      'lab image app:1 --listens-after 50s',
+      'docker node update --availability drain worker2',
+    ];
+    const text = await run(
+      [...script, `${onWorkers} -p 80:80 app:1`, 'sleep 60'],
+      'web responds within 1m',
+      'crash worker1',
+    );
+    expect(text).toMatch(/until worker1 is back, and then (5\d|1m\d+)s more/);
+  });
+
+  test('lasts until a load balancer has noticed a lost machine', async () => {
+    const balancer = 'lab balancer lb worker1:80 worker2:80 --health-interval 30s --fall 5 --retries none';
+    const script = [small, balancer, `${onWorkers} --replicas 2 -p 80:80 nginx`, 'sleep 65'];
+    const text = await run(script, 'web.success >= 95% over 30s within 10s', 'crash worker1');
+    expect(text).toMatch(/the external load balancer uses a lost machine.*outage [23]m\d+s without a repair/);
+  });
+
   test('does not wait for a node that the script has drained', async () => {
     const script = [small, 'docker node update --availability drain worker2', `${onWorkers} nginx`];
     expect(await run(script, 'web.running >= 1 within 1m', 'crash worker1')).toContain(
@@ -66,6 +87,7 @@ describe('the outage', () => {
   });
 
   test.each([
+    ['--start 70s', 'crash worker1', 'the container of web.1 is slow to start'],
     ['--pull 2m', 'crash worker1', 'web.1 waits for the pull of app:1'],
     [
       '--stop ignores',

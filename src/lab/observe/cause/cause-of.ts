@@ -349,8 +349,21 @@ function whyNotServing(scope: ServiceScope, running: readonly Task[]) {
     return [overlayPortOf(world.stateOf(host)), '7946/udp'].some((port) => world.isClosed(host, port));
   };
   if (running.some(isBehindFirewall)) return 'firewall';
+  if (hasDeadBackend(scope.swarm)) return 'balancer';
   const hasHostPort = scope.service.spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'host');
   return hasHostPort && running.length < scope.state.list('node').length ? 'host port' : undefined;
+}
+
+/** Whether an external load balancer has yet to notice that one of its machines is off or frozen. */
+function hasDeadBackend({ world }: SwarmState): boolean {
+  return world.hostNames().some((name) => {
+    const [config, memory] = [world.configOf(name), world.stateOf(name)];
+    if (config.role !== 'load-balancer' || memory?.role !== 'load-balancer') return false;
+    return config.backends.some(
+      ({ host }, i) =>
+        memory.backends[i]?.up && world.hasHost(host) && (!world.isUp(host) || world.isPaused(host)),
+    );
+  });
 }
 
 function unmountedPath({ service }: ServiceScope): { readonly unmounted?: string } {

@@ -17,6 +17,7 @@ export interface QuorumCause {
    * them run, the managers that `leader` reaches. Absent during an election, and if no manager runs.
    */
   readonly votes?: { readonly has: number; readonly of: number; readonly leader?: string };
+  readonly hasNoManager?: true;
   /** The managers that autolock keeps locked. */
   readonly locked: readonly string[];
   readonly absent: readonly AbsentMember[];
@@ -41,10 +42,10 @@ export type ServiceCause = ServiceCount &
       }
     /** The last update is paused or was rolled back. */
     | { readonly kind: 'update stopped'; readonly loss?: Loss }
-    /** Its containers run, but requests fail. `loopback`: the program listens only on 127.0.0.1. */
+    /** Its containers run, but requests fail. `loopback`: it listens only on 127.0.0.1. `balancer`: an external one. */
     | {
         readonly kind: 'not serving';
-        readonly how: 'loopback' | 'hangs' | 'errors' | 'firewall' | 'host port';
+        readonly how: 'loopback' | 'hangs' | 'errors' | 'firewall' | 'host port' | 'balancer';
       }
     /** Requests fail, and machines that run its tasks are cut off. */
     | { readonly kind: 'unreachable'; readonly outages: readonly Outage[] }
@@ -134,8 +135,8 @@ export type Obstacle =
   | NoAddress
   /** `not noticed`: the managers do not know that the task is lost. `undecided`: its replacement is due. */
   | { readonly kind: 'not noticed' | 'undecided' | 'not restarted' | 'paused' }
-  /** `step` is what the start waits for: the end of the slot's old container, or the image. */
-  | { readonly kind: 'starting'; readonly step?: 'old task' | 'pull' }
+  /** `step` is what the start waits for: the end of the slot's old container, the image, or a slow container. */
+  | { readonly kind: 'starting'; readonly step?: 'old task' | 'pull' | 'container' }
   /** The scheduler has dropped the pending task (R-S38). */
   | { readonly kind: 'not retried' }
   /** `time` is in microseconds. */

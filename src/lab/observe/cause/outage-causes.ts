@@ -35,9 +35,11 @@ export function causeOfOpenOutage(readings: readonly Cause[]): Cause | undefined
 }
 
 /** False for a step of a recovery, such as an election, a restart delay or an update in progress. */
-function isLasting(cause: Cause): boolean {
-  if (cause.kind === 'no quorum') return cause.votes !== undefined && cause.absent.length > 0;
+export function isLasting(cause: Cause): boolean {
+  if (cause.kind === 'no quorum')
+    return cause.hasNoManager ?? (cause.votes !== undefined && cause.absent.length > 0);
   if (cause.kind === 'shortfall') return isBlocked(cause);
+  if (cause.kind === 'not serving') return cause.how !== 'balancer';
   if (cause.kind === 'updating') return cause.lost !== undefined;
   return cause.kind !== 'replaced' && cause.kind !== 'unknown';
 }

@@ -14,6 +14,7 @@ import { needsIngress } from '../../../simulation/manager/allocator/services.ts'
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
+import { second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
@@ -118,10 +119,15 @@ function obstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obstacle | und
     return { kind: 'starting', step: 'old task' };
   // A task that is held at `ready` waits for its restart delay, unless it replaces another spec (an update).
   const isDelayed = task.desiredState === TaskState.Ready && equalData(slot[1]?.spec, task.spec);
-  return isDelayed
-    ? { kind: 'restart delay', time: task.spec.restart?.delay ?? defaultRestartDelay }
-    : { kind: 'starting', ...(state === TaskState.Preparing && { step: 'pull' }) };
+  if (isDelayed) return { kind: 'restart delay', time: task.spec.restart?.delay ?? defaultRestartDelay };
+  if (state === TaskState.Preparing) return { kind: 'starting', step: 'pull' };
+  const { start } = container?.phase === 'starting' ? container.behaviour : {};
+  const isSlow = start?.kind === 'time' && start.time > slowStart;
+  return { kind: 'starting', ...(isSlow && { step: 'container' }) };
 }
+
+/** Most containers start within a second. */
+const slowStart = 5 * second;
 
 function isStopping(scope: ServiceScope, task: Task): boolean {
   return runs(scope, task) && containerOf(scope, task)?.stopped === true;

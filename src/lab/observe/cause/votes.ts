@@ -89,6 +89,7 @@ export function quorumCause(swarm: SwarmState): QuorumCause | undefined {
     kind: 'no quorum',
     locked,
     absent: votesOf(swarm, members).absent,
+    ...(of === 0 && { hasNoManager: true }),
     ...(votes && of > 0 && { votes }),
   };
 }

@@ -30,6 +30,7 @@ const notServing = {
   hangs: 'its program accepts connections, and does not respond',
   errors: 'its program answers requests with an error',
   firewall: 'a firewall on its machine blocks the ports of overlay networks',
+  balancer: 'the external load balancer uses a lost machine until enough of its health checks have failed',
   'host port': 'a host-mode port is open only where a task runs',
 };
 
@@ -65,7 +66,7 @@ export const reasons = {
   startsOnSharedMount: (host: string, task: string, source: string) =>
     `The agent of ${host} starts the new ${task} while the old one still writes to ${source}.`,
   noQuorum: () => 'The managers have no quorum',
-  hasNoLeader: () => 'there is no leader',
+  hasNoLeader: (hasNoManager: boolean): string => (hasNoManager ? 'no manager runs' : 'there is no leader'),
   tooFewVotes: (has: number, of: number, leader: string) =>
     `${leader === '' ? `${has} of ${of} managers ${has === 1 ? 'runs' : 'run'}` : `${leader} leads and reaches ${has} of ${of} managers`}, and ${majority(of)} are needed`,
   nothingWithoutQuorum: () => 'Without a quorum, Swarm accepts no change and replaces no task.',
@@ -110,6 +111,7 @@ export const reasons = {
       'never moved': 'Swarm does not move running tasks to a machine that becomes available',
     })[why],
   inAnotherSlot: (loss: string) => `Another slot is empty too, because ${loss}.`,
+  startsSlowly: (task: string) => `the container of ${task} is slow to start`,
   pullsImage: (task: string, image: string) => `${task} waits for the pull of ${image}`,
   awaitsOldTask: (task: string, grace: string) =>
     `${task} waits until the old task has stopped, which has a grace period of ${grace}`,

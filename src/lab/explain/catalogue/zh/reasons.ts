@@ -28,6 +28,7 @@ const notServing = {
   hangs: '它的程序接受连接，但不响应',
   errors: '它的程序对请求返回错误',
   firewall: '它所在机器的防火墙挡住了 overlay 网络的端口',
+  balancer: '外部负载均衡器在健康检查失败足够多次之前，仍在使用已丢失的机器',
   'host port': 'host 模式的端口只在运行任务的机器上打开',
 };
 
@@ -55,7 +56,7 @@ export const reasons: typeof english = {
   startsOnSharedMount: (host, task, source) =>
     zh`${host} 的代理启动新的 ${task} 时，旧任务仍在写入 ${source}。`,
   noQuorum: () => '管理节点没有达到法定人数',
-  hasNoLeader: () => '没有领导者',
+  hasNoLeader: (hasNoManager) => (hasNoManager ? '没有正在运行的管理节点' : '没有领导者'),
   tooFewVotes: (has, of, leader) =>
     leader === ''
       ? zh`${of} 个管理节点中有 ${has} 个在运行，需要 ${majority(of)} 个`
@@ -94,6 +95,7 @@ export const reasons: typeof english = {
       'never moved': 'Swarm 不会把运行中的任务移到新近可用的机器上',
     })[why],
   inAnotherSlot: (loss) => zh`还有一个槽位也是空的，因为${loss}。`,
+  startsSlowly: (task) => zh`${task} 的容器启动很慢`,
   pullsImage: (task, image) => zh`${task} 在等待拉取 ${image}`,
   awaitsOldTask: (task, grace) => zh`${task} 在等待旧任务停止，旧任务的宽限期为 ${grace}`,
   notNoticedYet: () => '管理节点要等到心跳超时才会替换任务',
