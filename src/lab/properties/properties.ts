@@ -130,6 +130,10 @@ export class Properties {
   hasListeners = false;
   /** The first error that an invariant or a listener has thrown. */
   thrown: unknown;
+  /** Returns the line of the user's script that is running, if one is. */
+  currentLine: () => string | undefined = () => undefined;
+  /** The line during which each violation happened. It is no part of the failure, whose replay may have no script. */
+  readonly lines = new Map<PropertyFailure, string | undefined>();
   /** Called at the moment of each failure. */
   onFailure: (failure: PropertyFailure, probed: ProbedCondition | undefined) => void = () => {};
   /** Called for each property of each world, before it is first evaluated. */
@@ -486,6 +490,7 @@ export class Properties {
   #fail(failure: PropertyFailure, probed?: ProbedCondition): void {
     this.#failures.push(failure);
     this.#failures.sort((a, b) => a.at - b.at || (a.property < b.property ? -1 : 1));
+    if (failure.verdict !== 'not tested') this.lines.set(failure, this.currentLine());
     this.onFailure(failure, probed);
     this.#host.addStoryLine('trouble', '', verdictText(failure));
   }

@@ -36,8 +36,8 @@ interface ScenarioSettings extends SourcePlace {
 /** Ends the script once a property is violated. */
 class Violation extends Error {}
 
-/** Enough frames to reach the script from inside an operation. */
-const stackDepth = 30;
+/** Enough frames to reach the script from inside an operation, or from a property that is evaluated in one. */
+const stackDepth = 50;
 
 /** @throws ScenarioFailure if the scenario is malformed */
 export function scenarioWorkload(scenario: TestScenario, place: ScenarioSettings): Workload {
@@ -74,6 +74,11 @@ function runScript(
       );
     },
   });
+  session.properties.currentLine = () => {
+    const line = isRunning ? locate(new Error().stack) : undefined;
+    // If no line was found, `locate` has returned only the name of the scenario.
+    return line === locate(undefined) ? undefined : line;
+  };
   const { stackTraceLimit } = Error;
   try {
     Error.stackTraceLimit = Math.max(stackTraceLimit, stackDepth);

@@ -102,6 +102,8 @@ class ScriptExecution implements Execution {
   #lastStderr = { text: '', commands: 0 };
   /** The location of the first `docker stack deploy` that failed before any fault. */
   #failedDeploy: string | undefined;
+  /** The shell of the last command that was not part of a background job. */
+  #foreground: Shell | undefined;
   readonly #failedLines = new Set<string>();
 
   constructor(script: Script, session: Session, io: WorkloadIo) {
@@ -134,7 +136,14 @@ class ScriptExecution implements Execution {
       hostStandIns: this.#standIns.hosts,
       withRealFiles: withNoticeOfWrites,
     });
-    this.system.interceptor = this.#standIns;
+    const enter = (shell: Shell): StandIns => {
+      if (!shell.proc.isInBackground) this.#foreground = shell;
+      return this.#standIns;
+    };
+    this.system.interceptor = {
+      run: (shell, words, program) => enter(shell).run(shell, words, program),
+      runBuiltin: (shell, words, builtin) => enter(shell).runBuiltin(shell, words, builtin),
+    };
     this.system.files.install(this.#standIns.programs);
     this.jobs = jobsOf(session, this.system, this.#tools);
   }
@@ -181,6 +190,8 @@ class ScriptExecution implements Execution {
       shell.descriptors.set(2, new Printer(printError));
       return runShellToExit(shell, () => runMainScript(shell, text, session));
     });
+    session.properties.currentLine = () =>
+      main.status === undefined && this.#foreground ? this.location(this.#foreground.place) : undefined;
     try {
       drive(session, system, this.jobs, main, this.#io);
     } catch (error) {

@@ -60,7 +60,10 @@ export function problemLines(run: TestRun): readonly string[] {
   const stop = stopText(run) ?? (faults.schedule.faults.length > 0 ? run.failure?.message : undefined);
   return [
     ...(stop === undefined ? [] : [`${location}: ${stop}`]),
-    ...properties.failures.map(propertyFailureText),
+    ...properties.failures.map((failure) => {
+      const line = properties.lines.get(failure);
+      return `${line === undefined ? '' : `${line}: `}${propertyFailureText(failure)}`;
+    }),
     ...failedAssertions.map(assertionLine),
     ...(faults.problem === undefined ? [] : [`the faults were not tested: ${faults.problem}`]),
     ...(run.strictProblem === undefined ? [] : [run.strictProblem]),

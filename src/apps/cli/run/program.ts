@@ -1,7 +1,7 @@
 // One run of `swarmlab run`, with everything that its flags say about the run itself.
 
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
-import type { PropertyFailure } from '../../../lab/properties/failure.ts';
+import { type PropertyFailure, propertyFailureText } from '../../../lab/properties/failure.ts';
 import { fromSchedule } from '../../../lab/session/faults/injector.ts';
 import { type FaultSchedule, parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { BrokenInvariant } from '../../../simulation/invariants/harness/invariant.ts';
@@ -106,7 +106,8 @@ export async function runProgram(
   }
   const [problems, result] = [problemLines(checked.run), scriptOutcome(checked.run)];
   // A scenario has no exit code to show.
-  const failure = isScenario(program) ? (stopText(checked.run) ?? problems[0]) : result.failure;
+  const [violation = problems[0]] = checked.run.session.properties.failures.map(propertyFailureText);
+  const failure = isScenario(program) ? (stopText(checked.run) ?? violation) : result.failure;
   return { checked, outcome: { ...outcomeOf(name, checked), result: { ...result, failure }, problems } };
 }
 
