@@ -31,6 +31,7 @@ import type {
 import type { NoRollback } from '../observe/cause/no-rollback.ts';
 import { senderLine } from '../observe/cause/sender.ts';
 import type { AbsentMember } from '../observe/cause/votes.ts';
+import { rolloutOf } from '../observe/quiescence.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import { fitLine, list, quantity, quote } from './phrases.ts';
 
@@ -159,7 +160,7 @@ function serviceParts(cause: ServiceCause): Parts {
           msg('updateAwaitsLost', cause.lost.task, outagesClause(cause.lost.outages)),
           msg('updaterKeepsWaiting'),
         ];
-      const { delay = 0, parallelism = 0 } = spec.update ?? {};
+      const { delay = 0, parallelism = 0 } = spec[rolloutOf(cause.service)] ?? {};
       const pace =
         delay > 0 && parallelism > 0
           ? [msg('updatePace', quantity(parallelism, 'task'), formatDuration(delay))]
@@ -379,9 +380,9 @@ function lossDetails(loss: Loss, cause: ServiceCount): readonly Message[] {
 }
 
 function updateDetails({ service, hasHealthCheck, wanted }: ServiceCount): readonly Message[] {
-  const { parallelism = 1 } = service.spec.update ?? {};
+  const { parallelism = 1, order } = service.spec[rolloutOf(service)] ?? {};
   const batch = Math.min(parallelism || wanted, wanted);
-  if (service.spec.update?.order !== 'start-first')
+  if (order !== 'start-first')
     return [msg('stopsBeforeStart'), ...(batch > 1 ? [msg('stopsAtOnce', parallelism, batch)] : [])];
   return hasHealthCheck ? [] : [msg('readyWithoutCheck')];
 }

@@ -1,6 +1,7 @@
 // The entry point for explanations: takes a subject as a string and returns an explanation as data. It
 // replays the run to do so, and leaves the original run unchanged.
 
+import type { Service } from '../../simulation/model/objects.ts';
 import { NegativeAnswer } from '../base/failure.ts';
 import { formatTime } from '../base/time.ts';
 import { compareStrings } from '../base/wording.ts';
@@ -12,7 +13,7 @@ import { causesOf } from './causes/causes.ts';
 import { withUnsimulatedCommands } from './causes/container-commands.ts';
 import { withFaultsInForce } from './causes/faults-in-force.ts';
 import { changeLink, rootLink } from './causes/links.ts';
-import { explainRemark } from './causes/remarks.ts';
+import { explainRemark, explainUndeployed } from './causes/remarks.ts';
 import { type Diagnosis, localize } from './diagnosis.ts';
 import { chainOf, type Explanation } from './explanation.ts';
 import { focusOf } from './focus.ts';
@@ -37,6 +38,7 @@ import { explainResource } from './services/resources.ts';
 import { explainRemoved, explainService } from './services/service.ts';
 import { explainStandalone, findStandalone } from './tasks/container.ts';
 import { explainHistory } from './tasks/forgotten-tasks.ts';
+import { isFinishedOneShot } from './tasks/own-exit.ts';
 import { explainSlot, explainTask, findTask, isIdOf } from './tasks/task.ts';
 import { explainTerm } from './terms.ts';
 import { troubledServices, troubledSubjects } from './triage.ts';
@@ -185,7 +187,7 @@ function find(record: RunRecord, subject: string): Diagnosis | undefined {
     return explainOpenSplit(record, subject) ?? explainElection(record, electionCount(record));
   if (record.world.hostNames().includes(subject)) return explainNode(record, subject);
   const service = record.state()?.findByName('service', subject);
-  if (service !== undefined) return explainService(record, service);
+  if (service !== undefined) return explainNamedService(record, service);
   return (
     explainSlot(record, findTask(record, subject)) ??
     explainContainer(record, subject) ??
@@ -198,6 +200,15 @@ function find(record: RunRecord, subject: string): Diagnosis | undefined {
     explainStack(record, subject) ??
     explainAlias(record, subject)
   );
+}
+
+/** A one-shot service that has ended is no problem, but a deploy that has not reached the service is one. */
+function explainNamedService(record: RunRecord, service: Service): Diagnosis {
+  const found = explainService(record, service);
+  const rated: Diagnosis = isFinishedOneShot(record, service)
+    ? { ...found, isWell: true, isNoteworthy: true }
+    : found;
+  return (rated.isWell && explainUndeployed(record, service, rated)) || rated;
 }
 
 /** Explains the first subject, and names the others. */
@@ -232,7 +243,7 @@ function explainAlias(record: RunRecord, alias: string): Diagnosis | undefined {
   const shared = names.find(isShared);
   if (shared !== undefined) return explainSharedName(record, shared);
   const [service, another] = new Set(names.flatMap(({ services }) => services));
-  return service && another === undefined ? explainService(record, service) : undefined;
+  return service && another === undefined ? explainNamedService(record, service) : undefined;
 }
 
 /** Explains a container by its name or ID in `docker ps`. A task's container is explained as the task. */

@@ -83,8 +83,8 @@ export interface RecordedUpdate {
   readonly countedFailures: Map<string, number>;
 }
 
-/** A container's image behaviour and missing dependency when one of its timers fired. */
-export type ContainerState = Pick<Container, 'behaviour' | 'lacks'>;
+/** A container's image behaviour, missing dependency and termination signal when one of its timers fired. */
+export type ContainerState = Pick<Container, 'behaviour' | 'lacks' | 'signalled'>;
 
 export class RunRecord implements Watcher<SwarmTypes> {
   readonly world: SwarmWorld;
@@ -196,7 +196,9 @@ export class RunRecord implements Watcher<SwarmTypes> {
     if (stopsRegistry(this.world, event.body)) this.registryOutages.add(event.seq);
     if (event.body.kind !== 'agent.container') return;
     const container = containerOf(this.world, event.to, event.body.taskId);
-    if (container) this.containers.set(event.seq, { behaviour: container.behaviour, lacks: container.lacks });
+    if (container === undefined) return;
+    const { behaviour, lacks, signalled } = container;
+    this.containers.set(event.seq, { behaviour, lacks, signalled });
   }
 
   #noteDeparture(event: Event): void {

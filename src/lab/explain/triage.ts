@@ -6,7 +6,8 @@ import type { Service } from '../../simulation/model/objects.ts';
 import { compareStrings } from '../base/wording.ts';
 import { silenceOf } from '../observe/cause/silence.ts';
 import { desiredTaskCount } from '../observe/converged.ts';
-import { currentOutage, runningContainers } from './causes/availability.ts';
+import { currentOutage, servingCount } from './causes/availability.ts';
+import { explainUndeployed } from './causes/remarks.ts';
 import { requestsOf } from './network/recorded-requests.ts';
 import { hasFailed } from './network/request.ts';
 import { electionCount } from './raft/election.ts';
@@ -15,9 +16,10 @@ import { isSwarmSplit } from './raft/several-leaders.ts';
 import type { RunRecord } from './record.ts';
 import { lastOutageOf } from './services/hindsight.ts';
 import { explainService } from './services/service.ts';
+import { isFinishedOneShot } from './tasks/own-exit.ts';
 
 /** In the order of urgency. */
-const concerns = ['lacks tasks', 'unwell', 'noteworthy'] as const;
+const concerns = ['lacks tasks', 'unwell', 'not deployed', 'noteworthy', 'finished'] as const;
 
 type Concern = (typeof concerns)[number];
 
@@ -41,10 +43,12 @@ export function troubledSubjects(record: RunRecord): readonly string[] {
     ...servicesWith('unwell'),
     ...record.world.hostNames().filter((host) => silenceOf(record.swarm, host) !== undefined),
     ...unavailable.sort(compareStrings),
+    ...servicesWith('not deployed'),
     ...(requestsOf(record).some((request) => hasFailed(record, request)) ? ['request'] : []),
     ...servicesWith('noteworthy'),
     ...(electionCount(record) > 1 ? ['leader'] : []),
     ...onceDown.reverse(),
+    ...servicesWith('finished'),
   ];
   return [...new Set(subjects)];
 }
@@ -62,13 +66,17 @@ function byConcern(record: RunRecord, services: readonly Service[]): (wanted: Co
 }
 
 function concernOf(record: RunRecord, service: Service): Concern | undefined {
+  if (isFinishedOneShot(record, service)) return 'finished';
   const state = record.state();
-  const healthy = runningContainers(record).filter(
-    ({ task, isHealthy }) => isHealthy && task.serviceId === service.id,
-  );
-  if (state && !isJob(service.spec.mode) && healthy.length < desiredTaskCount(state, service))
+  if (
+    state &&
+    !isJob(service.spec.mode) &&
+    servingCount(record, service.id) < desiredTaskCount(state, service)
+  )
     return 'lacks tasks';
-  const { isWell, isNoteworthy } = explainService(record, service);
+  const diagnosis = explainService(record, service);
+  const { isWell, isNoteworthy } = diagnosis;
+  if (isWell && explainUndeployed(record, service, diagnosis) !== undefined) return 'not deployed';
   if (isNoteworthy) return 'noteworthy';
   return isWell ? undefined : 'unwell';
 }

@@ -136,6 +136,11 @@ export function isUpdating({ updateStatus }: Service): boolean {
   return updateStatus?.state === 'updating' || updateStatus?.state === 'rollback_started';
 }
 
+/** Which settings of a service govern the replacement of its tasks now (R-O73). */
+export function rolloutOf({ updateStatus }: Service): 'update' | 'rollback' {
+  return updateStatus?.state.startsWith('rollback') ? 'rollback' : 'update';
+}
+
 /** After its last delay, an update monitors the new tasks for at least as long as that delay. */
 function longestPause({ spec, updateStatus }: Service): number {
   const { delay = 0, monitor = 0 } = (updateStatus?.state === 'updating' ? spec.update : spec.rollback) ?? {};

@@ -4,6 +4,7 @@ import type { Container } from '../../simulation/agent/container.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { SwarmTypes, SwarmWorld } from '../../simulation/cluster/types.ts';
 import type { Task } from '../../simulation/model/objects.ts';
+import { TaskState } from '../../simulation/model/state.ts';
 import type { SimEvent } from '../../simulation/sim/event.ts';
 
 /** Whether a task's container runs on a machine. On a frozen machine nothing runs. */
@@ -47,6 +48,11 @@ export function runningContainersOn(world: SwarmWorld, machine: string): readonl
     running.push({ task, machine, container, isHealthy });
   }
   return running;
+}
+
+/** Whether load balancers use a container. They drop it when it is told to stop, and never take it back. */
+export function isServing({ task, container, isHealthy }: RunningContainer): boolean {
+  return isHealthy && container.stopping === undefined && task.status.state === TaskState.Running;
 }
 
 /**
@@ -220,7 +226,7 @@ export class ContainerTracker {
 }
 
 /** The most frequent events of a swarm that only serves requests. None of them changes what the tracker reads. */
-function isBackgroundTraffic(body: SimEvent<SwarmTypes>['body']): boolean {
+export function isBackgroundTraffic(body: SimEvent<SwarmTypes>['body']): boolean {
   switch (body.kind) {
     case 'gossip.ping':
     case 'gossip.pong':

@@ -45,6 +45,15 @@ function port({
   return `${published}:${target}${protocol === 'tcp' ? '' : `/${protocol}`}`;
 }
 
+/** A setting that updates and rollbacks each have for themselves. */
+function rollout(kind: 'update' | 'rollback', name: 'order' | 'parallelism' | 'delay' | 'monitor'): Setting {
+  const read = (spec: ServiceSpec): Content => {
+    const { order, parallelism, delay, monitor = defaultUpdateMonitor } = spec[kind] ?? defaultUpdateConfig;
+    return { order, parallelism, delay: time(delay), monitor: time(monitor) }[name];
+  };
+  return { flag: `--${kind}-${name}`, option: `${kind}.${name}`, read };
+}
+
 const table = {
   image: { flag: '--image', option: 'image', read: ({ task }) => task.container.image },
   hostname: { flag: '--hostname', option: 'hostname', read: ({ task }) => task.container.hostname },
@@ -145,41 +154,24 @@ const table = {
     option: 'restart.delay',
     read: ({ task }) => time(task.restart?.delay ?? defaultRestartDelay),
   },
-  'deploy.update_config.order': {
-    flag: '--update-order',
-    option: 'update.order',
-    read: (spec) => update(spec).order,
-  },
-  'deploy.update_config.parallelism': {
-    flag: '--update-parallelism',
-    option: 'update.parallelism',
-    read: (spec) => update(spec).parallelism,
-  },
-  'deploy.update_config.delay': {
-    flag: '--update-delay',
-    option: 'update.delay',
-    read: (spec) => time(update(spec).delay),
-  },
+  'deploy.update_config.order': rollout('update', 'order'),
+  'deploy.update_config.parallelism': rollout('update', 'parallelism'),
+  'deploy.update_config.delay': rollout('update', 'delay'),
   'deploy.update_config.failure_action': {
     flag: '--update-failure-action',
     option: 'update.failureAction',
     read: (spec) => update(spec).failureAction,
   },
-  'deploy.update_config.monitor': {
-    flag: '--update-monitor',
-    option: 'update.monitor',
-    read: (spec) => time(update(spec).monitor ?? defaultUpdateMonitor),
-  },
+  'deploy.update_config.monitor': rollout('update', 'monitor'),
   'deploy.update_config.max_failure_ratio': {
     flag: '--update-max-failure-ratio',
     option: 'update.maxFailureRatio',
     read: (spec) => Number(update(spec).maxFailureRatio.toPrecision(6)),
   },
-  'deploy.rollback_config.order': {
-    flag: '--rollback-order',
-    option: 'rollback.order',
-    read: ({ rollback }) => rollback?.order ?? 'stop-first',
-  },
+  'deploy.rollback_config.order': rollout('rollback', 'order'),
+  'deploy.rollback_config.parallelism': rollout('rollback', 'parallelism'),
+  'deploy.rollback_config.delay': rollout('rollback', 'delay'),
+  'deploy.rollback_config.monitor': rollout('rollback', 'monitor'),
 } satisfies Record<string, Setting>;
 
 export type SettingKey = keyof typeof table;

@@ -61,7 +61,7 @@ test.each<[string, number, string, string]>([
   [
     'says that the service stays short',
     2,
-    `${twoOnWorkers}; ${node} --availability drain worker1; ssh worker2 docker swarm leave; sleep 30`,
+    `${twoOnWorkers}; ${node} --availability drain worker1; lab crash worker2; lab wipe worker2; lab restart worker2; sleep 30`,
     'Activate the node. docker node update --availability active worker1 Even then, web runs 1 of 2 tasks.',
   ],
   [
@@ -83,7 +83,7 @@ test.each<[string, number, string, string]>([
     'names the data that it leaves behind',
     1,
     `${create} web --constraint node.role==worker --mount src=files,dst=/files app; sleep 9
-    ssh worker1 docker swarm leave; sleep 30`,
+    lab crash worker1; lab wipe worker1; lab restart worker1; sleep 30`,
     'Remove the constraint. docker service update --constraint-rm node.role==worker web Warning: web moves to manager1, but its data in files stays on worker1.',
   ],
   [
@@ -101,6 +101,19 @@ test.each<[string, number, string, string]>([
   ],
 ])('the advice %s', async (_, workers, script, advice) => {
   expect(await adviceAfter(script, workers)).toBe(advice);
+});
+
+test.each([
+  [
+    'lab change-address manager1 192.168.99.200',
+    /^Give manager1 its address back\. lab change-address \S+ \S+$/,
+  ],
+  ['lab link worker1 manager1 --loss 100', /^Undo this fault: .*\(loss 100%\)\.$/],
+  ['ssh worker1 docker swarm leave', /^Join the swarm again\. ssh worker1 docker swarm join \S+ \S+ \S+$/],
+])('a pinned database is repaired, and not unpinned, after %s', async (fault, advice) => {
+  const script = `${create} web --constraint node.hostname==worker1 --mount src=data,dst=/data redis; sleep 9
+    ${fault}; sleep 90`;
+  expect(await adviceAfter(script, 2)).toMatch(advice);
 });
 
 test('the advice opens a port on every machine that needs it', async () => {

@@ -3,7 +3,7 @@
 
 import type { Task } from '../../../simulation/model/objects.ts';
 import { machineOutage } from '../../observe/cause/outages.ts';
-import { type RunningContainer, runningContainersOn, runsOn } from '../../observe/running.ts';
+import { isServing, type RunningContainer, runningContainersOn, runsOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { duration } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
@@ -73,6 +73,12 @@ export function currentOutage(record: RunRecord, host: string): Unavailability |
 export function isContainerRunning(record: RunRecord, { id, nodeId }: Task): boolean {
   const host = record.nodeName(nodeId);
   return record.world.hostNames().includes(host) && runsOn(record.world, host, id);
+}
+
+/** How many containers of a service the load balancers use at this moment. */
+export function servingCount(record: RunRecord, serviceId: string): number {
+  return runningContainers(record).filter((each) => each.task.serviceId === serviceId && isServing(each))
+    .length;
 }
 
 /** The containers of tasks that run at this moment, whatever the managers believe. */

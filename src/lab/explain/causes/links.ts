@@ -60,7 +60,7 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
     const name = record.taskNameOf(body.taskId);
     const ran = at - record.eventOf(event.cause).at;
     const sentence = commandOutcome(record, seq) ?? imageBehaviour(record, event, body.taskId, body.what);
-    if (sentence === undefined && body.what === 'commands') return link(undefined, ...timerText(event));
+    if (sentence === undefined && !body.what.startsWith('probe')) return link(undefined, ...timerText(event));
     if (sentence === undefined) return link(undefined, name, msg('healthChecked', name, to));
     return link('image', name, sentence, body.what === 'ended' ? { ran } : {});
   }

@@ -34,12 +34,13 @@ export function timerOrigin(record: RunRecord, event: Event): readonly ChainLink
   const { body } = event;
   let links: readonly ChainLink[] = [];
   if (body.kind === 'agent.container') {
+    const command = commandBehind(record, event, body);
+    if (command !== undefined) return [rootLink(record, command)];
     const task = record.taskOf(body.taskId);
-    const hang = record.lastEvent(
-      event.seq,
-      ({ body: other }) => other.kind === 'node.hang' && other.taskId === body.taskId,
-    );
-    links = hang ? [rootLink(record, hang)] : task ? specLinks(record, task) : [];
+    // The spec explains only what the program does by itself.
+    const isOwn = body.what.startsWith('probe') || rootLink(record, event).root === 'image';
+    if (task !== undefined && !isOwn) return [unknownOrigin(event)];
+    links = task ? specLinks(record, task) : [];
   } else if (body.kind === 'manager.reactor' && body.timer.kind === 'expire') {
     links = heartbeatSilence(record, record.nodeName(body.timer.nodeId), event).links;
   } else if (body.kind === 'manager.tick') {
@@ -53,8 +54,35 @@ export function timerOrigin(record: RunRecord, event: Event): readonly ChainLink
   if (links.length > 0) return links;
   const input = inputBefore(record, event.seq);
   if (!isMereAncestor(record, input, event)) return [rootLink(record, input)];
-  const unknown = { ...linkAt(event, 'swarmlab', msg('originUnknown')), facts: { origin: 'unknown' } };
-  return [faultBehindPeriodicTimer(record, event) ?? unknown];
+  return [faultBehindPeriodicTimer(record, event) ?? unknownOrigin(event)];
+}
+
+function unknownOrigin(event: Event): ChainLink {
+  return { ...linkAt(event, 'swarmlab', msg('originUnknown')), facts: { origin: 'unknown' } };
+}
+
+/** The command that a container's program reacts to at one of its timers, such as `docker stop` or `docker exec`. */
+function commandBehind(
+  record: RunRecord,
+  timer: Event,
+  { taskId, what }: Extract<Event['body'], { readonly kind: 'agent.container' }>,
+): Event | undefined {
+  const input = inputBefore(record, timer.seq);
+  const { body, to, at } = input;
+  const isForContainer =
+    'taskId' in body ? body.taskId === taskId : body.kind === 'node.stop-daemon' && to === timer.to;
+  // A shell runs its trap only when its current command has ended.
+  const runsKill = body.kind === 'node.exec' && /\b(?:p?kill|killall)\b/.test(body.exec.argv.join(' '));
+  // All later timers of a simulated command descend from the last input that woke it, even from a harmless one.
+  const reacts =
+    what === 'commands'
+      ? at === timer.at || runsKill || record.containers.get(timer.seq)?.signalled
+      : what === 'quit' || what === 'killed';
+  if (isForContainer && reacts) return input;
+  return record.lastEvent(
+    timer.seq,
+    ({ body: other }) => other.kind === 'node.hang' && other.taskId === taskId,
+  );
 }
 
 /** A tick or a heartbeat matters when something has happened to its machine, or to a manager that it talks to. */

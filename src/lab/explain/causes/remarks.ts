@@ -3,16 +3,19 @@
 // deploy skipped. What the command failed to do leaves no trace in the store, so the subject's history does
 // not show it.
 
+import type { Service } from '../../../simulation/model/objects.ts';
 import type { Remark, Sender } from '../../../simulation/sim/event.ts';
 import { senderLine } from '../../observe/cause/sender.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
-import { chainOf } from '../explanation.ts';
+import { chainOf, isUserCause } from '../explanation.ts';
+import { lastDeployOf } from '../network/service-names.ts';
 import { removalAdvice } from '../nodes/removal.ts';
 import { list, quote } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { causesOf } from './causes.ts';
 import { rootLink } from './links.ts';
+import { commandedChanges } from './spec-origins.ts';
 
 const readingCommands = new Set([
   'inspect',
@@ -42,14 +45,7 @@ export function explainRemark(record: RunRecord, subject: string, base?: Diagnos
   const remark = remarks.find((each) => 'network' in each && each.network === subject) ?? remarks.at(-1);
   if (event === undefined || sender === undefined || remark === undefined) return undefined;
   const [line, sentence] = sentencesOf(sender, remark);
-  const link: ChainLink = {
-    at: remark.at,
-    actor: 'client',
-    sentence,
-    facts: 'text' in remark ? { error: firstLine(remark.text) } : {},
-    event: event.seq,
-  };
-  const links = [rootLink(record, event), link];
+  const links = remarkLinks(record, event, remark, sentence);
   if (remark.kind === 'error' || base === undefined) {
     const call = event.body.kind === 'node.call' ? event.body.call : undefined;
     const youCan = call?.method === 'node.remove' ? removalAdvice(record, call.nodeId) : undefined;
@@ -58,9 +54,52 @@ export function explainRemark(record: RunRecord, subject: string, base?: Diagnos
       line,
       chain: chainOf([...namedChanges(record, remark), ...links]),
       ...(youCan && { youCan }),
+      ...(base?.others && { others: base.others }),
     };
   }
   return base.isNoteworthy ? undefined : { ...base, line, chain: chainOf([...base.chain, ...links]) };
+}
+
+/**
+ * Explains a service that the last deploy of its stack did not reach, because it ended with an error.
+ * @param well the explanation of the service without remarks. A later cause in it takes precedence.
+ */
+export function explainUndeployed(
+  record: RunRecord,
+  service: Service,
+  well: Diagnosis,
+): Diagnosis | undefined {
+  const sender = lastDeployOf(record, service);
+  const error = sender?.remarks?.find(({ kind, at }) => kind === 'error' && at <= record.world.now);
+  if (sender === undefined || error === undefined) return undefined;
+  const requests = record.events.filter(
+    (each) => each.kind === 'command' && record.senderOf(each) === sender,
+  );
+  const [first, last] = [requests[0], requests.at(-1)];
+  if (first === undefined || last === undefined) return undefined;
+  const hasChanged = commandedChanges(record, service.id).some(({ at }) => at >= first.at);
+  if (hasChanged || (well.isNoteworthy && well.chain.some((link) => isUserCause(link) && link.at > error.at)))
+    return undefined;
+  const { name } = service.spec;
+  return {
+    subject: name,
+    line: sentencesOf(sender, error)[0],
+    chain: remarkLinks(record, last, error, msg('deployStops', name)),
+    ifQuiet: msg('untilNextDeploy'),
+  };
+}
+
+type TimedRemark = Remark & { readonly at: number };
+
+/** The command, and what the client does about its remark. */
+function remarkLinks(
+  record: RunRecord,
+  event: Event,
+  remark: TimedRemark,
+  sentence: Message,
+): readonly ChainLink[] {
+  const facts = 'text' in remark ? { error: firstLine(remark.text) } : {};
+  return [rootLink(record, event), { at: remark.at, actor: 'client', sentence, facts, event: event.seq }];
 }
 
 /**
@@ -100,7 +139,7 @@ function sentencesOf(sender: Sender, remark: Remark): readonly [line: Message, l
  * The causes of the last creation or removal of an object that Docker's error message names, such as the
  * service that already uses a port.
  */
-function namedChanges(record: RunRecord, remark: Remark & { readonly at: number }): readonly ChainLink[] {
+function namedChanges(record: RunRecord, remark: TimedRemark): readonly ChainLink[] {
   const words = new Set(remark.kind === 'error' ? remark.text.split(/[^\w.-]+/) : []);
   const change = record.changes.findLast(({ event, at }) => {
     if (event.action === 'update' || event.kind === 'task' || event.kind === 'node' || at > remark.at)

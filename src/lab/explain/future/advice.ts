@@ -13,7 +13,7 @@ import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { currentOutage } from '../causes/availability.ts';
 import type { Fix } from '../diagnosis.ts';
-import { stackOf } from '../network/service-names.ts';
+import { lastDeployOf, stackOf } from '../network/service-names.ts';
 import { list } from '../phrases.ts';
 import { leaderOf, type RunRecord, stateOf } from '../record.ts';
 import { type Advice, type Goal, verifiedAdvice } from './trial.ts';
@@ -114,20 +114,19 @@ export function leave(host: string): Advice {
   };
 }
 
-/** Makes a worker leave the swarm, and join it again at the leader. */
+/** Makes a worker join the swarm again at the leader. It leaves first, unless it has done so. */
 export function rejoin(record: RunRecord, host: string): Advice | undefined {
   const [manager] = record.leader() ?? [];
   const token = record.state()?.list('cluster')[0]?.joinTokens.worker;
   if (manager === undefined || token === undefined) return undefined;
   const command = commandId - 1; // The join needs an ID of its own.
+  const join = [commandInput(host, { kind: 'node.join', command, manager, token, availability: 'active' })];
+  const fix = { text: msg('joinAgain'), command: `docker swarm join --token ${token} ${manager}:2377`, host };
+  if (record.swarm.memoryOf(host)?.identity === undefined) return { fix, inputs: join };
   return {
-    fix: {
-      text: msg('joinAgain'),
-      command: `docker swarm leave && docker swarm join --token ${token} ${manager}:2377`,
-      host,
-    },
+    fix: { ...fix, command: `docker swarm leave && ${fix.command}` },
     inputs: leave(host).inputs,
-    later: [commandInput(host, { kind: 'node.join', command, manager, token, availability: 'active' })],
+    later: join,
   };
 }
 
@@ -166,10 +165,8 @@ export function changeService(
 }
 
 /** The last file in the last deploy of the service's stack. Empty if it is not known. */
-export function stackFileOf({ world }: RunRecord, service: Service): string {
-  const words = world.journal
-    .map(({ sender }) => sender?.words ?? [])
-    .findLast((each) => ['stack', 'deploy', stackOf(service) ?? ''].every((word) => each.includes(word)));
+export function stackFileOf(record: RunRecord, service: Service): string {
+  const words = lastDeployOf(record, service)?.words;
   return words?.findLast((word) => /\.ya?ml$/.test(word))?.replace(/^-[^=]*=/, '') ?? '';
 }
 

@@ -41,7 +41,7 @@ export function harmOf(
   });
 }
 
-function runningTasks(scope: ServiceScope): readonly Task[] {
+export function runningTasks(scope: ServiceScope): readonly Task[] {
   return scope.state.tasksOfService(scope.service.id).filter((task) => shouldRun(task) && runs(scope, task));
 }
 

@@ -1,17 +1,21 @@
 // Suggests how to get a service running again after a failed release, or after its last restart.
 
+import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { edits } from '../../fixes/catalogue.ts';
-import { causeOf } from '../../observe/cause/cause-of.ts';
 import { msg } from '../catalogue/message.ts';
 import type { Fix } from '../diagnosis.ts';
 import { stackOf } from '../network/service-names.ts';
 import { withNodeRepairs } from '../placement/remedies.ts';
 import type { RunRecord } from '../record.ts';
+import { releaseExitsCleanly } from '../tasks/own-exit.ts';
 import { callLeader, changeService, forceUpdateAdvice, stackFileOf } from './advice.ts';
+import { runningTasks } from './harm.ts';
+import { registryRepair } from './repairs.ts';
+import { standingOf } from './standing.ts';
 import { type Advice, verifiedAdvice } from './trial.ts';
 
 /** Each earlier image costs a trial. */
@@ -19,15 +23,19 @@ const maxFormerImages = 2;
 
 /** Suggests a rollback, or else an earlier image, which a rollback does not restore after a further change. */
 export function releaseAdvice(record: RunRecord, service: Service): readonly Fix[] | undefined {
-  const cause = causeOf(record.swarm, { service: service.spec.name, about: 'update' });
-  const loss = cause?.kind === 'update stopped' ? cause.loss : undefined;
-  // A task that has done its work and ended, such as a migration, must not run again in its old version.
-  if (loss?.kind === 'exit' && loss.code === 0) return undefined;
   const candidates = withNodeRepairs(record, service, [
     rollBack(record, service),
     ...formerImages(record, service),
   ]);
-  return verifiedAdvice(record, candidates, { serviceId: service.id });
+  // A migration must not run again in its old version. Unlike a server, that version would exit too.
+  const keepsRunning = (world: SwarmWorld): boolean => {
+    const standing = standingOf(record, world, service.id);
+    return standing?.outlook === 'converged' && runningTasks(standing).length >= standing.wanted;
+  };
+  return verifiedAdvice(record, [registryRepair(record), ...candidates], {
+    serviceId: service.id,
+    ...(releaseExitsCleanly(record, service) && { isMet: keepsRunning }),
+  });
 }
 
 /** Undefined if the previous spec has the same tasks. */
@@ -77,13 +85,15 @@ function formerImages(record: RunRecord, service: Service): readonly (Advice | u
     );
 }
 
-/** The advice for a task that belongs to a paused update, or has failed during an update. */
+/** The advice for a task that belongs to a paused update, has failed during an update, or has exited since. */
 export function failedUpdateAdvice(record: RunRecord, task: Task): readonly Fix[] | undefined {
   const service = record.state()?.get('service', task.serviceId);
   if (service === undefined || !equalData(service.spec.task, task.spec)) return undefined;
   const update = service.updateStatus?.state;
   const hasFailed = task.status.state === TaskState.Failed || task.status.state === TaskState.Rejected;
-  return update === 'paused' || (update === 'updating' && hasFailed)
+  return update === 'paused' ||
+    (update === 'updating' && hasFailed) ||
+    (update === 'completed' && releaseExitsCleanly(record, service))
     ? releaseAdvice(record, service)
     : undefined;
 }

@@ -1,15 +1,19 @@
 // Suggests undoing the faults that are in force.
 
 import { managersPort } from '../../../simulation/cluster/ports.ts';
+import { registryHost } from '../../../simulation/cluster/shape.ts';
 import { isFault, recordOf } from '../../../simulation/faults/records.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { type Message, msg } from '../catalogue/message.ts';
+import { currentOutage } from '../causes/availability.ts';
 import { faultsInForce } from '../causes/faults-in-force.ts';
 import { faultSummary } from '../causes/links.ts';
+import type { Fix } from '../diagnosis.ts';
 import type { RunRecord } from '../record.ts';
-import { restoreHosts } from './advice.ts';
-import type { Advice, Candidate } from './trial.ts';
+import { isReady, restoreAdvice, restoreHosts } from './advice.ts';
+import { type Advice, type Candidate, verifiedAdvice } from './trial.ts';
 
 /** Each single repair costs a trial. */
 const maxSingleRepairs = 4;
@@ -21,6 +25,25 @@ export function faultRepairs(record: RunRecord): readonly Candidate[] {
   );
   const distinct = groupsOf(repairs, ({ fix }) => fix).map(([first]) => first);
   return [...distinct.slice(-maxSingleRepairs), distinct];
+}
+
+/** The advice that lets the managers reach the machine of a task that they have given up. */
+export function reconnectAdvice(record: RunRecord, { nodeId, serviceId }: Task): readonly Fix[] | undefined {
+  const host = record.nodeName(nodeId);
+  return currentOutage(record, host)
+    ? restoreAdvice(record, host, serviceId)
+    : verifiedAdvice(record, faultRepairs(record), { serviceId, isMet: (world) => isReady(world, nodeId) });
+}
+
+/** Undefined unless the registry is down. */
+export function registryRepair({ world, registryOutages }: RunRecord): Advice | undefined {
+  const config = registryOutages.size > 0 ? world.configOf(registryHost) : undefined;
+  if (config?.role !== 'registry' || !config.state.down) return undefined;
+  const up = { ...config, state: { ...config.state, down: false } };
+  return {
+    fix: { text: msg('restoreRegistry'), command: 'lab registry up' },
+    inputs: [{ kind: 'fault', fault: { kind: 'configure', host: registryHost, config: up } }],
+  };
 }
 
 function repairOf(record: RunRecord, fault: Fault): Advice | undefined {

@@ -6,6 +6,7 @@ import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { type Message, msg } from '../catalogue/message.ts';
+import { servingCount } from '../causes/availability.ts';
 import { rootLink } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { containerOf, type RunRecord } from '../record.ts';
@@ -35,8 +36,10 @@ export class Incident {
   }
 
   /** Sends the request again in a copy of the present. Undefined if its client is gone. */
-  retry(): 'succeeds' | 'fails' | undefined {
+  retry(service?: Service): 'succeeds' | 'fails' | undefined {
     if (!this.#hasClient()) return undefined;
+    // The test requests first give the network time to recover, in which a new task could start.
+    if (service !== undefined && servingCount(this.record, service.id) === 0) return 'fails';
     const { failed, errors, reached } = sendTestRequests(this.record, [this.request], trials);
     return failed === 0 && errors === 0 && reached.size > 0 ? 'succeeds' : 'fails';
   }

@@ -4,6 +4,7 @@
 import { namespaceLabel } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { lookupLabel } from '../../../simulation/model/labels.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
+import type { Sender } from '../../../simulation/sim/event.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causesOf } from '../causes/causes.ts';
@@ -124,4 +125,15 @@ export function explainSharedName(record: RunRecord, shared: ServiceName): Diagn
     rule: { text: msg('ruleSharedName'), tag: 'src', reference: 'R-N12' },
     next: msg('eitherServiceAnswers', shared.name),
   };
+}
+
+/** The last `docker stack deploy` of the service's stack. */
+export function lastDeployOf({ world }: RunRecord, service: Service): Sender | undefined {
+  const stack = stackOf(service);
+  const isDeploy = (words: readonly string[]) =>
+    stack !== undefined &&
+    words.includes(stack) &&
+    words.includes('stack') &&
+    words.some((word) => word === 'deploy' || word === 'up');
+  return world.journal.findLast(({ sender }) => isDeploy(sender?.words ?? []))?.sender;
 }

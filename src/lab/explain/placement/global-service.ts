@@ -22,7 +22,7 @@ import type { RunRecord } from '../record.ts';
 import type { Surprise } from '../services/surprises.ts';
 import { missedConstraint } from './near-misses.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
-import { activate, bringBack, dropConstraints, labelNode, labelsFor, withNodeRepairs } from './remedies.ts';
+import { activate, dropConstraints, labelNode, labelsFor, nodeRepairs, withNodeRepairs } from './remedies.ts';
 import { schedulerViewOf } from './scheduler-view.ts';
 
 /** Whether a service is global or a global job, as opposed to replicated. */
@@ -317,7 +317,7 @@ export function skippedNodes(record: RunRecord, service: Service): Surprise | un
     );
   const candidates = [
     ...withNodeRepairs(record, service, [missedConstraint(record, service)?.correction]),
-    bringBack(record, nodes, service),
+    ...nodeRepairs(record, service, nodes),
     ...lost
       .slice(0, 1)
       .flatMap(({ node, nodeStatus }) => remediesOf(record, service, node, nodeStatus.fixable)),

@@ -22,12 +22,11 @@ import { fitLine, list, quantity, quote } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { findingsOf } from './filter-findings.ts';
-import { homeNodes } from './home-nodes.ts';
 import { withDataWarning } from './local-data.ts';
 import { lostNodeOf } from './lost-node.ts';
 import { missedConstraint } from './near-misses.ts';
 import { remedyText, rowsOf } from './node-rows.ts';
-import { bringBack, dropConstraints, remediesFor, withNodeRepairs } from './remedies.ts';
+import { bringBack, dropConstraints, nodeRepairs, remediesFor, withNodeRepairs } from './remedies.ts';
 import { portHolders, reservationHolders, type SchedulerView, schedulerViewOf } from './scheduler-view.ts';
 
 /** Explains why a task is waiting for a node, or for admission to its preassigned node. */
@@ -135,11 +134,10 @@ function otherRemedies(
   verdicts: readonly NodeVerdict[],
 ): readonly Candidate[] {
   const nodes = view.store.list('node');
-  const repairs = bringBack(record, homeNodes(record, service), service);
   const isUpdateOpen = ['updating', 'paused'].includes(service.updateStatus?.state ?? '');
   const nodesFirst = blockers.toSorted((a, b) => Number(b.filter === 'ready') - Number(a.filter === 'ready'));
   return [
-    repairs,
+    ...nodeRepairs(record, service),
     ...nodesFirst.flatMap(({ filter }) => {
       // Fixing one filter helps only on nodes that no other filter rejects. Labelling also activates a node.
       const alone = verdicts.filter(({ failing }) =>

@@ -12,7 +12,9 @@ import { byDescending } from '../../base/order.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { msg } from '../catalogue/message.ts';
-import { changeNode, changeService, restoreHosts } from '../future/advice.ts';
+import { currentOutage } from '../causes/availability.ts';
+import { changeNode, changeService, isReady, rejoin, restoreHosts } from '../future/advice.ts';
+import { faultRepairs } from '../future/repairs.ts';
 import type { Advice, Candidate } from '../future/trial.ts';
 import type { RunRecord } from '../record.ts';
 import { homeNodes, tasksThatRan } from './home-nodes.ts';
@@ -32,7 +34,7 @@ export function remediesFor(
   if (service === undefined) return [];
   switch (filter) {
     case 'ready':
-      return [bringBack(record, nodes.slice(0, 1)), bringBack(record, nodes)];
+      return [bringBack(record, nodes.slice(0, 1)), ...nodeRepairs(record, service, nodes)];
     case 'constraints':
       return labelCandidates(record, service, nodes);
     case 'resources':
@@ -57,10 +59,50 @@ export function bringBack(
 ): readonly (Advice | undefined)[] {
   const hosts = nodes.map(({ id }) => record.nodeName(id)).filter((host) => record.world.hasHost(host));
   // The commands come first: while a node reconnects, its update can fail with "update out of sequence".
+  return [...nodeCommands(record, nodes, service), restoreHosts(record, hosts.sort(compareStrings))];
+}
+
+function nodeCommands(
+  record: RunRecord,
+  nodes: readonly Node[],
+  service?: Service,
+): readonly (Advice | undefined)[] {
+  return nodes.map((node) => (service && labelNode(record, service, node)) ?? activate(record, node));
+}
+
+/**
+ * All ways to let the nodes that a service has lost take tasks again. A machine that runs may still be down for the
+ * managers, for example after packet loss or the change of a manager's address, or because it has left the swarm.
+ */
+export function nodeRepairs(
+  record: RunRecord,
+  service: Service,
+  nodes = homeNodes(record, service),
+): readonly (readonly (Advice | undefined)[])[] {
+  const direct = bringBack(record, nodes, service);
+  const faults = nodes.some(({ status }) => status.state !== 'ready') ? faultRepairs(record) : [];
+  const joins = strayWorkers(record, service).map((host) => rejoin(record, host));
   return [
-    ...nodes.map((node) => (service && labelNode(record, service, node)) ?? activate(record, node)),
-    restoreHosts(record, hosts.sort(compareStrings)),
+    direct,
+    ...faults.map((repair) => [...nodeCommands(record, nodes, service), ...[repair].flat()]),
+    [...direct, ...joins],
   ];
+}
+
+/** The machines without a manager on which a service has run, and that are available but not ready in the swarm. */
+function strayWorkers(record: RunRecord, { id }: Service): readonly string[] {
+  const nodeIds = new Set(tasksThatRan(record, id).map(({ nodeId }) => nodeId));
+  // A machine whose disk was wiped would start the service without its data.
+  const hosts = [...nodeIds].flatMap((nodeId) =>
+    record.departures.get(nodeId)?.body.kind === 'wipe' ? [] : record.nodeName(nodeId),
+  );
+  return [...new Set(hosts)].filter(
+    (host) =>
+      record.world.hasHost(host) &&
+      record.swarm.managerOf(host) === undefined &&
+      currentOutage(record, host) === undefined &&
+      !isReady(record.world, record.nodeId(host) ?? ''),
+  );
 }
 
 /** A change of a service, first alone and then together with the repair of the nodes that the service has lost. */
@@ -69,8 +111,10 @@ export function withNodeRepairs(
   service: Service,
   changes: readonly (Advice | undefined)[],
 ): readonly Candidate[] {
-  const repairs = bringBack(record, homeNodes(record, service), service);
-  return changes.flatMap((change) => (change === undefined ? [] : [change, [change, ...repairs]]));
+  const repairs = nodeRepairs(record, service);
+  return changes.flatMap((change) =>
+    change === undefined ? [] : [change, ...repairs.map((steps) => [change, ...steps])],
+  );
 }
 
 export function activate(record: RunRecord, node: Node): Advice | undefined {

@@ -1,6 +1,6 @@
 // Extends the explanation of a service that is healthy now with the likely reason for the user's question:
 // the service was down earlier, its newest task lacks the old data, a placement preference has no effect, its
-// name is ambiguous, or a task was replaced. An "outage" is a period in which no container was healthy.
+// name is ambiguous, or a task was replaced. An "outage" is a period in which no container served.
 
 import { SwarmView } from '../../../simulation/cluster/swarm-view.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
@@ -22,7 +22,7 @@ import { duration, fitLine } from '../phrases.ts';
 import { missedPreference } from '../placement/near-misses.ts';
 import { isExternal, type RunRecord } from '../record.ts';
 import { findTask } from '../tasks/task.ts';
-import type { Outage } from './outage-history.ts';
+import { isUpdateGap, type Outage } from './outage-history.ts';
 
 /**
  * @param well the diagnosis of the current state, which found nothing wrong
@@ -88,7 +88,7 @@ export function withHindsight(
 
 /**
  * Builds a summary line that blames the last fault in the chain, or else the command that starts the chain.
- * If there is neither, the line says why the replaced task ended.
+ * If there is neither, or that command only created the service, the line says why the replaced task ended.
  */
 function lineWithRoot(
   record: RunRecord,
@@ -98,7 +98,9 @@ function lineWithRoot(
   cause: ServiceCause,
 ): Message {
   const root = chain.filter(isUserCause).findLast(({ root }, i) => root === 'fault' || i === 0);
-  const named = root?.root === 'image' ? undefined : root && inputName(record, record.eventOf(root.event));
+  const input = root === undefined || root.root === 'image' ? undefined : record.eventOf(root.event);
+  const isCreation = input?.body.kind === 'node.call' && input.body.call.method === 'service.create';
+  const named = input && !isCreation ? inputName(record, input) : undefined;
   const reason = named
     ? msg('afterInput', what, named)
     : cause.kind === 'replaced'
@@ -112,16 +114,9 @@ function lineWithRoot(
 
 /** The service's last finished outage. Skips the gap of a stop-first update, which the spec asks for. */
 export function lastOutageOf(record: RunRecord, { id }: Service): Outage | undefined {
-  // The outage began with an old task, and ended with a task that the update created (`made`).
-  const isUpdateGap = ({ start, end }: Outage) =>
-    record.updates.some(
-      ({ at, update }) =>
-        at <= start.event.at &&
-        update.createdTasks.has(end.task.id) &&
-        !update.createdTasks.has(start.task.id),
-    );
   return record.outages.ended.findLast(
-    (outage) => outage.start.task.serviceId === id && !isUpdateGap(outage),
+    (outage) =>
+      outage.start.task.serviceId === id && !record.updates.some((each) => isUpdateGap(outage, each)),
   );
 }
 

@@ -1,9 +1,10 @@
-// When each service of a run had no healthy container. The managers learn of that late, or never.
+// When each service of a run had no container that served. The managers learn of that late, or never.
 
 import type { SwarmTypes, SwarmWorld } from '../../../simulation/cluster/types.ts';
+import type { Update } from '../../../simulation/manager/orchestrator/update.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import type { SimEvent } from '../../../simulation/sim/event.ts';
-import { runningContainersOn } from '../../observe/running.ts';
+import { isBackgroundTraffic, isServing, runningContainersOn } from '../../observe/running.ts';
 
 /** The event in which the container of a task began or ceased to serve. */
 interface Edge {
@@ -20,7 +21,7 @@ export class OutageHistory {
   /** The outages that are over, in the order in which they ended. */
   readonly ended: Outage[] = [];
   readonly #world: SwarmWorld;
-  /** By machine, the tasks with a healthy container, by ID. */
+  /** By machine, the tasks with a serving container, by ID. */
   readonly #tasks = new Map<string, ReadonlyMap<string, Task>>();
   /** The number of those tasks, by service ID. */
   readonly #counts = new Map<string, number>();
@@ -30,7 +31,7 @@ export class OutageHistory {
   constructor(world: SwarmWorld) {
     this.#world = world;
     for (const host of world.hostNames()) {
-      const tasks = this.#healthyTasksOn(host);
+      const tasks = this.#servingTasksOn(host);
       this.#tasks.set(host, tasks);
       for (const task of tasks.values()) this.#count(task, 1);
     }
@@ -41,7 +42,7 @@ export class OutageHistory {
     const host = affectedHost(event);
     if (host === undefined) return;
     const before = this.#tasks.get(host);
-    const after = this.#healthyTasksOn(host);
+    const after = this.#servingTasksOn(host);
     this.#tasks.set(host, after);
     for (const [id, task] of after) {
       if (before?.has(id)) continue;
@@ -55,9 +56,9 @@ export class OutageHistory {
     }
   }
 
-  #healthyTasksOn(host: string): ReadonlyMap<string, Task> {
-    const healthy = runningContainersOn(this.#world, host).filter(({ isHealthy }) => isHealthy);
-    return new Map(healthy.map(({ task }) => [task.id, task]));
+  #servingTasksOn(host: string): ReadonlyMap<string, Task> {
+    const serving = runningContainersOn(this.#world, host).filter(isServing);
+    return new Map(serving.map(({ task }) => [task.id, task]));
   }
 
   /** Returns the new count of the task's service. */
@@ -68,9 +69,19 @@ export class OutageHistory {
   }
 }
 
-/** The machine on which an event may have started or ended a container. */
+/** The machine on which an event may have started, stopped or ended a container. */
 function affectedHost({ kind, body, to }: SimEvent<SwarmTypes>): string | undefined {
   if (kind === 'fault') return 'host' in body ? body.host : undefined;
-  const isRoutine = kind === 'message' || body.kind === 'manager.tick' || body.kind === 'agent.network';
-  return isRoutine ? undefined : to;
+  return isBackgroundTraffic(body) ? undefined : to;
+}
+
+/** Whether a stop-first update has stopped the last old task, and one of its new tasks has ended the outage. */
+export function isUpdateGap({ start, end }: Outage, { at, update }: { at: number; update: Update }): boolean {
+  const { config, createdTasks } = update;
+  return (
+    config.order === 'stop-first' &&
+    at <= start.event.at &&
+    createdTasks.has(end.task.id) &&
+    !createdTasks.has(start.task.id)
+  );
 }

@@ -22,9 +22,9 @@ import { linkAt } from '../causes/links.ts';
 import { specLinks } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { changeService, isReady, restoreAdvice } from '../future/advice.ts';
+import { changeService } from '../future/advice.ts';
 import { releaseAdvice } from '../future/release-advice.ts';
-import { faultRepairs } from '../future/repairs.ts';
+import { reconnectAdvice } from '../future/repairs.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { explainEngineBug } from '../network/engine-bugs.ts';
 import { explainUnreachable } from '../network/network-faults.ts';
@@ -34,6 +34,7 @@ import { explainGlobalService } from '../placement/global-service.ts';
 import { lostNodeOf } from '../placement/lost-node.ts';
 import { explainLeader } from '../raft/election.ts';
 import type { Change, RunRecord } from '../record.ts';
+import { releaseExitsCleanly } from '../tasks/own-exit.ts';
 import { explainRevived } from '../tasks/revived.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { exitsText, explainCrashLoop, previousExits } from '../tasks/slot-history.ts';
@@ -117,8 +118,10 @@ function explainTasks(record: RunRecord, service: Service): Diagnosis {
 function withFacts(record: RunRecord, scope: ServiceScope, cause: ServiceCause, found: Diagnosis): Diagnosis {
   const { service, noRollback } = cause;
   const failure = releaseFailure(scope, slotsOf(scope));
+  const isBadRelease = failure !== undefined || releaseExitsCleanly(record, service);
   const youCan =
-    found.youCan ?? (failure && !isUpdating(record, service) ? releaseAdvice(record, service) : undefined);
+    found.youCan ??
+    (isBadRelease && !isUpdating(record, service) ? releaseAdvice(record, service) : undefined);
   const crowding = cause.kind === 'shortfall' ? cause.crowding : undefined;
   const diagnosis = {
     ...found,
@@ -225,12 +228,7 @@ function explainLeftover(
     ({ event }) => event.action === 'remove' || event.after.desiredState > TaskState.Running,
   );
   const change = stop ?? findTask(record, task.id).at(-1);
-  const youCan = outage
-    ? restoreAdvice(record, machine, task.serviceId)
-    : verifiedAdvice(record, faultRepairs(record), {
-        serviceId: task.serviceId,
-        isMet: (world) => isReady(world, task.nodeId),
-      });
+  const youCan = reconnectAdvice(record, task);
   return {
     subject: name,
     line: msg('because', summary, msg('oldContainerRuns', slot, machine, outage?.state === 'cut off')),

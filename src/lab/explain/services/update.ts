@@ -19,6 +19,7 @@ import { releaseAdvice } from '../future/release-advice.ts';
 import { duration, list, quantity } from '../phrases.ts';
 import { type Change, type RecordedUpdate, type RunRecord, stateOf } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
+import { isUpdateGap } from './outage-history.ts';
 import { explainStuck } from './stuck-update.ts';
 
 /** An updater's progress and the outcome of its tasks. */
@@ -71,7 +72,7 @@ function taskOf(event: Change<'task'>['event']): Task {
 
 /**
  * Returns undefined if no updater was recorded for the service, if it has neither an update status nor a running
- * updater, if a command requested its rollback, or if its tasks have been replaced since a successful update.
+ * updater, if a rollback that a command requested is over, or if its tasks have been replaced since a successful update.
  * @param summary the start of the line, which says how many tasks are running
  */
 export function explainUpdate(record: RunRecord, service: Service, summary: Message): Diagnosis | undefined {
@@ -90,6 +91,8 @@ export function explainUpdate(record: RunRecord, service: Service, summary: Mess
     case 'rollback_completed':
     case 'rollback_started': {
       // The rollback was requested by a command, not caused by failures.
+      if (updater.update.rollingBack)
+        return state === 'rollback_started' ? explainUpdating(record, service, progress) : undefined;
       if (progress.counted === 0) return undefined;
       const why = explainStopped(record, service, progress, msg('rollsBack', service.spec.name));
       const past = msg('lastUpdateRolledBack', progress.counted, progress.slots);
@@ -202,11 +205,8 @@ function updaterLink(at: number, event: number, sentence: Message, facts: ChainL
 }
 
 /** The time for which the update has left its service without a task. */
-function gapLinks(record: RunRecord, { at, update: { createdTasks } }: RecordedUpdate): readonly ChainLink[] {
-  const gap = record.outages.ended.findLast(
-    ({ start, end }) =>
-      at <= start.event.at && createdTasks.has(end.task.id) && !createdTasks.has(start.task.id),
-  );
+function gapLinks(record: RunRecord, updater: RecordedUpdate): readonly ChainLink[] {
+  const gap = record.outages.ended.findLast((outage) => isUpdateGap(outage, updater));
   if (gap === undefined) return [];
   const { start, end } = gap;
   return [linkAt(start.event, 'updater', msg('stopFirstGap', duration(end.event.at - start.event.at)))];
@@ -380,7 +380,7 @@ function explainUpdating(record: RunRecord, service: Service, progress: UpdatePr
       ),
     ]),
     rule: {
-      text: msg('ruleParallelism'),
+      text: msg('ruleParallelism', update.rollingBack),
       tag: 'docs',
       reference: 'R-O78',
     },
@@ -421,7 +421,7 @@ function explainStopped(
       ...(written === undefined || headStart.length > 0 ? [] : causesOf(record, written).slice(-1)),
     ]),
     rule: {
-      text: msg('ruleFailureAction'),
+      text: msg('ruleFailureAction', update.rollingBack),
       tag: 'src',
       reference: 'R-O88',
     },

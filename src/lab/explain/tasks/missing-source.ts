@@ -11,7 +11,7 @@ import { providePath } from '../future/advice.ts';
 import { refillAdvice } from '../future/release-advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { tasksThatRan } from '../placement/home-nodes.ts';
-import { bringBack } from '../placement/remedies.ts';
+import { nodeRepairs } from '../placement/remedies.ts';
 import type { RunRecord } from '../record.ts';
 
 /** The path that Docker's error names. */
@@ -37,7 +37,9 @@ export function missingSourceAdvice(
   const provide = providePath(sourceFix(path, host, holder, mount, earlier), host, path);
   if (isFinal) return refillAdvice(record, task, provide);
   const home = holder === undefined ? undefined : record.state()?.get('node', record.nodeId(holder) ?? '');
-  return verifiedAdvice(record, [home && bringBack(record, [home]), provide], { serviceId: task.serviceId });
+  const service = record.state()?.get('service', task.serviceId);
+  const repairs = home && service ? nodeRepairs(record, service, [home]) : [];
+  return verifiedAdvice(record, [...repairs, provide], { serviceId: task.serviceId });
 }
 
 function sourceFix(

@@ -12,8 +12,8 @@ import { lastDisruption } from '../causes/disruptions.ts';
 import { withOrigins } from '../causes/fact-origins.ts';
 import type { ChainLink, Diagnosis, Fix } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
-import { restoreAdvice } from '../future/advice.ts';
 import { failedUpdateAdvice, refillAdvice } from '../future/release-advice.ts';
+import { reconnectAdvice } from '../future/repairs.ts';
 import { explainDependency } from '../network/dependencies.ts';
 import { explainUnreportedTask } from '../nodes/silent-manager.ts';
 import { duration, fitLine, quote, repeats } from '../phrases.ts';
@@ -341,7 +341,7 @@ function explainDuplicateContainers(record: RunRecord, task: Task): Diagnosis | 
       ({ event }) =>
         event.id === old.task.nodeId && event.action === 'update' && event.after.status.state === 'down',
     );
-  const advice = restoreAdvice(record, host, task.serviceId);
+  const advice = reconnectAdvice(record, old.task);
   const lastLinkOf = (change: Change | undefined) =>
     change === undefined ? [] : causesOf(record, change).slice(-1);
   return {

@@ -18,7 +18,7 @@ import { groupsOf } from '../../base/groups.ts';
 import { byDescending } from '../../base/order.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { desiredTaskCount, eligibleNodesOf, shouldRun } from '../converged.ts';
-import { isUpdating } from '../quiescence.ts';
+import { isUpdating, rolloutOf } from '../quiescence.ts';
 import { runningContainersOn } from '../running.ts';
 import type { Cause, Loss, Obstacle, ServiceCause, ServiceCount, Shortfall, Surplus } from './cause.ts';
 import { crowdingOf } from './crowding.ts';
@@ -305,7 +305,8 @@ function surplusOf(
   const { service, swarm } = scope;
   const machine = machineOf(scope, task);
   const isCutOff = machineOutage(swarm, machine) === 'cut off';
-  const isStartFirst = isUpdating(service) && service.spec.update?.order === 'start-first' && !isCutOff;
+  const isStartFirst =
+    isUpdating(service) && service.spec[rolloutOf(service)]?.order === 'start-first' && !isCutOff;
   const why = isStartFirst ? 'start-first' : shouldRun(task) ? 'one slot' : 'given up';
   return { kind: 'surplus', task, name: taskName(task, machine), machine, why, isCutOff };
 }

@@ -12,6 +12,7 @@ import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../../simulation/model/spec.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
 import { shouldRun } from '../converged.ts';
+import { rolloutOf } from '../quiescence.ts';
 import type { SettingKey } from '../service-settings.ts';
 import type { Loss, ServiceCause } from './cause.ts';
 import { serviceCause } from './cause-of.ts';
@@ -113,15 +114,16 @@ export function noRollbackFact(service: Service, why: NoRollback): Fact {
 /** The spec that an update rolls out, and the settings that set its pace. */
 function updateFacts(service: Service): readonly Fact[] {
   const { id, spec } = service;
+  const kind = rolloutOf(service);
   return [
     { kind: 'task spec', serviceId: id, spec: spec.task },
-    ...(spec.update?.delay ? [settingFact(service, 'deploy.update_config.delay', true)] : []),
+    ...(spec[kind]?.delay ? [settingFact(service, `deploy.${kind}_config.delay`, true)] : []),
     ...(
       [
-        'deploy.update_config.parallelism',
-        'deploy.update_config.order',
+        `deploy.${kind}_config.parallelism`,
+        `deploy.${kind}_config.order`,
         'stop_grace_period',
-        'deploy.update_config.monitor',
+        `deploy.${kind}_config.monitor`,
       ] as const
     ).map((key) => settingFact(service, key)),
   ];
@@ -280,7 +282,7 @@ export function placementFacts(scope: ServiceScope, task: Task, isBesideOldTask:
   return [
     ...(isBesideOldTask
       ? [
-          settingFact(service, 'deploy.update_config.order'),
+          settingFact(service, `deploy.${rolloutOf(service)}_config.order`),
           { kind: 'task spec', serviceId: service.id, spec: task.spec } as const,
         ]
       : []),

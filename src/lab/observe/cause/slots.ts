@@ -23,6 +23,7 @@ import { groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { shouldRun } from '../converged.ts';
 import { hasStarted } from '../programs.ts';
+import { rolloutOf } from '../quiescence.ts';
 import type { Loss, NoAddress, NoNode, Obstacle } from './cause.ts';
 import { hasLeft, hostOf, outagesOf } from './outages.ts';
 import { constraintTypos } from './typos.ts';
@@ -177,7 +178,8 @@ function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot)
     ...(lacks && { lacks }),
     allowed: allowed.flatMap(({ description }) => description?.hostname ?? []).sort(compareStrings),
     outages: outagesOf(swarm, allowed),
-    isBesideOldTask: service.spec.update?.order === 'start-first' && slot.filter(shouldRun).length > 1,
+    isBesideOldTask:
+      service.spec[rolloutOf(service)]?.order === 'start-first' && slot.filter(shouldRun).length > 1,
     ...(typo && { typo }),
   };
 }

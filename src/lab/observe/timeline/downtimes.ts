@@ -1,4 +1,4 @@
-// The periods in which a service that had been up had no healthy container.
+// The periods in which a service that had been up had no healthy container, other than those told to stop.
 
 import type { ContainerTracker } from '../running.ts';
 import type { Downtime } from './swarm-event.ts';
@@ -23,11 +23,11 @@ export class Downtimes {
 
   /** Call it after every event. @returns whether a downtime has ended */
   update(now: number): boolean {
-    if (this.#services.size === 0 || this.#version === this.#tracker.version) return false;
-    this.#version = this.#tracker.version;
+    if (this.#services.size === 0 || this.#version === this.#tracker.versionWithStops) return false;
+    this.#version = this.#tracker.versionWithStops;
     const before = this.#ended.length;
     for (const [service, state] of this.#services) {
-      const isUp = this.#tracker.count(service).healthy > 0;
+      const isUp = this.#tracker.count(service).healthy > this.#tracker.countStopping(service);
       if (isUp && typeof state === 'number') this.#ended.push({ service, from: state, to: now });
       if (isUp || state === 'up') this.#services.set(service, isUp ? 'up' : now);
     }

@@ -6,6 +6,7 @@ export const advice = {
   resumeHosts: (hosts: string) => `Resume ${hosts}.`,
   unlockHosts: (hosts: string) => `Enter the unlock key on ${hosts}, with docker swarm unlock.`,
   repairNetwork: () => 'Repair the network.',
+  restoreRegistry: () => 'Bring the registry up',
   openPort: (port: string, hosts: string) => `Open ${port} again on ${hosts}.`,
   forceNewCluster: () => 'If the other managers are lost permanently, recover the swarm',
   joinAgain: () => 'Join the swarm again',

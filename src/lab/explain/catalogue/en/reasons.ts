@@ -59,6 +59,8 @@ export const reasons = {
     `The deploy has not changed ${settings} of ${network}: an existing network stays as it is.`,
   deploySkipsNetwork: (network: string) =>
     `The client skips ${network}, because it exists. Only a new network gets the file's settings.`,
+  deployStops: (service: string) => `The client stops at that error, so ${service} keeps its old definition.`,
+  untilNextDeploy: () => 'Nothing, until you deploy the stack again.',
   jobRanAgain: (job: string, leader: string) =>
     `${job} ran again: ${leader} became leader, and a new leader starts whatever has not completed.`,
   stopFirstGap: (time: string) => `The updater uses stop-first, so no task serves for ${time}.`,

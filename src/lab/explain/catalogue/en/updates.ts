@@ -59,14 +59,14 @@ export const updates = {
     `The updater of ${service} has finished ${done} of ${slots} slots, ${active} in progress.`,
   updaterProgress: (active: number, remaining: number) =>
     `The updater has ${active} in progress and ${remaining} remaining.`,
-  ruleParallelism: () =>
-    'The updater replaces up to --update-parallelism slots at a time, and watches them for the monitor period.',
+  ruleParallelism: (isRollback: boolean) =>
+    `The updater replaces up to --${isRollback ? 'rollback' : 'update'}-parallelism slots at a time, and watches them for the monitor period.`,
   updateStopped: (action: string, failed: number, tasks: number, ratio: string, limit: string) =>
     `The updater ${action}: ${failed} of ${tasks} tasks failed (${ratio}), above the limit of ${limit}.`,
   failureActionFires: (comparison: string, action: string) =>
     `The updater compares ${comparison}: failure action ${action}.`,
-  ruleFailureAction: () =>
-    'The failure action fires when the share of failed tasks exceeds --update-max-failure-ratio.',
+  ruleFailureAction: (isRollback: boolean) =>
+    `The failure action fires when the share of failed tasks exceeds --${isRollback ? 'rollback' : 'update'}-max-failure-ratio.`,
   untilServiceChange: () =>
     'Nothing, until you change the service: tasks that were updated stay as they are.',
   rollbackOver: () => 'Nothing: the rollback is over.',

@@ -9,6 +9,7 @@ export const advice: typeof english = {
   resumeHosts: (hosts) => zh`让 ${hosts} 恢复运行。`,
   unlockHosts: (hosts) => zh`在 ${hosts} 上用 docker swarm unlock 输入解锁密钥。`,
   repairNetwork: () => '修复网络。',
+  restoreRegistry: () => '恢复镜像仓库',
   openPort: (port, hosts) => zh`在 ${hosts} 上重新开放 ${port}。`,
   forceNewCluster: () => '如果其他管理节点无法恢复，就强制新建集群',
   joinAgain: () => '重新加入集群',

@@ -45,11 +45,13 @@ export const updates: typeof english = {
   updateProgress: (service, done, slots, active) =>
     zh`${service} 的更新器已处理 ${slots} 个槽位中的 ${done} 个，正在处理 ${active} 个。`,
   updaterProgress: (active, remaining) => zh`更新器正在处理 ${active} 个，还剩 ${remaining} 个。`,
-  ruleParallelism: () => '更新器每次最多替换 --update-parallelism 个槽位，并在观察期内观察它们。',
+  ruleParallelism: (isRollback) =>
+    `更新器每次最多替换 --${isRollback ? 'rollback' : 'update'}-parallelism 个槽位，并在观察期内观察它们。`,
   updateStopped: (action, failed, tasks, ratio, limit) =>
     zh`更新器${action}：${tasks} 个任务中有 ${failed} 个失败（${ratio}），超过上限 ${limit}。`,
   failureActionFires: (comparison, action) => zh`更新器比较：${comparison}，执行失败动作 ${action}。`,
-  ruleFailureAction: () => '失败任务的比例超过 --update-max-failure-ratio 时，执行失败动作。',
+  ruleFailureAction: (isRollback) =>
+    `失败任务的比例超过 --${isRollback ? 'rollback' : 'update'}-max-failure-ratio 时，执行失败动作。`,
   untilServiceChange: () => '在你更改服务之前不会有变化：已更新的任务保持原样。',
   rollbackOver: () => '不会再有变化：回滚已经结束。',
   replacedBeforeFailure: (replaced, slots) =>
