@@ -125,7 +125,7 @@ const run = program
   .addOption(
     new Option('--seeds <range>', 'run many seeds, such as 1..200 or 3,7,11, and report those that fail')
       .argParser(seedList)
-      .conflicts(['seed', 'trace', 'explain', 'plan', 'export', 'html', 'chapters', 'step', 'lang']),
+      .conflicts(['seed', 'trace', 'explain', 'plan', 'export', 'chapters', 'step', 'lang']),
   )
   .addOption(
     new Option('--chapters', 'print the run as chapters, each with a picture of the machines').conflicts([
@@ -148,7 +148,7 @@ const run = program
     new OutputOption(
       '--html',
       outputKinds.html,
-      'write a self-contained page with the chapters and the timeline',
+      'write a self-contained page with the chapters and the timeline, or with --seeds the measurements',
     ),
   )
   .addOption(new OutputOption('--trace', outputKinds.trace, 'write every event as a line of JSON'))
@@ -180,6 +180,8 @@ addReplayOptions(run)
         "error: too many arguments for 'run'. Name one file, and put --arg before each argument of a script.",
       );
     if ((file ?? flags.swarm) === undefined) command.error("error: missing required argument 'file'");
+    if (flags.seeds !== undefined && flags.html !== undefined && flags.measure === undefined)
+      command.error('error: with --seeds, --html draws only measurements: add --measure, or run one seed');
     const seed = command.getOptionValueSource('seed') === 'cli' ? flags.seed : undefined;
     const { runCommand } = await import('./apps/cli/run/run.ts');
     exitCode = await runCommand(file, { ...flags, seed });

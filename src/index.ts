@@ -1,7 +1,7 @@
 // The main entry point of the library: `createLab`, `runScenario`, and the types of scenarios and the lab object.
 
 export { type CreatedLab, createLab, type LabOptions } from './apps/testing/create-lab.ts';
-export type { LabProperty } from './lab/api/custom-property.ts';
+export type { LabProperty, MeasuredCondition } from './lab/api/custom-property.ts';
 export type { FaultTiming } from './lab/api/faults.ts';
 export type { Lab } from './lab/api/lab.ts';
 export type { ServiceView } from './lab/api/listings.ts';
@@ -53,6 +53,7 @@ export type { ClockOptions } from './lab/operations/machine-faults.ts';
 export type { MachineStatus, ServiceStatus, Status } from './lab/operations/questions.ts';
 export type { DelayOptions, MessageOptions, RaftMessageType, RaftStep } from './lab/operations/raft.ts';
 export type { NewMachineOptions } from './lab/operations/setup.ts';
+export type { MeasuredOutage, Measurement } from './lab/properties/meter.ts';
 export type { ApiObject, ClusterRequest, MachineRequest, SwarmContent } from './lab/setup/cluster.ts';
 export type { VolumeOptions, VolumeView } from './lab/setup/cluster-volume.ts';
 export type { ImageScript, LogScript } from './lab/setup/image.ts';

@@ -20,7 +20,7 @@ export type { LinesReplay, Replay } from './apps/testing/replay.ts';
 export type { FaultEntry, Schedule } from './apps/testing/schedule.ts';
 export type { ToleranceOptions } from './apps/testing/tolerance.ts';
 export { tolerance, toleranceText } from './apps/testing/tolerance.ts';
-export type { LabProperty } from './lab/api/custom-property.ts';
+export type { LabProperty, MeasuredCondition } from './lab/api/custom-property.ts';
 export type { Lab } from './lab/api/lab.ts';
 export type { Scenario, TestScenario } from './lab/api/scenario.ts';
 export type { Plan, PlanLine } from './lab/session/plan/plan.ts';
@@ -32,6 +32,7 @@ export type { Client, ClientOptions, ClientRequest, HostProgram, ServedSwarm } f
 export type { FaultCounts } from './tools/run/fault-counts.ts';
 export type { FaultOptions } from './tools/search/fault-options.ts';
 export type { Caveat } from './tools/sweep/caveats.ts';
+export type { MeasurementSummary, SeedMeasurement } from './tools/sweep/measurements.ts';
 export type { CaveatOptions } from './tools/sweep/review.ts';
 export type { FileTolerance, PropertyTolerance, ToleranceReport } from './tools/tolerance/result.ts';
 

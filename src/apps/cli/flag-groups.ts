@@ -52,6 +52,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     '--sarif',
     '--annotations',
     '--fixed',
+    '--measure',
     '--explain',
     '--trace',
     '--plan',

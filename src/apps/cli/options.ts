@@ -116,6 +116,11 @@ export function addReplayOptions(command: Command): Command {
     )
     .addOption(propertyOption())
     .option(
+      '--measure <condition>',
+      'print the outages of a condition, such as "web responds"; repeatable',
+      collect,
+    )
+    .option(
       '--cluster <json>',
       'the swarm of a script without `lab cluster`, such as {"managers":5,"workers":2}',
     )

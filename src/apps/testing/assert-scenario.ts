@@ -1,7 +1,7 @@
 // `assertScenario` of `swarmlab/testing`: runs a scenario (TypeScript that drives a simulated swarm) inside a
 // test runner such as Vitest. A failure is thrown as an ordinary error, with the report in its message.
 
-import type { LabProperty } from '../../lab/api/custom-property.ts';
+import { alwaysProperty, type LabProperty, type MeasuredCondition } from '../../lab/api/custom-property.ts';
 import { Lab } from '../../lab/api/lab.ts';
 import { Rejection, ScenarioFailure } from '../../lab/base/failure.ts';
 import { isError } from '../../lab/base/is-error.ts';
@@ -20,11 +20,18 @@ import { row } from '../../tools/report/report.ts';
 import type { Run } from '../../tools/report/rerun.ts';
 import type { CheckedRun } from '../../tools/run/check-test.ts';
 import { checkTest } from '../../tools/run/check-test.ts';
+import { measuring, parseMeasured, readingsOf } from '../../tools/run/measuring.ts';
 import { problemLines } from '../../tools/run/session-run.ts';
 import { choices } from '../../tools/search/fault-options.ts';
 import { caveatChecks, withSettings } from '../../tools/sweep/caveat-options.ts';
 import { caveatsOf } from '../../tools/sweep/caveats.ts';
 import { judge } from '../../tools/sweep/judge.ts';
+import {
+  type MeasuredRun,
+  type MeasurementSummary,
+  summariesOf,
+  unmeasuredIn,
+} from '../../tools/sweep/measurements.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, reviewed } from '../../tools/sweep/review.ts';
@@ -41,6 +48,8 @@ export interface ScenarioOptions extends SystemOptions, CaveatOptions, AbortOpti
   readonly seeds?: readonly Seed[];
   /** Properties to check from the start of the run, in addition to the script's own properties. */
   readonly properties?: readonly (string | LabProperty)[];
+  /** One or more conditions whose outages `assertScenario` returns, followed by those of the script's `lab.measure`. */
+  readonly measure?: MeasuredCondition | readonly MeasuredCondition[];
   /** Faults that are injected when the script ends, or calls `lab.faults.begin()`. */
   readonly faults?: Schedule;
   /** False leaves the faults in force while `eventually` properties are checked. Default: true. */
@@ -58,6 +67,12 @@ const checkOptions = options<ScenarioOptions>({
       throw new ScenarioFailure(`${what} is one seed, not a range: list each, as in [1, 2, 3]`);
   }),
   properties: list(checkedLater),
+  measure: (what, value) => {
+    if (![value].flat().every((each) => typeof each === 'string' || typeof each === 'function'))
+      throw new ScenarioFailure(
+        `${what} must be a condition such as 'web responds', a function, or a list of them`,
+      );
+  },
   faults: checkedLater,
   ...systemChecks,
   signal: checkSignal,
@@ -67,6 +82,11 @@ const checkOptions = options<ScenarioOptions>({
   invariants: boolean,
 });
 
+/** With the option `measure`, it resolves to the outages of each condition with all seeds. */
+export function assertScenario<Result = void>(
+  target: TestTarget<Result>,
+  given: ScenarioOptions & Required<Pick<ScenarioOptions, 'measure'>>,
+): Promise<readonly MeasurementSummary[]>;
 /**
  * Runs a scenario, a script or a project with each seed, until a run fails. Rejects with the error that the
  * script has thrown, or with the violation of a property. The message also has the seed, the last events, and
@@ -74,8 +94,12 @@ const checkOptions = options<ScenarioOptions>({
  */
 export function assertScenario<Result = void>(
   target: TestTarget<Result>,
+  given?: ScenarioOptions,
+): Promise<void>;
+export function assertScenario<Result>(
+  target: TestTarget<Result>,
   given: ScenarioOptions = {},
-): Promise<void> {
+): Promise<unknown> {
   // The error is created before the first `await`, so that its stack has the line of the caller.
   const verdictError = new ScenarioFailure();
   return awaitedTest('assertScenario', () => assertSeeds(target, given, verdictError));
@@ -85,7 +109,7 @@ async function assertSeeds<Result>(
   target: TestTarget<Result>,
   given: ScenarioOptions,
   verdictError: Error,
-): Promise<void> {
+): Promise<readonly MeasurementSummary[] | undefined> {
   checkOptions('assertScenario', given);
   const { name, file, workload } = namedTarget('assertScenario', target, given);
   const { seeds = [1], repair = true, keepGoing = false, strict = false, invariants = false } = given;
@@ -94,14 +118,27 @@ async function assertSeeds<Result>(
   const properties = (given.properties ?? []).map((each) =>
     typeof each === 'string' ? each : Lab.propertyOf(each),
   );
+  const measured = [given.measure ?? []]
+    .flat()
+    .map((each) =>
+      typeof each === 'string'
+        ? parseMeasured('assertScenario.measure', each)
+        : Lab.propertyOf(alwaysProperty(each)),
+    );
   const caveatOptions = withSettings(given, given.project ?? file);
   const { source } = openSystem(workload ?? file, given);
   const guesses = source.deployments?.guesses();
-  const test = { ...source.subject(properties), faults: schedule && fromSchedule(schedule) };
+  const unmeasured = source.subject(properties);
+  const test = {
+    ...unmeasured,
+    workload: measuring(unmeasured.workload, measured, source.deployments),
+    faults: schedule && fromSchedule(schedule),
+  };
   const isUnderFaults = schedule !== undefined && schedule.faults.length > 0;
   const settings = { strict, invariants, keepsGoing: keepGoing, skipsRepair: !repair, sharesSometimes: true };
   const runs = [...new Set(seeds.map(String))];
   const outcomes: RunOutcome[] = [];
+  const measuredRuns: MeasuredRun[] = [];
   const progress = new TestProgress(given.signal);
   for (const seed of runs) {
     await progress.step(`${name}: ${outcomes.length} of ${runs.length} seeds`);
@@ -125,17 +162,24 @@ async function assertSeeds<Result>(
         guesses,
       );
     }
-    if (isUnderFaults && !session.faults.isDuringWorkload && session.properties.results.length === 0)
+    const readings = readingsOf(session);
+    const isObserved =
+      session.properties.results.length > 0 || (given.measure !== undefined && readings.length > 0);
+    if (isUnderFaults && !session.faults.isDuringWorkload && !isObserved)
       throw appendToMessage(
         verdictError,
         'The faults came after the script, and nothing was checked then: state a property, or call lab.faults.begin() before the assertions.',
       );
     outcomes.push(outcomeOf(seed, checked));
+    measuredRuns.push({ seed, readings });
   }
   const judgement = judge({ runs, isUnderFaults }, outcomes);
   const result = reviewed(judgement, caveatsOf(judgement, guesses), caveatOptions);
   if (result.problems.length > 0) throw appendToMessage(verdictError, problemsText(result));
+  const [gap] = unmeasuredIn(measuredRuns);
+  if (gap !== undefined) throw appendToMessage(verdictError, gap.message);
   printCaveats(name, result);
+  return given.measure === undefined ? undefined : summariesOf(measuredRuns);
 }
 
 /** Adds the report to the thrown error if it is writable and nothing was violated, else to `verdictError`. */

@@ -1,11 +1,14 @@
-// The part of the lab object that gives a run its verdict: assertions and properties.
+// The part of the lab object that judges a run: assertions, properties and measurements.
 
 import { AssertionFailure, ScenarioFailure } from '../base/failure.ts';
 import { boolean, callback, text } from '../base/validate.ts';
 import { endProperty, expectCondition, expectInstantly, stateProperty } from '../operations/conditions.ts';
+import { measure } from '../operations/measure.ts';
 import type { Probe } from '../properties/conditions/probe.ts';
-import type { LabProperty } from './custom-property.ts';
-import { customProperty } from './custom-property.ts';
+import type { Measurement, Meter } from '../properties/meter.ts';
+import type { CustomProperty } from '../properties/properties.ts';
+import type { LabProperty, MeasuredCondition } from './custom-property.ts';
+import { alwaysProperty, customProperty } from './custom-property.ts';
 import { isDeepEqual, NotEqual, valueText } from './equality.ts';
 import { type InvariantCheck, invariantProbe } from './invariant.ts';
 import type { Lab } from './lab.ts';
@@ -76,12 +79,35 @@ export class LabAssertions extends LabListeners {
     if (typeof property === 'string')
       driver.recordAs(['property', property], () => driver.call(stateProperty, [property], true));
     else {
-      const custom = customProperty(property, () => ({
-        lab: this,
-        readOnly: (call, read) => this.clients.evaluate(call, read),
-      }));
+      const custom = this.#custom(this, property);
       driver.call(({ properties }) => properties.add(custom, true));
     }
+  }
+
+  /**
+   * Records the outages of a condition from now on, also after `loadWorld`: `lab.measure('web responds')`. It has no
+   * limit, and fails no run.
+   * @returns a live measurement. Reading it throws a ScenarioFailure if the condition cannot be measured, as for a
+   * service that has never existed
+   */
+  measure(this: Lab, condition: MeasuredCondition): Measurement;
+  measure(this: Lab, condition: MeasuredCondition, ...more: readonly unknown[]): Measurement {
+    const { driver } = this;
+    if (more.length > 0 || (typeof condition !== 'string' && typeof condition !== 'function'))
+      throw new ScenarioFailure(
+        "lab.measure takes one argument: a string such as 'web responds', or a function that returns a boolean",
+      );
+    if (typeof condition === 'string')
+      return live(driver.recordAs(['measure', condition], () => driver.call(measure, [condition])));
+    const custom = this.#custom(this, alwaysProperty(condition));
+    return live(driver.call(({ properties }) => properties.measure(custom)));
+  }
+
+  #custom(lab: Lab, property: LabProperty): CustomProperty {
+    return customProperty(property, () => ({
+      lab,
+      readOnly: (call, read) => this.clients.evaluate(call, read),
+    }));
   }
 
   /**
@@ -146,4 +172,23 @@ export class LabAssertions extends LabListeners {
     session.faults.noteAssertion();
     session.addStoryLine('kept', '', description);
   }
+}
+
+/** The getters are the object's own, so that `JSON.stringify` and `toEqual` see their values. */
+function live(meter: Meter): Measurement {
+  return {
+    condition: meter.stated.property.text,
+    get outages() {
+      return meter.read().outages;
+    },
+    get longest() {
+      return meter.read().longest;
+    },
+    get total() {
+      return meter.read().total;
+    },
+    get wasTrue() {
+      return meter.read().wasTrue;
+    },
+  };
 }

@@ -40,6 +40,14 @@ export interface ConditionLab {
   readonly readOnly: <R>(call: ConditionCall, read: () => R) => R;
 }
 
+/** A built-in condition such as `web responds`, or a function that returns a boolean and only reads from `lab`. */
+export type MeasuredCondition = string | ((lab: Lab) => boolean);
+
+/** @internal */
+export function alwaysProperty(holds: (lab: Lab) => boolean): LabProperty {
+  return { name: holds.name || String(holds).replace(/\s+/g, ' '), when: 'always', holds };
+}
+
 const checkFields = options<LabProperty>({
   name: text,
   when: text,

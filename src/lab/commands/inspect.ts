@@ -10,6 +10,7 @@ import { expect } from './checks.ts';
 import type { LabCommand } from './command.ts';
 import { explainCommand, whyNot } from './explain.ts';
 import { integerRange } from './flag-types.ts';
+import { outages } from './measure.ts';
 import { messages } from './raft.ts';
 
 const status = {
@@ -128,6 +129,7 @@ export const readOnlyCommands = [
   story,
   log,
   messages,
+  outages,
   explainCommand,
   whyNot,
   expect,

@@ -20,6 +20,7 @@ import { faults } from './faults.ts';
 import { image } from './image.ts';
 import { readOnlyCommands } from './inspect.ts';
 import { load } from './load.ts';
+import { measureCommand } from './measure.ts';
 import { program } from './program.ts';
 import { raceCommands } from './races.ts';
 import { raftCommands } from './raft.ts';
@@ -36,6 +37,7 @@ const definitions = [
   program,
   wait,
   property,
+  measureCommand,
   say,
   verdicts,
   load,

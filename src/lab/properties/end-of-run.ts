@@ -16,6 +16,9 @@ const effectHorizon = 5 * minute;
 /** In a swarm that keeps changing, an `eventually` property holds once it has been true for this long. */
 const eventuallyHorizon = 15 * minute;
 
+/** The outage of a measurement is followed for this long after the last fault or progress of an update. */
+const outageHorizon = 10 * minute;
+
 /** A moment of a run. */
 export interface RunPosition {
   /** Virtual time, microseconds. */
@@ -78,6 +81,16 @@ export class EndOfRun {
     return end && { ...end, time: end.time - time, events: end.events - events };
   }
 
+  /** Call it after `run`. Simulates until the last command has taken effect, and each outage is over or given up. */
+  follow(measured: readonly StatedProperty[]): Steps {
+    return this.#simulateUntilEach(measured, ({ monitor }) => {
+      const { condition } = monitor.result;
+      // Failed requests count until they have left the window.
+      const horizon = outageHorizon + (condition?.kind === 'success' ? condition.window : 0);
+      return this.#isDone(monitor) || this.#effects.withoutProgressFor >= horizon;
+    });
+  }
+
   #active(operator?: Operator): readonly Monitor[] {
     return this.#stated.flatMap(({ monitor, property }) =>
       monitor.isActive && (operator ?? property.operator) === property.operator ? monitor : [],
@@ -87,14 +100,17 @@ export class EndOfRun {
   /** Simulates, without repairs, until the last command has taken effect and each property is met or out of time. */
   #awaitEffects(onDone: (monitor: Monitor) => void): Steps {
     return this.#simulateUntilEach(this.#active(), (monitor) => {
-      const { measurement } = monitor.probe;
-      const isEndless = this.#effects.withoutProgressFor >= effectHorizon;
-      const isCurrent = measurement?.isCurrent() ?? true;
-      const hasTakenEffect = isEndless || (this.#effects.isReached() && isCurrent);
-      const isDone = !monitor.isActive || (hasTakenEffect && isDecided(monitor));
+      const isDone = this.#isDone(monitor);
       if (isDone) onDone(monitor);
       return isDone;
     });
+  }
+
+  #isDone(monitor: Monitor): boolean {
+    const isEndless = this.#effects.withoutProgressFor >= effectHorizon;
+    const isCurrent = monitor.probe.measurement?.isCurrent() ?? true;
+    const hasTakenEffect = isEndless || (this.#effects.isReached() && isCurrent);
+    return !monitor.isActive || (hasTakenEffect && isDecided(monitor));
   }
 
   /** The repair would miss an engine that is still stopping, which would then stay down. */
@@ -114,6 +130,7 @@ export class EndOfRun {
     );
     const hadFaults = hasFaults(swarm);
     this.#host.addStoryLine('say', '', 'All faults are repaired.');
+    if (hadFaults) for (const meter of this.#host.properties.meters) meter.cutOutage();
     clearFaults(swarm);
     if (!hadFaults) return;
     this.#effects = new Quiescence(swarm, this.#recently);
@@ -153,7 +170,7 @@ export class EndOfRun {
     while (!properties.endsRun) {
       if (this.#allMetAt === undefined && this.#stated.every(({ monitor }) => isMet(monitor)))
         this.#allMetAt = positionOf(swarm.world);
-      for (const { monitor } of this.#stated) endIfTornDown(monitor, this.#host);
+      properties.endTornDown();
       this.#effects.isReached();
       for (const item of open) if (isDone(item)) open.delete(item);
       if (open.size === 0) return;

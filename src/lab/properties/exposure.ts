@@ -43,6 +43,12 @@ export class Exposures {
     });
   }
 
+  /** A fault ends the start-up of a measurement, as it does for a property. */
+  get #affected(): readonly StatedProperty[] {
+    const { inForce, measured } = this.#host.properties;
+    return [...inForce, ...measured.filter(({ monitor }) => monitor.isStarting)];
+  }
+
   /** Follows the workload's own faults in the current world. */
   watch(): void {
     const { swarm, faults } = this.#host;
@@ -71,7 +77,7 @@ export class Exposures {
   beforeFault(): (impact: Impact) => void {
     const { swarm } = this.#host;
     const managers = managersOf(swarm);
-    const open = this.#dependents(this.#host.properties.inForce, 0).map(([stated, dependencies]) => ({
+    const open = this.#dependents(this.#affected, 0).map(([stated, dependencies]) => ({
       stated,
       dependencies,
       targets: this.#obligations.open(stated, dependencies),
@@ -96,8 +102,8 @@ export class Exposures {
     this.#obligations.check();
     this.#lasting = this.#lasting.filter(({ lasts }) => lasts?.());
     if (this.#lasting.length === 0) return;
-    const { properties, swarm } = this.#host;
-    const unexposed = properties.inForce.filter(
+    const { swarm } = this.#host;
+    const unexposed = this.#affected.filter(
       ({ monitor }) => monitor.result.exposure !== 'exposed' || monitor.isStarting,
     );
     if (unexposed.length === 0 || this.#isUnchanged()) return;

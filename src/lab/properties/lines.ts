@@ -6,11 +6,15 @@ export function propertyLine(text: string, isPersistent = false): string {
   return `lab property ${isPersistent ? '--persistent ' : ''}${quoted(text)}`;
 }
 
+export function measureLine(condition: string): string {
+  return `lab measure ${quoted(condition)}`;
+}
+
 export function verdictsLine(skipsRepair = false): string {
   return `lab verdicts${skipsRepair ? ' --no-repair' : ''}`;
 }
 
-/** Whether a command line states a property, under either name of the command. */
+/** Whether a command line states a property, under either name of the command, or starts a measurement. */
 export function statesProperty(line: string): boolean {
-  return /\blab\s+(?:property|promise)\b/.test(line);
+  return /\blab\s+(?:property|promise|measure)\b/.test(line);
 }

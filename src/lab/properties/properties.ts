@@ -38,6 +38,7 @@ import { type FailedVerdict, type PropertyFailure, verdictText } from './failure
 import { hiddenCauses } from './hidden-causes.ts';
 import type { PropertyHost } from './host.ts';
 import { propertyLine } from './lines.ts';
+import { Meter } from './meter.ts';
 import { Monitor, type MonitorState } from './monitor.ts';
 import { noteOpenOutage, type PropertyResult } from './result.ts';
 import { ServiceHistory } from './service-history.ts';
@@ -70,13 +71,14 @@ export interface StatedProperty {
 export interface SavedProperties {
   readonly results: readonly PropertyResult[];
   readonly stated: readonly SavedMonitor[];
+  readonly measured: readonly SavedMonitor[];
   readonly held: readonly string[];
   readonly clients: SavedClients;
   readonly subjects: SubjectsState;
   readonly assertions: AssertionLogState;
 }
 
-interface SavedMonitor extends Pick<StatedProperty, 'statedAt' | 'isPersistent'> {
+export interface SavedMonitor extends Pick<StatedProperty, 'statedAt' | 'isPersistent'> {
   readonly property: Property;
   /** The same object as its entry in `SavedProperties.results`. */
   readonly result: PropertyResult;
@@ -102,6 +104,7 @@ export class Properties {
   /** The session, not a machine. */
   readonly #host: PropertyHost;
   #stated: StatedProperty[] = [];
+  readonly #meters: Meter[] = [];
   /** The texts of the closed properties that held. */
   readonly #held: string[] = [];
   /** For each closed `sometimes` property that was never true, a function that fails it. */
@@ -173,7 +176,18 @@ export class Properties {
 
   /** Whether the violations so far end the run. */
   get endsRun(): boolean {
-    return this.hasFailed && (!this.keepsGoing || this.#stated.every(({ monitor }) => monitor.hasFailed));
+    if (!this.hasFailed || !this.keepsGoing) return this.hasFailed;
+    return this.#meters.length === 0 && this.#stated.every(({ monitor }) => monitor.hasFailed);
+  }
+
+  /** The measurements, in the order of their start. No other member of this class counts them as properties. */
+  get meters(): readonly Meter[] {
+    return this.#meters;
+  }
+
+  /** The monitors of the measurements. */
+  get measured(): readonly StatedProperty[] {
+    return this.#meters.map(({ stated }) => stated);
   }
 
   /** The properties that are still to get their verdicts. */
@@ -245,21 +259,29 @@ export class Properties {
     this.#monitor(property, isPersistent, result);
   }
 
-  /** @returns undefined after a failure, and for a property whose state is not plain data */
+  /** Starts to record the outages of an `always` property, without its limit. */
+  measure(property: Property | CustomProperty, saved?: SavedMonitor): Meter {
+    const meter = new Meter(this.#host, property, saved);
+    this.#meters.push(meter);
+    return meter;
+  }
+
+  /**
+   * Leaves out the measurements of functions.
+   * @returns undefined after a failure, and for a property whose state is not plain data
+   */
   save(): SavedProperties | undefined {
     const { swarm, subjects } = this.#host;
-    const stated = this.#stated.flatMap(
-      ({ property, monitor: { result, state, probe }, statedAt, isPersistent }) =>
-        'condition' in property && property.condition.kind !== 'all settled'
-          ? { property, statedAt, isPersistent, result, monitor: state, probe: probe.state }
-          : [],
-    );
+    const stated = this.#stated
+      .flatMap(savedMonitor)
+      .filter(({ result }) => result.condition?.kind !== 'all settled');
     if (stated.length < this.#stated.length || this.hasFailed || this.#abandoned.size > 0) return undefined;
     if (this.hasListeners) return undefined;
     const results = [...this.#results];
     return copyPlain({
       results,
       stated,
+      measured: this.measured.flatMap(savedMonitor),
       held: this.#held,
       clients: clientStates(swarm),
       subjects: subjects.state,
@@ -269,7 +291,7 @@ export class Properties {
 
   /** Resumes saved properties. The session must hold a copy of the world in which they were saved. */
   restore(saved: SavedProperties): void {
-    const { results, stated, held, clients, subjects, assertions } = copyPlain(saved);
+    const { results, stated, measured, held, clients, subjects, assertions } = copyPlain(saved);
     this.assertions.state = assertions;
     this.#host.subjects.state = subjects;
     restoreClients(this.#host.swarm, clients);
@@ -278,6 +300,7 @@ export class Properties {
     for (const result of results) if (isMonitored(result.text)) this.#results.add(result);
     for (const each of stated)
       if (isMonitored(each.result.text)) this.#monitor(each.property, each.isPersistent, each.result, each);
+    for (const each of measured) this.measure(each.property, each);
   }
 
   /** Withdraws the properties about something that the workload has not created, because it ended early. */
@@ -330,6 +353,11 @@ export class Properties {
     this.#stated.push(stated);
     this.onStated(stated);
     if (saved === undefined && property.operator !== 'eventually') monitor.start();
+    this.wake(monitor);
+  }
+
+  /** Evaluates a monitor from now on, whenever its condition may have changed. */
+  wake(monitor: Monitor): void {
     this.#wakeups ??= this.#watch();
     this.#wakeups.add(monitor);
   }
@@ -390,9 +418,9 @@ export class Properties {
     else this.#held.push(text);
   }
 
-  /** Ends the properties of the services that the workload has removed as its last act. */
+  /** Ends the properties and measurements of the services that the workload has removed as its last act. */
   endTornDown(): void {
-    for (const { monitor } of this.#stated) endIfTornDown(monitor, this.#host);
+    for (const { monitor } of [...this.#stated, ...this.measured]) endIfTornDown(monitor, this.#host);
   }
 
   /** Records a property that could not be parsed. Nothing monitors it, so the run must not pass. */
@@ -406,9 +434,19 @@ export class Properties {
     this.#fail({ property, verdict, at: this.#host.swarm.world.now, found, subject: 'last' });
   }
 
-  /** Gives every property its verdict after the last command. Lets virtual time pass as needed. */
+  /**
+   * Gives every property its verdict after the last command, and then completes the measurements. Lets virtual time
+   * pass as needed.
+   */
   finish(options: FinishOptions = {}): void {
-    for (const _ of this.#conclude(options)) this.#host.fibers.step(Number.POSITIVE_INFINITY);
+    const { fibers, swarm } = this.#host;
+    const endOfRun = new EndOfRun(this.#stated, this.#host);
+    for (const _ of this.#conclude(endOfRun, options)) fibers.step(Number.POSITIVE_INFINITY);
+    if (this.#meters.length === 0) return;
+    // The outcome of the run leaves out the time that only the measurements need.
+    this.#end ??= positionOf(swarm.world);
+    const measurable = this.#meters.flatMap(({ problem, stated }) => (problem === undefined ? stated : []));
+    for (const _ of endOfRun.follow(measurable)) fibers.step(Number.POSITIVE_INFINITY);
   }
 
   /**
@@ -417,7 +455,7 @@ export class Properties {
    */
   *finishNow(options: FinishOptions, isInterrupted: () => boolean): Fiber<void> {
     const { world } = this.#host.swarm;
-    for (const _ of this.#conclude(options)) {
+    for (const _ of this.#conclude(new EndOfRun(this.#stated, this.#host), options)) {
       yield* sleepUntil(world.now + second, isInterrupted);
       if (isInterrupted()) return;
     }
@@ -427,13 +465,13 @@ export class Properties {
     this.#end = undefined;
   }
 
-  *#conclude({ sharesSometimes = false, skipsRepair = false }: FinishOptions): Steps {
+  *#conclude(endOfRun: EndOfRun, { sharesSometimes = false, skipsRepair = false }: FinishOptions): Steps {
     this.#wakeups?.sample();
     if (this.endsRun) return;
     this.exposures.finish();
     for (const failure of this.#abandoned.values()) this.#fail(failure);
     for (const each of this.#stated) if (each.unknownSubject() !== undefined) this.#close(each);
-    const end = this.isEmpty ? undefined : yield* new EndOfRun(this.#stated, this.#host).run(skipsRepair);
+    const end = this.isEmpty ? undefined : yield* endOfRun.run(skipsRepair);
     if (this.endsRun) return;
     for (const each of this.#stated) {
       const { probe, hasEvidence } = each.monitor;
@@ -465,7 +503,7 @@ export class Properties {
   clear(): void {
     for (const { monitor } of this.#stated) if (monitor.isActive) monitor.stop();
     this.#stated = [];
-    for (const list of [this.#held, this.#unmetSometimes, this.#failures]) list.length = 0;
+    for (const list of [this.#meters, this.#held, this.#unmetSometimes, this.#failures]) list.length = 0;
     this.#results.clear();
     this.#abandoned.clear();
     this.#end = undefined;
@@ -482,7 +520,7 @@ export class Properties {
       wakeups.sample();
       if (world.now < wait.tick) continue;
       this.exposures.recheck();
-      startups.check(this.#stated);
+      startups.check([...this.#stated, ...this.measured]);
       this.onTick(this.#stated);
     }
   }
@@ -511,6 +549,7 @@ export class Properties {
       } else if (property.operator === 'sometimes') this.#close(each);
       else this.#abandon(each, unknownSubject() ?? whyUndecided(monitor));
     }
+    for (const meter of this.#meters) meter.carryOver();
   }
 
   #carryOver({ property, monitor, isPersistent }: StatedProperty): void {
@@ -538,6 +577,19 @@ export class Properties {
       subject,
     });
   }
+}
+
+/** Empty for a condition in TypeScript. */
+function savedMonitor({
+  property,
+  monitor,
+  statedAt,
+  isPersistent,
+}: StatedProperty): readonly SavedMonitor[] {
+  const { result, state, probe } = monitor;
+  return 'condition' in property
+    ? [{ property, statedAt, isPersistent, result, monitor: state, probe: probe.state }]
+    : [];
 }
 
 /** A property's time limit in microseconds: its `within`, or the default for its operator and condition. */

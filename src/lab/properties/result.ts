@@ -8,6 +8,8 @@ export interface Outage {
   readonly from: number;
   /** Absent if it had not ended when the property got its verdict. */
   to?: number;
+  /** Only in a measurement: when the end of its world, or the final repair, has cut it short. */
+  cutAt?: number;
 }
 
 /**
@@ -143,9 +145,9 @@ export interface PropertyResult {
 
 const maxOutages = 100;
 
-/** Begins an outage. If the list is full, the shortest earlier one is dropped. */
-export function beginOutage({ outages }: PropertyResult, from: number): Outage {
-  if (outages.length >= maxOutages) {
+/** Begins an outage. If the list is full, the shortest earlier one is dropped. A measurement keeps all, for their sum. */
+export function beginOutage({ outages, within }: PropertyResult, from: number): Outage {
+  if (outages.length >= maxOutages && Number.isFinite(within)) {
     const lengths = outages.map(({ from, to = Number.POSITIVE_INFINITY }) => to - from);
     outages.splice(lengths.indexOf(Math.min(...lengths)), 1);
   }

@@ -44,7 +44,8 @@ export class Wakeups {
     if (group === undefined) this.#groups.push({ source, monitors: [monitor], seenVersion: -1 });
     else group.monitors.push(monitor);
     monitor.onChange = () => {
-      this.#changes += 1;
+      // A measurement has no limit, and must not change when the properties get their verdicts.
+      if (Number.isFinite(monitor.result.within)) this.#changes += 1;
       this.#setAlarm(monitor);
       // A monitor that has just started has yet to read its probe, which may then ask for an earlier alarm.
       this.#mustSampleAll = true;

@@ -21,7 +21,7 @@ export interface NarratedRun {
   readonly summary: string;
   readonly chapters: readonly RecordedChapter[];
   readonly caveats: readonly string[];
-  readonly timeline: Html;
+  readonly timeline: Content;
 }
 
 /** @param runs one for each scenario of the file */

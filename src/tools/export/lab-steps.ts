@@ -43,7 +43,18 @@ const faultCommands: Readonly<Record<string, FaultKind>> = {
   partition: 'partition',
 };
 const repairCommands = ['restart', 'resume', 'heal', 'repair'];
-const printingCommands = ['status', 'story', 'log', 'messages', 'explain', 'why-not', 'plan', 'save'];
+const printingCommands = [
+  'status',
+  'story',
+  'log',
+  'messages',
+  'explain',
+  'why-not',
+  'plan',
+  'save',
+  'measure',
+  'outages',
+];
 const worldCommands = ['load-world', 'fork', 'node'];
 /** The wait for a condition that is not measured, and the timeout of the probes for `lab expect`. */
 const blindWait = '30s';

@@ -82,6 +82,12 @@ export function fullText({ text, condition }: Property): string {
   return from === undefined ? named : named.replace(/(?<=\sfrom\s+)\S+/, () => from);
 }
 
+/** A measurement may be about a service that is created later. */
+export function measuredInProject(property: Property, services: readonly StackService[]): Property {
+  const named = withFullName(property, services, /* mayGrow */ true);
+  return { ...named, fullText: fullText(named) };
+}
+
 function withFullName(property: Property, services: readonly StackService[], mayGrow: boolean): Property {
   const { condition, text } = property;
   const fullNameOf = (service: string): string => {

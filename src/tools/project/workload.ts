@@ -16,7 +16,7 @@ import type { SettledSwarm } from './deploy/settle.ts';
 import { guessesOf } from './guesses.ts';
 import { readSettings } from './load/settings.ts';
 import { type OpenProject, openProject, type Project, requireWhole, stackFilesOf } from './project.ts';
-import { fullText, projectProperties, userProperties } from './properties.ts';
+import { fullText, measuredInProject, projectProperties, userProperties } from './properties.ts';
 import { addressesOf, type ProjectAddress } from './routes/addresses.ts';
 import type { StackService } from './services/services.ts';
 
@@ -120,6 +120,11 @@ export class Deployments {
     for (const { fullName } of services) session.subjects.state.described.add(fullName);
     for (const property of userProperties(this.#project.settings.properties, services, true))
       session.properties.add(property);
+  }
+
+  /** Names the services of a measurement as the swarm does. */
+  measured(property: Property): Property {
+    return measuredInProject(property, this.services());
   }
 
   /** Empty if `swarmlab.yml` has properties. */

@@ -22,6 +22,7 @@ interface WorkloadFlags {
 export interface ReplayFlags extends WorkloadFlags {
   readonly seed: string;
   readonly faults?: string;
+  readonly measure?: readonly string[];
   readonly invariants?: boolean;
   readonly strict?: boolean;
   readonly keepGoing?: boolean;
@@ -48,11 +49,12 @@ export function workloadFlags(flags: WorkloadFlags): readonly string[] {
 
 /** @param file absent for a real swarm without a stack file */
 export function runCommandLine(file: string | undefined, flags: ReplayFlags): string {
-  const { seed, faults, invariants } = flags;
+  const { seed, faults, invariants, measure = [] } = flags;
   return [
     ...['swarmlab', 'run', ...(file === undefined ? [] : [file]), '--seed', seed],
     ...workloadFlags(flags),
     ...(faults === undefined ? [] : ['--faults', scheduleText(parseSchedule('--faults', faults), usualName)]),
+    ...measure.flatMap((text) => ['--measure', text]),
     ...(invariants === true ? ['--invariants'] : []),
     ...(flags.strict === true ? ['--strict'] : []),
     ...(flags.keepGoing === true ? ['--keep-going'] : []),

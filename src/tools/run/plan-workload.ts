@@ -28,7 +28,7 @@ export function planWorkload(plan: Plan, fill?: Fill): Workload {
   };
 }
 
-/** The world of a saved session, with the properties that were stated in it. */
+/** The world of a saved session, with the properties and measurements that were stated in it. */
 export function sessionWorkload(text: string, fill?: Fill): Workload {
   return {
     setup: { cluster: { managers: 1 }, fresh: true },
@@ -38,7 +38,7 @@ export function sessionWorkload(text: string, fill?: Fill): Workload {
       // No run can repeat the saved past with another side of a race.
       session.swarm.world.races.forgetMeetings();
       const lines = typed
-        .flatMap(({ type }) => type.match(/\blab\s+(?:property|promise)\b[^;&|\n]*/g) ?? [])
+        .flatMap(({ type }) => type.match(/\blab\s+(?:property|promise|measure)\b[^;&|\n]*/g) ?? [])
         .map((type) => ({ at: '0s', type }));
       return typing({ lines }, session, io, fill);
     },

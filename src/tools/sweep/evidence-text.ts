@@ -8,6 +8,7 @@ import { parseSchedule, timeText } from '../../lab/session/faults/schedule.ts';
 import { usualName } from '../../simulation/faults/kinds.ts';
 import { millisecond, second } from '../../simulation/model/duration.ts';
 import { faultCountsText } from '../run/fault-counts.ts';
+import { rankOf, shares } from './distribution.ts';
 import type { PropertyEvidence } from './evidence.ts';
 import type { Judgement } from './judge.ts';
 
@@ -52,8 +53,9 @@ export function marginOf(evidence: PropertyEvidence): number | undefined {
   return hasMargin ? within - recovery.longest : undefined;
 }
 
-function outageTexts(
-  { operator, verdict, outages, recovery }: PropertyEvidence,
+/** Empty if there is nothing to say about its outages. */
+export function outageTexts(
+  { operator, verdict, outages, overLimit = 0, recovery }: PropertyEvidence,
   noun: string,
   namedBy: string,
 ): readonly string[] {
@@ -61,6 +63,16 @@ function outageTexts(
   if (recovery === undefined)
     return verdict === 'held' ? [isEventual ? 'true as soon as the faults were over' : 'no outage'] : [];
   const { median, p90, longest, seed } = recovery;
+  if (overLimit > 0) {
+    const total = outages + overLimit;
+    const isKnown = (share: number): boolean => rankOf(share, total) <= outages;
+    const spread = [
+      `median ${isKnown(shares.median) ? rounded(median) : 'over the limit'}`,
+      isKnown(shares.p90) ? `90% within ${rounded(p90)}` : '90th percentile over the limit',
+    ];
+    if (outages === 0) return [`${count(overLimit, 'outage')} over the limit`];
+    return [`${overLimit} of ${total} outages over the limit (${spread.join(', ')})`];
+  }
   const spread = outages > 1 ? `median ${rounded(median)}, 90% within ${rounded(p90)}, ` : '';
   const what = isEventual
     ? `${count(outages, noun)} took time after the last repair`

@@ -3,6 +3,7 @@
 import { groupsOf } from '../../lab/base/groups.ts';
 import type { FailedVerdict } from '../../lab/properties/failure.ts';
 import type { Obligation } from '../../lab/properties/result.ts';
+import { percentilesOf } from './distribution.ts';
 import { isMachineLoss, leftOpen, mergedObligations } from './obligations.ts';
 import type { Observation, PropertyOutcome } from './outcome.ts';
 
@@ -26,7 +27,12 @@ export interface PropertyEvidence extends Tally, Omit<Observation, 'outages' | '
   readonly exposed?: number;
   /** How many outages ended. */
   readonly outages: number;
-  /** Their percentiles, and the run of the longest. Absent if there was none. */
+  /** How many more exceeded the limit, which ended their runs. Absent if none did. */
+  readonly overLimit?: number;
+  /**
+   * The percentiles of both kinds, and the run of the longest. An outage over the limit counts as the longest, with the
+   * limit as its length. Absent if there was none.
+   */
   readonly recovery?: {
     readonly median: number;
     readonly p90: number;
@@ -41,12 +47,15 @@ export function evidenceOf(
   seen: readonly (PropertyOutcome & { readonly run: string })[],
 ): Omit<PropertyEvidence, keyof Tally> {
   const { operator = 'always', within = 0, errorBudget, condition } = seen[0] ?? {};
-  // The outage that violates a property has not ended, so the others of that run would pass for its longest.
-  const outages = seen
-    .filter(({ verdict }) => verdict !== 'violated')
+  const ended = seen
     .flatMap(({ run, outages }) => outages.map((time) => ({ run, time })))
     .sort((one, other) => one.time - other.time);
-  const percentile = (share: number): number => outages[Math.ceil(share * outages.length) - 1]?.time ?? 0;
+  // An outage that ended can be longer than `within`, if its limit was extended.
+  const atLeast = Math.max(within, ended.at(-1)?.time ?? 0);
+  const overLimit = seen.flatMap(({ run, verdict }) =>
+    verdict === 'violated' && operator !== 'sometimes' ? { run, time: atLeast } : [],
+  );
+  const outages = [...ended, ...overLimit];
   const last = outages.at(-1);
   const assumes = seen.find((each) => each.assumes !== undefined)?.assumes;
   const obligations = mergedObligations(seen.flatMap((each) => each.obligations ?? []));
@@ -65,10 +74,9 @@ export function evidenceOf(
     sawFault: seen.some(({ sawFault }) => sawFault),
     ...(isRecorded && { exposed: seen.filter(({ exposure }) => exposure === 'exposed').length }),
     ...(obligations.length > 0 && { obligations }),
-    outages: outages.length,
-    ...(last && {
-      recovery: { median: percentile(0.5), p90: percentile(0.9), longest: last.time, seed: last.run },
-    }),
+    outages: ended.length,
+    ...(overLimit.length > 0 && { overLimit: overLimit.length }),
+    ...(last && { recovery: { ...percentilesOf(outages.map(({ time }) => time)), seed: last.run } }),
     ...(assumes !== undefined && { assumes }),
     ...(restsOnBootTime(seen, obligations) && { assumesBoot: true }),
     ...(caveats.length > 0 && { caveats }),

@@ -5,11 +5,13 @@ import { expect, test, vi } from 'vitest';
 import { Lab } from '../../../src/lab/api/lab.ts';
 import { ScenarioFailure } from '../../../src/lab/base/failure.ts';
 import { labCommands } from '../../../src/lab/commands/lab.ts';
+import { readingsOf } from '../../../src/tools/run/measuring.ts';
 import { caseCount } from '../../support/cases.ts';
 import { CommandHarness } from '../commands/harness.ts';
 
 const withoutMethod = new Map([
   ['cluster', 'a scenario has the field `cluster`'],
+  ['outages', '`lab.measure` returns a live measurement, which has them'],
   ['story', 'a quiet run records no story, so the result would depend on the flags: `onLine` receives it'],
   ['verdicts', 'a scenario always has an end, which gives the verdicts'],
 ]);
@@ -95,6 +97,7 @@ const allSteps = values.map(
     [`expect '${condition}'`, (lab) => lab.expect(condition)],
     [`expect --not '${condition}'`, (lab) => lab.expectNot(condition)],
     [`property --persistent '${condition}'`, (lab) => lab.property(condition)],
+    [`measure '${condition}'`, (lab) => lab.measure(condition)],
     ['property --end all', (lab) => lab.endProperty('all')],
     ['faults outlast', (lab) => lab.faults.outlast()],
     ['fork start', (lab) => lab.fork('start')],
@@ -127,6 +130,7 @@ const stateOf = ({ digest, session }: CommandHarness) => ({
   held: session.heldCount,
   results: session.properties.results,
   failures: session.properties.failures,
+  measurements: readingsOf(session),
 });
 
 test('methods and commands have the same effects and the same refusals', () => {

@@ -6,7 +6,6 @@ import { campaignHtml, countPairs } from '../../../src/tools/campaign/report/htm
 import { campaignReport } from '../../../src/tools/campaign/report/report.ts';
 import { subjectOf } from '../../../src/tools/campaign/spec.ts';
 import { summaryOf } from '../../../src/tools/campaign/summary.ts';
-import { binsOf } from '../../../src/tools/report/html/histogram.ts';
 import { html } from '../../../src/tools/report/html/html.ts';
 import { pairKey } from '../../../src/tools/report/html/pair-grid.ts';
 import { rerunChart } from '../../../src/tools/report/html/rerun-chart.ts';
@@ -15,6 +14,7 @@ import { recordTimeline, type Timeline } from '../../../src/tools/report/html/ti
 import { timelineChart } from '../../../src/tools/report/html/timeline-chart.ts';
 import { underSchedule } from '../../../src/tools/report/rerun.ts';
 import { filesBeside, readWorkload } from '../../../src/tools/run/workload-file.ts';
+import { binsOf } from '../../../src/tools/sweep/distribution.ts';
 import { held } from '../../../src/tools/sweep/outcome.ts';
 import { gridsOf, pinned, reportWriter, textOf } from './reports.ts';
 
@@ -149,11 +149,11 @@ test('a pair counts once for each run in which its faults overlap', () => {
 
 test('a histogram counts every time once, and reaches to a limit that is near', () => {
   const times = [1, second, second + 1, 5 * second];
-  expect(binsOf({ times, limit: 7 * second, violated: 0 })).toEqual({
+  expect(binsOf({ times, limit: 7 * second })).toEqual({
     step: second,
     counts: [2, 1, 0, 0, 1, 0, 0],
   });
-  expect(binsOf({ times, limit: 600 * second, violated: 0 }).counts).toEqual([2, 1, 0, 0, 1]);
+  expect(binsOf({ times, limit: 600 * second }).counts).toEqual([2, 1, 0, 0, 1]);
 });
 
 test('10,000 seeds on 100 machines give a small file, whose grid has the machine that fails', async () => {

@@ -24,7 +24,7 @@ describe('a campaign', () => {
     expect(text).toContain('replicas of db down to 0 of 1 running');
     expect(text).toContain('requests Not measured: no requests were sent');
     expect(text).toContain('no fault hit manager1, manager2 and manager3');
-    expect(text).toContain('Not measured: no run passed with it, and 3 violated it');
+    expect(text).toContain('3 outages over the limit');
     expect(gridsOf(markup)).toEqual([
       [...[1, 2, 3].map((n) => `manager${n} - -`), 'worker1 3 3'],
       ['manager1 ?', 'manager2 ? ?', 'manager3 ? ? ?', 'worker1 ? ? ? ✕ 3/3'],

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { outageTexts } from '../../../src/tools/sweep/evidence-text.ts';
 import { judge } from '../../../src/tools/sweep/judge.ts';
 import {
   held,
@@ -83,4 +84,31 @@ test('a property holds exactly if every run has held it, and one has exposed it 
     }),
     { numRuns: 500 },
   );
+});
+
+test.each([
+  [1, '1 of 10 outages over the limit (median 5s, 90% within 9s)', 5],
+  [5, '5 of 10 outages over the limit (median 5s, 90th percentile over the limit)', 5],
+  [6, '6 of 10 outages over the limit (median over the limit, 90th percentile over the limit)', 15],
+  [10, '10 outages over the limit', 15],
+])('the percentiles count the %i of 10 outages that exceeded their limit', (violated, text, median) => {
+  const outcomes = Array.from({ length: 10 }, (_, i): RunOutcome => {
+    const observed = {
+      property: 'a',
+      operator: 'always',
+      within: 15e6,
+      wasTrue: true,
+      sawFault: false,
+    } as const;
+    const property: PropertyOutcome =
+      i < 10 - violated
+        ? { ...observed, ...held, outages: [(i + 1) * 1e6] }
+        : { ...observed, verdict: 'violated', at: 1, cause: 'down', outages: [] };
+    return { run: `${i}`, properties: [property], workload: held };
+  });
+  const { properties } = judge({ runs: outcomes.map(({ run }) => run), isUnderFaults: false }, outcomes);
+  expect(properties).toMatchObject([
+    { outages: 10 - violated, overLimit: violated, recovery: { median: median * 1e6 } },
+  ]);
+  expect(properties.flatMap((each) => outageTexts(each, 'seed', 'seed'))).toEqual([text]);
 });

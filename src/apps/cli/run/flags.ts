@@ -26,7 +26,7 @@ export interface RunFlags extends Omit<ReplayFlags, 'seed'>, Pick<CaveatOptions,
   readonly step?: boolean;
   /** Leaves out the checks that held, and the details of the outcome. No flag sets it. */
   readonly isTour?: true;
-  /** The file to write the page of the run to. Not with `seeds`. */
+  /** The file to write the page of the run to. With `seeds`, it needs `measure`. */
   readonly html?: string;
   readonly json?: boolean;
   readonly quiet?: boolean;

@@ -10,11 +10,13 @@ import { diagnose, type RunFailure } from '../../../tools/diagnosis/diagnose.ts'
 import { givenRuns } from '../../../tools/diagnosis/user-test.ts';
 import { type CheckedRun, type CheckOptions, checkTest } from '../../../tools/run/check-test.ts';
 import { runCommandLine } from '../../../tools/run/command-line.ts';
+import { type Reading, readingsOf } from '../../../tools/run/measuring.ts';
 import { failureText } from '../../../tools/run/scenario-workload.ts';
 import { problemLines, type ScriptOutcome, scriptOutcome, stopText } from '../../../tools/run/session-run.ts';
 import { caveatsOf } from '../../../tools/sweep/caveats.ts';
 import { rounded } from '../../../tools/sweep/evidence-text.ts';
 import { type Judgement, judge } from '../../../tools/sweep/judge.ts';
+import { type MeasuredRun, unmeasuredIn } from '../../../tools/sweep/measurements.ts';
 import { outcomeOf, type RunOutcome } from '../../../tools/sweep/outcome.ts';
 import { type Review, reviewed } from '../../../tools/sweep/review.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
@@ -26,6 +28,7 @@ export interface ProgramOutcome extends RunOutcome {
   readonly result: ScriptOutcome;
   /** Why it failed, unless the workload has said so itself. */
   readonly problems: readonly string[];
+  readonly readings: readonly Reading[];
 }
 
 export interface ProgramRun {
@@ -108,7 +111,11 @@ export async function runProgram(
   // A scenario has no exit code to show.
   const [violation = problems[0]] = checked.run.session.properties.failures.map(propertyFailureText);
   const failure = isScenario(program) ? (stopText(checked.run) ?? violation) : result.failure;
-  return { checked, outcome: { ...outcomeOf(name, checked), result: { ...result, failure }, problems } };
+  const readings = readingsOf(checked.run.session);
+  return {
+    checked,
+    outcome: { ...outcomeOf(name, checked), result: { ...result, failure }, problems, readings },
+  };
 }
 
 function withoutSwarm({ file, seed, name }: RunRequest, failure: string): ProgramOutcome {
@@ -129,6 +136,7 @@ function withoutSwarm({ file, seed, name }: RunRequest, failure: string): Progra
       promises: 0,
     },
     problems: [`${file}: ${failure}`],
+    readings: [],
   };
 }
 
@@ -136,7 +144,7 @@ function withoutSwarm({ file, seed, name }: RunRequest, failure: string): Progra
  * @param runs the names of the runs that were to be made
  * @throws ScenarioFailure if the verdict depends on a `swarmlab.yml` that has a mistake
  */
-export async function judgeRuns<O extends RunOutcome>(
+export async function judgeRuns<O extends ProgramOutcome>(
   { file, guesses }: Pick<RunRequest, 'file'> & Pick<Runnable, 'guesses'>,
   runs: readonly string[],
   outcomes: readonly O[],
@@ -147,7 +155,17 @@ export async function judgeRuns<O extends RunOutcome>(
   const caveats = caveatsOf(judgement, guesses);
   const options = caveats.length > 0 || flags.failOn !== undefined ? await caveatOptionsOf(file, flags) : {};
   // Each run has applied `--strict` itself.
-  return reviewed(judgement, caveats, { ...options, strict: false });
+  const review = reviewed(judgement, caveats, { ...options, strict: false });
+  const unmeasured = unmeasuredIn(outcomes.map(measuredRun));
+  if (unmeasured.length === 0) return review;
+  // A run that has failed may have ended before it created the service of a measurement.
+  if (review.verdict !== 'held')
+    return { ...review, warnings: [...review.warnings, ...unmeasured.map(({ message }) => message)] };
+  return { ...review, verdict: 'not tested', problems: unmeasured };
+}
+
+export function measuredRun({ result: { seed }, readings }: ProgramOutcome): MeasuredRun {
+  return { seed, readings };
 }
 
 /** Why runs that have passed are not enough. */

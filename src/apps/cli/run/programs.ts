@@ -2,6 +2,7 @@
 
 import { basename } from 'node:path';
 import { asUsageError, UsageError } from '../../../lab/base/failure.ts';
+import type { Property } from '../../../lab/properties/conditions/condition.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { isCluster } from '../../../lab/session/plan/read.ts';
 import { clusterShape } from '../../../lab/setup/cluster.ts';
@@ -10,6 +11,7 @@ import { fileKindOf } from '../../../tools/io/file-kind.ts';
 import { warnOfModuleEncodings } from '../../../tools/io/scenario-modules.ts';
 import type { Assumption } from '../../../tools/project/assumptions.ts';
 import type { SourceSpec } from '../../../tools/project/source.ts';
+import { measuring, parseMeasured } from '../../../tools/run/measuring.ts';
 import { scenariosIn } from '../../../tools/run/scenario-file.ts';
 import type { Test } from '../../../tools/run/test.ts';
 import { onEngine } from '../../../tools/run/workload.ts';
@@ -60,8 +62,13 @@ export async function programsIn(file: string | undefined, flags: RunFlags): Pro
     name: length === 1 ? name : `${name} ${i + 1}/${length}`,
     title,
     zh,
-    test: () => ({ workload: onEngine(workload(), flags.engine), properties }),
+    test: () => ({ workload: measuring(onEngine(workload(), flags.engine), measuredBy(flags)), properties }),
   }));
+}
+
+/** @throws UsageError if a condition is malformed */
+function measuredBy({ measure = [] }: RunFlags): readonly Property[] {
+  return measure.map((text) => asUsageError(() => parseMeasured('--measure', text)));
 }
 
 async function programOf(file: string | undefined, name: string, flags: RunFlags): Promise<Runnable> {
@@ -90,7 +97,7 @@ async function programOf(file: string | undefined, name: string, flags: RunFlags
     faults === undefined && read && fileKindOf(read.file) === 'plan' ? withAnySeed : test.workload;
   return {
     name,
-    test: () => ({ ...test, workload }),
+    test: () => ({ ...test, workload: measuring(workload, measuredBy(flags), deployments) }),
     guesses: deployments?.guesses(),
     ...(read?.kind === 'scenario' && { title: name }),
     ...(read?.kind === 'script' && !project && { source: { ...read, files } }),

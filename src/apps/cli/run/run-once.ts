@@ -25,11 +25,13 @@ import { inert, outcomeText, painter, print, printError, StreamWriter } from '..
 import { startProgress } from '../../../tools/io/run-progress.ts';
 import { messageOf } from '../../../tools/io/session-file.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
+import { measurementJson, measurementText } from '../../../tools/report/measurements.ts';
 import type { CheckedRun, CheckOptions } from '../../../tools/run/check-test.ts';
 import { withRefusal } from '../../../tools/run/refused-plan.ts';
 import type { ScriptOutcome } from '../../../tools/run/session-run.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { type Caveat, caveatsMember } from '../../../tools/sweep/caveats.ts';
+import { summariesOf } from '../../../tools/sweep/measurements.ts';
 import type { Review } from '../../../tools/sweep/review.ts';
 import { printChapters, textsFor, titleOf } from './chapters.ts';
 import type { RunFlags } from './flags.ts';
@@ -37,6 +39,7 @@ import {
   checkProgram,
   failureLines,
   judgeRuns,
+  measuredRun,
   outageNotes,
   type ProgramOutcome,
   type ProgramRun,
@@ -112,7 +115,7 @@ export async function runOnce(
 }
 
 async function pageOf(
-  { request, result, review, wallMilliseconds }: FinishedRun,
+  { request, outcome, result, review, wallMilliseconds }: FinishedRun,
   checked: CheckedRun | undefined,
   chapters: readonly RecordedChapter[],
   flags: RunFlags,
@@ -120,6 +123,7 @@ async function pageOf(
   const { name } = request.program;
   const broken = checked?.broken;
   const { rerunChart } = await import('../../../tools/report/html/rerun-chart.ts');
+  const { measurementHtml } = await import('../../../tools/report/html/measurements.ts');
   const run = (options: CheckOptions): Promise<CheckedRun> => checkProgram(request, flags, options);
   return {
     title: titleOf(request.program, flags),
@@ -127,10 +131,10 @@ async function pageOf(
     summary: outcomeText(name, result, wallMilliseconds, noColour) + handledText(result),
     chapters,
     caveats: review.caveats.map(({ text }) => text),
-    timeline: await rerunChart(
-      { run, isExpected: (each) => isSameFailure(broken, each) },
-      /* isWhole */ true,
-    ),
+    timeline: [
+      await rerunChart({ run, isExpected: (each) => isSameFailure(broken, each) }, /* isWhole */ true),
+      summariesOf([measuredRun(outcome)]).map(measurementHtml),
+    ],
   };
 }
 
@@ -172,15 +176,19 @@ function printVerdict(
       outcomeText(program.name, result, wallMilliseconds, painter(stream)) + handledText(result),
       review.caveats,
     );
+  const measurements = summariesOf([measuredRun(outcome)]);
+  const text = (stream: NodeJS.WriteStream): string =>
+    [...measurements.map((each) => inert(measurementText(each))), headline(stream)].join('\n');
   if (json) {
     const more = {
       ...(keepGoing && { properties: outcome.properties }),
+      ...(measurements.length > 0 && { measurements }),
       ...caveatsMember(review.caveats),
       wallMilliseconds: Math.round(wallMilliseconds),
     };
-    print(JSON.stringify({ ...resultJson(file, program, result), ...more }));
-  } else if (isScenario(program)) print(headline(process.stdout));
-  else printError(headline(process.stderr));
+    print(JSON.stringify({ ...resultJson(file, program, result), ...more }, measurementJson));
+  } else if (isScenario(program)) print(text(process.stdout));
+  else printError(text(process.stderr));
 }
 
 function handledText({ handledFailures }: ScriptOutcome): string {
@@ -198,7 +206,7 @@ function printRemarks({ request: { program }, outcome, review, report }: Finishe
   const caveats = caveatLines(showsAllCaveats ? review.caveats : review.caveats.filter(mayCauseFailure));
   const lines = outcome.result.passed
     ? [...failedCommandNote(program, outcome), ...outageNotes(outcome), ...caveats, ...remarksOn(review)]
-    : caveats;
+    : [...caveats, ...review.warnings];
   for (const line of lines) printError(inert(line));
   if (caveats.length < caveatLines(review.caveats).length) printError('For all caveats, add --verbose.');
 

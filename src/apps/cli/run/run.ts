@@ -36,7 +36,7 @@ export function runCommand(given: string | undefined, flags: RunFlags): Promise<
         `--plan: ${file} has ${programs.length} scenarios, but a plan records one: use a file that exports only one`,
       );
     if (flags.seeds !== undefined)
-      return await runSeeds(file, programs, flags.seeds, flags).catch(rethrowIn(file));
+      return await runSeeds(file, programs, flags.seeds, flags, html).catch(rethrowIn(file));
 
     const runAll = (): Promise<number> =>
       withTrace(flags.trace, (trace) => runEach(file, programs, flags, trace, html));

@@ -8,22 +8,26 @@ import { count, listOf } from '../../../lab/base/wording.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
 import { followOutages, type Outages } from '../../../tools/export/outages.ts';
-import { print, printError } from '../../../tools/io/output.ts';
+import { inert, print, printError } from '../../../tools/io/output.ts';
 import { caveatLines } from '../../../tools/report/caveats.ts';
 import { causeKey, failureEntry } from '../../../tools/report/failure-entry.ts';
+import { measurementJson, measurementText } from '../../../tools/report/measurements.ts';
 import { repeatRow } from '../../../tools/report/repeat.ts';
 import { type Entry, lastOf, listRows, numbered, row, verdictTags } from '../../../tools/report/report.ts';
 import { reportText } from '../../../tools/report/text.ts';
 import { notSimulatedIn } from '../../../tools/run/not-simulated.ts';
 import { withCaveatCount } from '../../../tools/sweep/caveat-text.ts';
 import { caveatsMember } from '../../../tools/sweep/caveats.ts';
+import { summariesOf } from '../../../tools/sweep/measurements.ts';
 import { hasFailed } from '../../../tools/sweep/outcome.ts';
+import type { HtmlFile } from '../html-file.ts';
 import { painted, runSweep } from '../run-sweep.ts';
 import { textOptionsOf } from '../text-options.ts';
 import type { RunFlags } from './flags.ts';
 import {
   diagnoseRun,
   judgeRuns,
+  measuredRun,
   type ProgramOutcome,
   type RunRequest,
   remarksOn,
@@ -57,6 +61,7 @@ export async function runSeeds(
   programs: readonly Runnable[],
   seeds: readonly string[],
   flags: RunFlags,
+  html?: HtmlFile,
 ): Promise<number> {
   const requests = new Map(
     seeds.flatMap((seed) =>
@@ -100,6 +105,15 @@ export async function runSeeds(
       longest,
     })),
   );
+  const measured = programs.map(({ name, title }) => ({
+    title,
+    summaries: summariesOf(
+      distinctRuns(outcomes).flatMap((run) => (run.request.program.name === name ? measuredRun(run) : [])),
+    ),
+  }));
+  const measurements = measured.flatMap(({ title, summaries }) =>
+    summaries.map((each) => ({ title, ...each })),
+  );
   const summary = {
     file,
     seeds: ran.length,
@@ -112,15 +126,29 @@ export async function runSeeds(
     wallMilliseconds,
     verdict: judgement.verdict,
     ...(outages.length > 0 && { outages }),
+    ...(measurements.length > 0 && { measurements }),
     ...notSimulatedIn(outcomes),
     ...caveatsMember(caveats),
   };
   const verdict = painted(judgement.verdict, `${summary.passed} passed, ${failed.length} failed`);
   const counts = `${count(ran.length, 'seed')}${runs === ran.length ? '' : `, ${runs} runs`}`;
   const cost = `${(wallMilliseconds / 1000).toFixed(2)} s wall, ${summary.events} events`;
+  for (const { title, ...each } of flags.json ? [] : measurements)
+    print(inert(`${programs.length > 1 ? `${title}: ` : ''}${measurementText(each)}`));
+  html?.write(
+    (await import('../../../tools/report/html/measurements.ts')).measurementsPage(
+      {
+        title: `swarmlab run ${basename(file)}`,
+        verdict: verdictTags[judgement.verdict],
+        headline: `${counts}: ${summary.passed} passed, ${failed.length} failed`,
+      },
+      measured,
+      [...caveats.map(({ text }) => text), ...remarksOn(judgement)],
+    ),
+  );
   print(
     flags.json
-      ? JSON.stringify(summary)
+      ? JSON.stringify(summary, measurementJson)
       : withCaveatCount(`${basename(file)}: ${counts}: ${verdict} (${cost})`, caveats),
   );
   return judgement.verdict === 'held' ? exitCodes.passed : exitCodes.failed;

@@ -49,6 +49,8 @@ export type Operator = 'always' | 'never' | 'eventually' | 'sometimes';
 export interface Property {
   /** As the user wrote it. */
   readonly text: string;
+  /** Only for a measurement in a project: the text with the full names of services, which a plan needs. */
+  readonly fullText?: string;
   readonly operator: Operator;
   readonly condition: Condition;
   /** Microseconds; undefined selects the default of the condition and operator. */

@@ -2,7 +2,7 @@
 // times.
 
 import { count } from '../../../lab/base/wording.ts';
-import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import { parseSchedule, timeText } from '../../../lab/session/faults/schedule.ts';
 import { histogram } from '../../report/html/histogram.ts';
 import { type Content, type Html, html } from '../../report/html/html.ts';
 import { listSection, note, notMeasured, plate, section } from '../../report/html/page.ts';
@@ -10,7 +10,7 @@ import { type PairCell, pairGrid, pairKey } from '../../report/html/pair-grid.ts
 import { reportHtml } from '../../report/html/report.ts';
 import type { Report } from '../../report/report.ts';
 import type { PropertyEvidence } from '../../sweep/evidence.ts';
-import { rounded } from '../../sweep/evidence-text.ts';
+import { outageTexts } from '../../sweep/evidence-text.ts';
 import { hitTogether } from '../gaps.ts';
 import type { SeedOutcome } from '../outcome.ts';
 import { type CampaignSummary, conclusiveRuns } from '../summary.ts';
@@ -123,35 +123,23 @@ function recoverySection({ properties, outcomes }: CampaignSummary): Html {
   return section(
     'Recovery times',
     note(
-      'How long each outage lasted that ended. A run stops at its violation, so that outage has no recovery time.',
+      'How long each outage lasted. A run stops when an outage exceeds its limit, so those outages share one bar.',
     ),
     html`<div class="columns">${limited.map((each) => plate(html`<h3>${each.property}</h3>`, recoveries(each, outcomes)))}</div>`,
   );
 }
 
-function recoveries(
-  { property, operator, within, sawFault }: PropertyEvidence,
-  outcomes: readonly SeedOutcome[],
-): Content {
+function recoveries(evidence: PropertyEvidence, outcomes: readonly SeedOutcome[]): Content {
+  const { property, within, sawFault, overLimit = 0 } = evidence;
   const own = ({ properties }: SeedOutcome) => properties.filter((each) => each.property === property);
   const times = outcomes.flatMap(own).flatMap(({ outages }) => outages);
   const passed = outcomes.filter((outcome) => outcome.passed && own(outcome).length > 0).length;
-  const violated = outcomes.filter(
-    ({ broken }) => broken?.property === property && broken.verdict !== 'not tested',
-  ).length;
-  const failures = violated > 0 ? ` It was violated in ${count(violated, 'run')}.` : '';
-  if (times.length > 0) {
-    const longest = times.reduce((most, time) => Math.max(most, time));
-    const from = operator === 'eventually' ? ', counted from the last repair' : '';
+  if (times.length + overLimit > 0)
     return [
-      histogram({ times, limit: within, violated }),
-      note(
-        `${count(times.length, 'outage')} ended${from}. The longest took ${rounded(longest)} of the ${rounded(within)} allowed.${failures}`,
-      ),
+      histogram({ times, limit: within }, overLimit),
+      note(`${outageTexts(evidence, 'run', 'seed').join()}. The limit is ${timeText(within)}.`),
     ];
-  }
-  if (passed === 0)
-    return notMeasured(`no run passed with it${violated > 0 ? `, and ${violated} violated it` : ''}`);
+  if (passed === 0) return notMeasured('no run passed with it');
   if (!sawFault) return notMeasured('no fault came while it applied');
-  return html`<p>No outage in the ${count(passed, 'run')} that passed.${failures}</p>`;
+  return html`<p>No outage in the ${count(passed, 'run')} that passed.</p>`;
 }

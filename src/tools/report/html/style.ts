@@ -107,7 +107,7 @@ const grid = `
 const histogram = `
 .histogram { display: flex; gap: 16px; margin: 12px 0 28px; font-size: 11px; white-space: nowrap; }
 .bins { position: relative; display: flex; flex: 1; align-items: flex-end; gap: 2px; min-width: 0; height: 132px; padding-top: 32px; border-bottom: 1px solid var(--edge); }
-.bins.beyond { flex: 0 0 64px; margin-left: 8px; padding-inline: 16px; }
+.bins.beyond { flex: 0 0 88px; margin-left: 8px; padding-inline: 28px; }
 .bin { position: relative; flex: 1; min-height: 2px; border-radius: 2px 2px 0 0; background: var(--h4); }
 .bin.empty { min-height: 0; }
 .beyond .bin { border: 1px solid var(--bad); background: var(--hatch); }

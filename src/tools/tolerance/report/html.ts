@@ -126,7 +126,7 @@ function recoveries({ sets, within }: PropertyTolerance): Content {
   if (times.length === 0) return [heading, html`<p>No outage in the ${runs}.</p>`];
   return [
     heading,
-    histogram({ times, limit: within, violated: 0 }),
+    histogram({ times, limit: within }, sets.flatMap(({ failingSeeds }) => failingSeeds).length),
     note(
       `The longest outage of each run. Of the ${runs}, ${survived.length - times.length} had none. The limit is ${timeText(within)}.`,
     ),

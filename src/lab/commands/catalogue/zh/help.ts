@@ -223,6 +223,10 @@ export const commandHelp: LabHelp = {
     long: '列出每个条目的更改，以及保存了它的管理节点（包括已关机的）。未提交的条目仍可能丢失。标为“committed (not known here)”的条目不会丢失，只是这个管理节点还不知道。MANAGER 默认为领导者。',
     flags: { last: '显示多少个条目' },
   },
+  'lab measure': {
+    short: '记录一个条件的中断，不设时限',
+    long: '`lab outages` 会列出这些中断，`swarmlab run` 在结束时也会。`lab expect --help` 列出所有条件。',
+  },
   'lab messages': {
     short: '列出在途中的 Raft 消息',
     long: '消息在途中的时间不到一毫秒，所以请用 `lab step` 前进到有消息的时刻。无法到达的消息不会列出。',
@@ -242,6 +246,11 @@ export const commandHelp: LabHelp = {
     long: '在你用 `docker node rm` 移除它之前，集群会一直把这个节点列为已下线。',
   },
   'lab open-port': { short: '重新开放已关闭的端口' },
+  'lab outages': {
+    short: '列出 `lab measure` 记录的中断',
+    long: '尚未结束的中断按目前的时长计算。不指定 CONDITION 时，这些选项读取最近开始的测量。',
+    flags: { longest: '只输出最长一次的秒数，向上取整', total: '只输出总秒数，向上取整' },
+  },
   'lab partition': {
     short: '在几组机器之间制造网络分区（双向）',
     long: '不属于任何一组的机器仍能访问所有机器。`lab heal` 消除全部分区。',

@@ -1,0 +1,34 @@
+// Operations on measurements: starting one, and finding one again.
+
+import { equalData } from '../../simulation/model/equal.ts';
+import { ScenarioFailure } from '../base/failure.ts';
+import type { Property } from '../properties/conditions/condition.ts';
+import { parseCondition } from '../properties/conditions/parse.ts';
+import type { Meter } from '../properties/meter.ts';
+import type { Session } from '../session/session.ts';
+
+/** @throws ScenarioFailure if the condition is malformed */
+export function measuredProperty(words: readonly string[]): Property {
+  const condition = parseCondition(words);
+  return { text: words.join(' ').trim(), operator: 'always', condition, within: undefined };
+}
+
+export function measure({ properties }: Session, words: readonly string[]): Meter {
+  return properties.measure(measuredProperty(words));
+}
+
+/**
+ * @param words a condition, or empty for any
+ * @throws ScenarioFailure if there is none
+ */
+export function findMeters({ properties }: Session, words: readonly string[]): readonly Meter[] {
+  const { meters } = properties;
+  const wanted = words.length === 0 ? undefined : parseCondition(words);
+  const found =
+    wanted === undefined
+      ? meters
+      : meters.filter(({ stated }) => equalData(stated.monitor.result.condition, wanted));
+  if (found.length > 0) return found;
+  const what = wanted === undefined ? 'no condition is' : `${JSON.stringify(words.join(' '))} is not`;
+  throw new ScenarioFailure(`${what} being measured: start with \`lab measure\``);
+}

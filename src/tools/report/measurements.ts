@@ -1,0 +1,109 @@
+// The measurements of `swarmlab run` as text and as JSON.
+
+import { formatTime } from '../../lab/base/time.ts';
+import { count, listOf } from '../../lab/base/wording.ts';
+import type { MeasuredOutage } from '../../lab/properties/meter.ts';
+import { timeText } from '../../lab/session/faults/schedule.ts';
+import { second } from '../../simulation/model/duration.ts';
+import { binsOf } from '../sweep/distribution.ts';
+import { rounded } from '../sweep/evidence-text.ts';
+import { type MeasurementSummary, observedSeconds, type SeedMeasurement } from '../sweep/measurements.ts';
+import { atMost } from './report.ts';
+
+export const didNotEnd = 'did not end';
+
+const maxOutages = 10;
+const maxSeeds = 5;
+const maxBins = 10;
+const barWidth = 30;
+
+/** JSON has no `Infinity`, and `null` would compare as a short outage. */
+export function measurementJson(_key: string, value: unknown): unknown {
+  return value === Number.POSITIVE_INFINITY ? didNotEnd : value;
+}
+
+/** A headline, and then the outages of a single seed, or the percentiles of several. */
+export function measurementLines(summary: MeasurementSummary): readonly string[] {
+  const { condition, seeds, notMeasured } = summary;
+  const [only] = seeds;
+  const isSingle = only !== undefined && seeds.length === 1 && notMeasured === undefined;
+  const [headline, ...details] = isSingle ? outageLines(only) : percentileLines(summary);
+  return [`${condition}: ${headline}`, ...details];
+}
+
+/** `measurementLines` with a histogram, indented for a terminal. */
+export function measurementText(summary: MeasurementSummary): string {
+  return [...measurementLines(summary), ...(summary.seeds.length > 1 ? histogramLines(summary) : [])].join(
+    '\n  ',
+  );
+}
+
+function secondsText(seconds: number): string {
+  return seconds === 0 ? '0s' : rounded(seconds * second);
+}
+
+function openText(seconds: number): string {
+  return `${didNotEnd} (at least ${secondsText(seconds)})`;
+}
+
+function outageLines({ outages, longest, total, wasTrue }: SeedMeasurement): readonly string[] {
+  if (outages.length === 0) return [wasTrue ? 'no outage' : 'never true'];
+  const line = ({ start, seconds, isOver }: MeasuredOutage): string =>
+    `at ${formatTime(Math.round(start * second))}: ${isOver ? secondsText(seconds) : openText(seconds)}`;
+  const hasSum = outages.length > 1 && Number.isFinite(longest);
+  const sum = hasSum ? `, longest ${secondsText(longest)}, total ${secondsText(total)}` : '';
+  const open = outages.length > maxOutages && !hasSum ? `, of which the longest ${didNotEnd}` : '';
+  return [
+    wasTrue ? `${count(outages.length, 'outage')}${sum}${open}` : 'never true',
+    ...atMost(maxOutages, outages.map(line)),
+  ];
+}
+
+function percentileLines(summary: MeasurementSummary): readonly string[] {
+  const { seeds, share, median, p90, longest, longestSeed, notMeasured = [] } = summary;
+  const text = (seconds: number): string => (Number.isFinite(seconds) ? secondsText(seconds) : didNotEnd);
+  const named = (some: readonly { readonly seed: string }[]): string =>
+    `${count(some.length, 'seed')} (${listOf(
+      some.map(({ seed }) => seed),
+      maxSeeds,
+    )})`;
+  const neverTrue = seeds.filter(({ wasTrue }) => !wasTrue);
+  const remarks = [
+    ...(neverTrue.length > 0 ? [`never true in ${named(neverTrue)}`] : []),
+    ...notMeasured.slice(0, 1).map(({ problem }) => `not measured in ${named(notMeasured)}: ${problem}`),
+  ];
+  const slowest = seeds.find(({ seed }) => seed === longestSeed);
+  if (slowest === undefined) return [`no outage in ${count(seeds.length, 'seed')}`, ...remarks];
+  const longestText = Number.isFinite(longest) ? secondsText(longest) : openText(observedSeconds(slowest));
+  return [
+    `an outage in ${Math.round(share * seeds.length)} of ${count(seeds.length, 'seed')}`,
+    `median ${text(median)}, 90th percentile ${text(p90)}, longest ${longestText} in seed ${slowest.seed}`,
+    ...remarks,
+  ];
+}
+
+/** The longest outage of each seed that had one: in microseconds if it ended, and the number of the others. */
+export function lengthsOf({ seeds }: MeasurementSummary): {
+  readonly times: readonly number[];
+  readonly open: number;
+} {
+  const all = seeds.flatMap(({ outages, longest }) =>
+    outages.length > 0 ? Math.round(longest * second) : [],
+  );
+  const times = all.filter(Number.isFinite);
+  return { times, open: all.length - times.length };
+}
+
+function histogramLines(summary: MeasurementSummary): readonly string[] {
+  const { times, open } = lengthsOf(summary);
+  const { step, counts } = binsOf({ times, limit: 0 }, maxBins);
+  const bins = counts
+    .map((seeds, i) => ({ label: `${timeText(i * step)} to ${timeText((i + 1) * step)}`, seeds }))
+    .slice(counts.findIndex(Boolean), counts.findLastIndex(Boolean) + 1);
+  const rows = [...bins, ...(open > 0 ? [{ label: didNotEnd, seeds: open }] : [])];
+  const width = Math.max(...rows.map(({ label }) => label.length));
+  const scale = Math.min(1, barWidth / Math.max(open, ...counts));
+  return rows.map(({ label, seeds }) =>
+    `${label.padStart(width)}  ${'#'.repeat(Math.ceil(seeds * scale))} ${seeds || ''}`.trimEnd(),
+  );
+}

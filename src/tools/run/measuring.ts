@@ -1,0 +1,53 @@
+// Adds measurements to a workload, and reads those of a run as plain data that other processes can send.
+
+import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { groupsOf } from '../../lab/base/groups.ts';
+import { measuredProperty } from '../../lab/operations/measure.ts';
+import type { Property } from '../../lab/properties/conditions/condition.ts';
+import type { Measurement } from '../../lab/properties/meter.ts';
+import type { CustomProperty } from '../../lab/properties/properties.ts';
+import type { Session } from '../../lab/session/session.ts';
+import type { Workload } from './workload.ts';
+
+export type Reading = Measurement | { readonly condition: string; readonly problem: string };
+
+/** @throws ScenarioFailure that names the place of a malformed condition, such as a flag */
+export function parseMeasured(place: string, text: string): Property {
+  try {
+    return measuredProperty([text]);
+  } catch (error) {
+    throw error instanceof ScenarioFailure ? new ScenarioFailure(`${place}: ${error.message}`) : error;
+  }
+}
+
+/**
+ * The workload with measurements from its start on.
+ * @param project the one that the workload deploys, whose services may have short names
+ */
+export function measuring(
+  workload: Workload,
+  given: readonly (Property | CustomProperty)[],
+  project?: { measured(property: Property): Property },
+): Workload {
+  const measured = given.map((each) => ('condition' in each && project ? project.measured(each) : each));
+  return {
+    ...workload,
+    start: (session, io) => {
+      for (const property of measured) session.properties.measure(property).record();
+      return workload.start(session, io);
+    },
+  };
+}
+
+/** Each has its own `condition`. */
+export function readingsOf({ properties }: Session): readonly Reading[] {
+  return groupsOf(properties.meters, ({ stated }) => stated.property.text).flatMap((alike) => {
+    const { property } = alike[0].stated;
+    // The first measurement of a built-in condition covers the later ones. Functions with one name may differ.
+    return ('condition' in property ? [alike[0]] : alike).map((meter, i) => {
+      const { problem } = meter;
+      const condition = i === 0 ? property.text : `${property.text} (${i + 1})`;
+      return problem === undefined ? { ...meter.read(), condition } : { condition, problem };
+    });
+  });
+}

@@ -1,0 +1,91 @@
+// What the runs of a sweep together have measured. Lengths are in seconds, as in the lab object.
+
+import { groupsOf } from '../../lab/base/groups.ts';
+import { type Measurement, notMeasuredText } from '../../lab/properties/meter.ts';
+import type { Reading } from '../run/measuring.ts';
+import { percentilesOf } from './distribution.ts';
+import type { Gap } from './gaps.ts';
+
+/** The outages of a condition with one seed. If one of them did not end, `longest` and `total` are `Infinity`. */
+export interface SeedMeasurement extends Omit<Measurement, 'condition'> {
+  readonly seed: string;
+}
+
+/**
+ * The outages of a condition with all seeds. The percentiles are those of the longest outage of each seed that had
+ * one, in seconds. They are 0 if no seed had one, and `Infinity` for an outage that did not end.
+ */
+export interface MeasurementSummary {
+  /** Its text, or the name of its function. */
+  readonly condition: string;
+  /** From 0 to 1: the share of `seeds` that had an outage. */
+  readonly share: number;
+  readonly median: number;
+  readonly p90: number;
+  readonly longest: number;
+  /** The seed of the longest outage. Absent if there was none. */
+  readonly longestSeed?: string;
+  /** Those with which it was measured. */
+  readonly seeds: readonly SeedMeasurement[];
+  /** The seeds with which it could not be measured, and why. Absent if there are none. */
+  readonly notMeasured?: readonly { readonly seed: string; readonly problem: string }[];
+}
+
+export interface MeasuredRun {
+  readonly seed: string;
+  readonly readings: readonly Reading[];
+}
+
+/** Leaves out the conditions that no run could measure. */
+export function summariesOf(runs: readonly MeasuredRun[]): readonly MeasurementSummary[] {
+  return byCondition(runs).flatMap((alike) => {
+    const seeds = alike.flatMap((each) => ('problem' in each ? [] : seedMeasurement(each)));
+    if (seeds.length === 0) return [];
+    const notMeasured = alike.flatMap(({ seed, ...each }) =>
+      'problem' in each ? { seed, problem: each.problem } : [],
+    );
+    const sorted = seeds.filter(({ outages }) => outages.length > 0).sort(byLongest);
+    const slowest = sorted.at(-1);
+    return {
+      condition: alike[0].condition,
+      share: sorted.length / seeds.length,
+      ...percentilesOf(sorted.map(({ longest }) => longest)),
+      ...(slowest && { longestSeed: slowest.seed }),
+      seeds,
+      ...(notMeasured.length > 0 && { notMeasured }),
+    };
+  });
+}
+
+/** One for each condition that no run could measure, as with a misspelled service. A test with one does not pass. */
+export function unmeasuredIn(runs: readonly MeasuredRun[]): readonly Gap[] {
+  return byCondition(runs).flatMap(([first, ...others]) =>
+    'problem' in first && others.every((each) => 'problem' in each)
+      ? { subject: first.condition, message: notMeasuredText(first.condition, first.problem) }
+      : [],
+  );
+}
+
+function byCondition(runs: readonly MeasuredRun[]) {
+  const all = runs.flatMap(({ seed, readings }) => readings.map((each) => ({ seed, ...each })));
+  return groupsOf(all, ({ condition }) => condition);
+}
+
+function seedMeasurement({
+  condition: _,
+  ...values
+}: Measurement & { readonly seed: string }): SeedMeasurement {
+  if (values.outages.every(({ isOver }) => isOver)) return values;
+  return { ...values, longest: Number.POSITIVE_INFINITY, total: Number.POSITIVE_INFINITY };
+}
+
+/** For how long the longest outage that did not end was observed. */
+export function observedSeconds({ outages }: SeedMeasurement): number {
+  return outages.reduce((most, { seconds, isOver }) => (isOver ? most : Math.max(most, seconds)), 0);
+}
+
+function byLongest(one: SeedMeasurement, other: SeedMeasurement): number {
+  return one.longest === other.longest
+    ? observedSeconds(one) - observedSeconds(other)
+    : one.longest - other.longest;
+}

@@ -1,0 +1,142 @@
+// `lab measure`, `lab outages` and the method `lab.measure`.
+
+import { createLab } from 'swarmlab';
+import { expect, test } from 'vitest';
+import { checkTest } from '../../../src/tools/run/check-test.ts';
+import { readingsOf } from '../../../src/tools/run/measuring.ts';
+import { planWorkload, sessionWorkload } from '../../../src/tools/run/plan-workload.ts';
+import { forkOf } from '../../../src/tools/search/fork.ts';
+import { CommandHarness } from './harness.ts';
+
+function deployed() {
+  const lab = createLab({ managers: 1, workers: 1 });
+  lab.service.create('web', { image: 'nginx', constraints: ['node.role==worker'] });
+  lab.untilConverged();
+  return lab;
+}
+
+test('a measurement is live, agrees with the clock, and fails no run', () => {
+  const lab = deployed();
+  const [text, custom] = [lab.measure('node manager1 ready'), lab.measure(() => lab.alive('web').length > 0)];
+  const web = lab.measure('web.running >= 1');
+  const start = lab.seconds;
+  lab.crash('worker1');
+  lab.wait('20s');
+  expect(web.outages).toEqual([{ start, seconds: 20, isOver: false }]);
+  lab.restart('worker1');
+  lab.until('web.running >= 1');
+  const first = lab.seconds - start;
+  lab.wait('1m');
+  lab.crash('worker1');
+  lab.wait('5s');
+  expect([web.longest, web.total]).toEqual([expect.closeTo(first), expect.closeTo(first + 5)]);
+  expect(lab.finish().passed).toBe(true);
+  expect(web.outages.map(({ isOver }) => isOver)).toEqual([true, false]);
+  expect(custom.outages).toEqual(web.outages);
+  expect(text).toEqual({
+    condition: 'node manager1 ready',
+    outages: [],
+    longest: 0,
+    total: 0,
+    wasTrue: true,
+  });
+});
+
+test('a condition that was never true, or cannot be measured, does not look like no outage', () => {
+  const lab = deployed();
+  const [never, misspelt] = [lab.measure('web.running >= 2'), lab.measure('wbe.running <= 2')];
+  const broken = lab.measure(() => JSON.parse('1'));
+  lab.wait('3s');
+  expect(never).toMatchObject({ wasTrue: false, longest: 3, outages: [{ isOver: false }] });
+  expect(() => misspelt.longest).toThrow('was not measured: there is no service wbe; did you mean web?');
+  expect(() => broken.outages).toThrow('it must return true or false');
+  expect(() => lab.measure('web responds within 3s')).toThrow('is a property, not a condition');
+});
+
+test('the total has every outage, however many there are', () => {
+  const lab = createLab({ managers: 1 });
+  let isUp = true;
+  const flag = lab.measure(() => isUp);
+  for (let i = 0; i < 240; i++) {
+    isUp = !isUp;
+    lab.wait('1s');
+  }
+  expect(flag.outages).toHaveLength(120);
+});
+
+test('an outage is not over if its world is left, or the final repair ends it', () => {
+  const lab = deployed();
+  const web = lab.measure('web.running >= 1');
+  lab.fork('deployed');
+  lab.crash('worker1');
+  lab.wait('7s');
+  lab.loadWorld('deployed');
+  lab.wait('1m');
+  lab.crash('worker1');
+  lab.wait('4s');
+  lab.property('eventually all settled');
+  lab.finish();
+  expect(lab.alive('web')).toHaveLength(1);
+  expect(web.outages).toMatchObject([
+    { seconds: 7, isOver: false },
+    { seconds: 4, isOver: false },
+  ]);
+});
+
+test('removing the service at the end is no outage', () => {
+  const lab = deployed();
+  const web = lab.measure('web.running >= 1');
+  lab.service.remove('web');
+  lab.finish();
+  expect(web.outages).toEqual([]);
+});
+
+test('a plan and a fork repeat a measurement, and a saved session starts it again', async () => {
+  const lab = createLab({ managers: 3, workers: 0 });
+  const quorum = lab.measure('has quorum');
+  lab.crash('manager1');
+  lab.wait('1s');
+  const [plan, saved] = [lab.plan(), lab.save()];
+  lab.finish();
+  const run = async (workload = planWorkload(plan)) => (await checkTest({ workload, seed: '1' })).run.session;
+  expect(readingsOf(await run())).toEqual([{ ...quorum }]);
+  expect(readingsOf(await run(sessionWorkload(saved)))).toMatchObject([
+    { longest: expect.closeTo(quorum.longest - 1) },
+  ]);
+
+  const harness = new CommandHarness();
+  for (const line of ['measure has quorum', 'crash manager1', 'wait 1s']) harness.lab(line);
+  const fork = forkOf(harness.session, 0) ?? expect.unreachable();
+  harness.session.properties.finish();
+  expect(readingsOf(await run(fork))).toEqual(readingsOf(harness.session));
+});
+
+test('a script reads the values with `lab outages`', () => {
+  const harness = new CommandHarness();
+  expect(harness.lab('outages').err).toBe(
+    'lab outages: no condition is being measured: start with `lab measure`\n',
+  );
+  for (const line of ['measure managers 3', 'crash manager2', 'wait 2500ms']) harness.lab(line);
+  expect(harness.lab('outages').out).toMatch(
+    /^START +SECONDS +OVER +CONDITION\n[\d:.]+ +2\.500 +no +managers 3\n$/,
+  );
+  expect(harness.lab('outages --longest').out).toBe('3\n');
+  harness.lab('measure has quorum');
+  expect(harness.lab('outages --total "managers  3"').out).toBe('3\n');
+  expect(harness.lab('outages --total').out).toBe('0\n');
+});
+
+test('a fault ends the start-up, and a crash loop is one outage that is not over', () => {
+  const lab = createLab({ managers: 1 });
+  const web = lab.measure('web.running >= 1');
+  lab.image('nginx', { exits: { after: '10s', code: 1 } });
+  lab.service.create('web', { image: 'nginx' });
+  const start = lab.seconds;
+  lab.crash('manager1');
+  lab.restart('manager1');
+  lab.until('web.running >= 1');
+  expect(web.outages).toMatchObject([{ start, isOver: true }]);
+  lab.wait('12s');
+  lab.until('web.running >= 1');
+  expect(web.outages).toMatchObject([{ start, isOver: false }]);
+});
