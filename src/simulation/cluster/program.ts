@@ -2,7 +2,9 @@
 // balancer.
 
 import { answerLookUp, handlePull, handleRegistryTimer, type RegistryContext } from '../agent/registry.ts';
+import { electionStream, raftEnvironment } from '../manager/raft-environment.ts';
 import { behaviourOf, hasBehaviour } from '../model/images/image-behaviour.ts';
+import { redrawElectionTimeout, ticksToElection } from '../raft/index.ts';
 import { assert } from '../sim/assert.ts';
 import type { Context, Program } from '../sim/context.ts';
 import { bootNode, keepNode } from './boot.ts';
@@ -62,6 +64,14 @@ export const swarmProgram: Program<SwarmTypes> = {
         }
         return;
     }
+  },
+
+  redraw(context, state, rewind) {
+    const raft = state.role === 'node' ? state.manager?.raft : undefined;
+    if (raft === undefined || ticksToElection(raft) <= 0) return;
+    // The manager gets the timeout that it would have in a run that began with the new seed.
+    rewind(electionStream(context));
+    redrawElectionTimeout(raft, raftEnvironment(context));
   },
 
   refuse(context, body) {

@@ -22,8 +22,12 @@ class HostEnvironment implements Environment<EntryData> {
   }
 
   random(bound: number): number {
-    return this.#context.random(`election/${this.#context.host}`, bound);
+    return this.#context.random(electionStream(this.#context), bound);
   }
+}
+
+export function electionStream({ host }: ManagerContext): string {
+  return `election/${host}`;
 }
 
 export function raftEnvironment(context: ManagerContext): Environment<EntryData> {

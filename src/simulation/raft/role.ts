@@ -40,6 +40,12 @@ function drawElectionTimeout<D, S>(raft: RaftState<D, S>, env: Environment<D>): 
   return bound + draw;
 }
 
+/** Replaces an election timeout that has not expired with another such timeout. etcd has no such function. */
+export function redrawElectionTimeout<D, S>(raft: RaftState<D, S>, env: Environment<D>): void {
+  do raft.randomizedElectionTimeout = drawElectionTimeout(raft, env);
+  while (raft.randomizedElectionTimeout <= raft.electionElapsed);
+}
+
 /**
  * §5.2: another node leads, a higher term was seen, an election was lost, or the quorum is gone. etcd:
  * `raft.becomeFollower`.

@@ -93,6 +93,11 @@ export interface Program<T extends WorldTypes> {
   keep?(state: T['state']): T['kept'];
   /** Handles an event. Changes the host's state in place. */
   handle(context: Context<T>, state: T['state'], body: T['body']): void;
+  /**
+   * After a new seed: draws again the numbers that were drawn in advance, and have had no effect yet.
+   * @param rewind takes back the last number of a stream
+   */
+  redraw?(context: Context<T>, state: T['state'], rewind: (stream: string) => void): void;
   /** Handles a message to a host whose program has exited. It may only send. */
   refuse?(context: Context<T>, body: T['body']): void;
   /**

@@ -84,8 +84,20 @@ interface SetRace {
   readonly mode: RaceMode;
 }
 
+/** Takes all later random numbers from another seed. */
+interface Reseed {
+  readonly kind: 'reseed';
+  readonly seed: string;
+}
+
 /** Everything that can be done to machines and links from outside. */
-export type Intervention<T extends WorldTypes> = Fault | AddHost<T> | Configure<T> | WriteFiles<T> | SetRace;
+export type Intervention<T extends WorldTypes> =
+  | Fault
+  | AddHost<T>
+  | Configure<T>
+  | WriteFiles<T>
+  | SetRace
+  | Reseed;
 
 /** An intervention in the queue. */
 export interface FaultEvent<T extends WorldTypes> extends Pending {

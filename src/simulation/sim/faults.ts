@@ -23,6 +23,7 @@ export interface FaultTarget<T extends WorldTypes> {
   readonly streams: Streams;
   readonly races: Races;
   boot(host: Host<T>, event: FaultEvent<T>): void;
+  reseed(seed: string, event: FaultEvent<T>): void;
 }
 
 /**
@@ -40,6 +41,9 @@ export function applyFault<T extends WorldTypes>(target: FaultTarget<T>, event: 
       return;
     case 'race':
       target.races.setMode(fault.name, fault.mode);
+      return;
+    case 'reseed':
+      target.reseed(fault.seed, event);
       return;
     case 'address': {
       const host = hostOf(target, fault.host);

@@ -15,7 +15,7 @@ import type { Watchers } from './watcher.ts';
 
 /** The part of a world that programs can reach. */
 interface ProgramReach<T extends WorldTypes> {
-  readonly world: { readonly now: number; readonly seed: string; readonly races: Races };
+  readonly world: { readonly now: number; readonly currentSeed: string; readonly races: Races };
   readonly program: Program<T>;
   readonly hosts: ReadonlyMap<string, Host<T>>;
   readonly hostCache: HostCache<T>;
@@ -40,7 +40,7 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
     const isDrawn = odds.num > 0 && random(stream ?? `race/${name}`, odds.den, event) < odds.num;
     return world.races.meet(
       { name, subject, odds, at: world.now, event },
-      isDrawn && world.seed !== harmlessSeed,
+      isDrawn && world.currentSeed !== harmlessSeed,
     );
   }
 

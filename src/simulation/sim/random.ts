@@ -3,6 +3,7 @@
 // stream's state is four integers.
 
 import seedrandom from 'seedrandom';
+import { assert } from './assert.ts';
 
 /** The state of a xor128 generator. */
 interface Xor128 {
@@ -24,7 +25,7 @@ export interface Stream {
 const two32 = 0x1_0000_0000;
 
 class Xor128Stream implements Stream {
-  readonly generator: seedrandom.StatefulPRNG<StreamState>;
+  generator: seedrandom.StatefulPRNG<StreamState>;
   readonly #onDraw: (drawn: number) => void;
 
   constructor(generator: seedrandom.StatefulPRNG<StreamState>, onDraw: (drawn: number) => void) {
@@ -51,7 +52,7 @@ class Xor128Stream implements Stream {
 
 /** All random streams of a run, created on first use. */
 export class Streams {
-  readonly #seed: string;
+  #seed: string;
   readonly #onDraw: (drawn: number) => void;
   readonly #streams = new Map<string, Xor128Stream>();
 
@@ -64,12 +65,51 @@ export class Streams {
   stream(name: string): Stream {
     const known = this.#streams.get(name);
     if (known !== undefined) return known;
-    const created = new Xor128Stream(
-      seedrandom.xor128(`${this.#seed}/${name}`, { state: true }),
-      this.#onDraw,
-    );
+    const created = new Xor128Stream(this.#generatorOf(name), this.#onDraw);
     this.#streams.set(name, created);
     return created;
+  }
+
+  get seed(): string {
+    return this.#seed;
+  }
+
+  /**
+   * Continues each stream as that of another seed, after as many numbers as it has given so far. A stream that started
+   * again would repeat its numbers, and so its IDs, whenever a seed is used twice.
+   */
+  reseed(seed: string): void {
+    const used = [...this.#streams].map(([name, stream]) => ({
+      name,
+      stream,
+      steps: this.#stepsOf(name, stream),
+    }));
+    this.#seed = seed;
+    for (const { name, stream, steps } of used) stream.generator = this.#generatorOf(name, steps);
+  }
+
+  /** Takes back the last number of a stream, whose bound must not exceed 2^32. */
+  rewind(name: string): void {
+    const stream = this.#streams.get(name);
+    if (stream !== undefined) stream.generator = this.#generatorOf(name, this.#stepsOf(name, stream) - 1);
+  }
+
+  #generatorOf(name: string, steps = 0): seedrandom.StatefulPRNG<StreamState> {
+    const generator = seedrandom.xor128(`${this.#seed}/${name}`, { state: true });
+    for (let i = 0; i < steps; i++) generator.int32();
+    return generator;
+  }
+
+  /** Saved streams have no count, so this repeats the stream until it has the same state. */
+  #stepsOf(name: string, stream: Xor128Stream): number {
+    const { x, y, z, w } = stream.generator.state();
+    const generator = this.#generatorOf(name);
+    // The last word of the state is the last result.
+    for (let steps = 0, word = generator.state().w; ; steps++, word = generator.int32()) {
+      const state = word === w ? generator.state() : undefined;
+      if (state?.x === x && state.y === y && state.z === z) return steps;
+      assert(steps < two32, 'a stream comes from its seed');
+    }
   }
 
   save(): [name: string, state: StreamState][] {

@@ -16,7 +16,16 @@ import type { StreamState } from './random.ts';
 export interface WorldParts<T extends WorldTypes>
   extends Pick<
     LastingWorld<T>,
-    'seed' | 'now' | 'handled' | 'digest' | 'links' | 'streams' | 'journal' | 'shared' | 'races'
+    | 'seed'
+    | 'now'
+    | 'handled'
+    | 'digest'
+    | 'links'
+    | 'streams'
+    | 'journal'
+    | 'shared'
+    | 'races'
+    | 'currentSeed'
   > {
   readonly hosts: readonly Host<T>[];
   readonly agenda: PendingEventsState<T>;
@@ -45,6 +54,8 @@ interface LastingWorld<T extends WorldTypes> {
   readonly shared?: SharedStorage;
   /** Absent if no race was met or set. */
   readonly races?: SavedRaces;
+  /** The seed of `streams`. Absent if it is `seed`. */
+  readonly currentSeed?: string;
   /** Inputs that are not due yet. */
   readonly inputs: readonly SimEvent<T>[];
 }

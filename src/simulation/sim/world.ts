@@ -51,6 +51,7 @@ const faultDepth = 8;
 const noHostHash = hashText('');
 
 export class World<T extends WorldTypes> extends WorldView<T> {
+  /** The seed with which the run began. */
   readonly seed: string;
   readonly races = new Races();
   readonly #shared: SharedStorage = new Map();
@@ -86,6 +87,11 @@ export class World<T extends WorldTypes> extends WorldView<T> {
   /** Virtual time, integer microseconds since the start of the run. */
   get now(): number {
     return this.#now;
+  }
+
+  /** It differs from `seed` once a `reseed` input was handled. */
+  get currentSeed(): string {
+    return this.#streams.seed;
   }
 
   /**
@@ -216,7 +222,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
   #handleFault(event: FaultEvent<T>): boolean {
     const { body, at } = event;
     if (body.kind === 'restart' && body.automatic && this.hostOf(body.host).restartAt !== at) return false;
-    this.#faultsApplied += 1;
+    if (body.kind !== 'reseed') this.#faultsApplied += 1;
     this.#begin(event, noHostHash, noHostHash);
     try {
       applyFault(this.#faultTarget, event);
@@ -307,6 +313,14 @@ export class World<T extends WorldTypes> extends WorldView<T> {
       streams: this.#streams,
       races: this.races,
       boot: (host, event) => world.#boot(host, event),
+      reseed: (seed, event) => {
+        world.#streams.reseed(seed);
+        for (const { name, state } of world.hosts.values()) {
+          if (state === undefined) continue;
+          world.#context.enter(world.hostEntry(name), event);
+          world.program.redraw?.(world.#context, state, (stream) => world.#streams.rewind(stream));
+        }
+      },
     };
   }
 
@@ -358,6 +372,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
       journal: this.#journal,
       ...(this.#shared.size > 0 && { shared: this.#shared }),
       ...(races && { races }),
+      ...(this.currentSeed !== this.seed && { currentSeed: this.currentSeed }),
     };
   }
 
@@ -372,6 +387,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
     for (const [name, entries] of parts.shared ?? []) world.#shared.set(name, entries);
     if (parts.races) world.races.load(parts.races);
     world.network.load(parts.links);
+    world.#streams.reseed(parts.currentSeed ?? parts.seed);
     world.#streams.load(parts.streams);
     for (const entry of parts.journal) world.#journal.push(entry);
     return world;

@@ -39,9 +39,10 @@ export const electionTimeout: Invariant = {
         const { id, config } = manager.raft;
         const timer = timers.get(id);
         if (before === undefined || timer === undefined) {
-          // In a session saved by another release, the election timer may already be running.
-          const left = manager.raft.randomizedElectionTimeout - manager.raft.electionElapsed;
-          timers.set(id, { sinceReset: Math.max(0, config.electionTimeout - left), eligible: 0 });
+          // In a loaded or copied world, the election timer is already running.
+          const { randomizedElectionTimeout, electionElapsed } = manager.raft;
+          const shortenedBy = Math.max(0, config.electionTimeout - randomizedElectionTimeout);
+          timers.set(id, { sinceReset: electionElapsed + shortenedBy, eligible: 0 });
           return;
         }
         const isCampaigning = now.role === 'candidate' || now.role === 'pre-candidate';

@@ -95,6 +95,7 @@ export const updates = {
       'leftover-tasks':
         'The updater loses a race: it exits too late, so no second update stops the leftover tasks.',
     })[race],
+  reseeded: (seed: string) => `The run continues with the seed ${seed}.`,
   raceSet: (race: string, mode: string) => `The operator sets the race ${race} to ${mode}.`,
   ruleRace: (race: string, percent: number) =>
     `Real engines take the harmful side of the race ${race} about ${percent}% of the time.`,

@@ -71,6 +71,7 @@ export const updates: typeof english = {
       'short-rollback': '更新器遇到竞态：回滚先于重启，所以恢复的任务要等待重启延迟。',
       'leftover-tasks': '更新器遇到竞态：它退出得太晚，所以没有第二次更新来停止遗留的任务。',
     })[race],
+  reseeded: (seed) => zh`运行改用种子 ${seed} 继续。`,
   raceSet: (race, mode) => zh`操作者把竞态 ${race} 设为 ${mode}。`,
   ruleRace: (race, percent) => zh`真实的引擎约有 ${percent}% 的概率出现竞态 ${race} 的有害结果。`,
   avoidRace: (race, flags) => zh`要避免竞态 ${race}，请在下一次更新时加上 ${flags}。`,
