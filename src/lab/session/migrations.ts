@@ -39,6 +39,8 @@ export const migrations: readonly Migration[] = [
   () => {},
   // Format 16 only adds: the Raft ticks of clusters and machines.
   () => {},
+  // Format 17 only adds: the new seed of a clone.
+  () => {},
 ];
 
 /** Format 14 renames the fields and phases of the updater, so that a saved update continues under the new names. */

@@ -45,8 +45,9 @@ export interface SavedSwarm {
 /** Maps a `memoryForm` hash to the earlier schemas whose saved state still loads, as it is or after its migration. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    '5bd0142dff5c',
+    '8faf625f7c73',
     [
+      '5bd0142dff5c',
       'f528fb4a73eb',
       'c048328e18e1',
       'b26fc5761ab8',
