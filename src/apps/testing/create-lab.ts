@@ -1,6 +1,6 @@
 // `createLab`: a scenario whose script is the caller's own code. The runner pauses until the caller finishes the lab.
 
-import type { Lab } from '../../lab/api/lab.ts';
+import { Lab } from '../../lab/api/lab.ts';
 import type { Outcome, Scenario } from '../../lab/api/scenario.ts';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import {
@@ -11,6 +11,7 @@ import {
   type Seed,
   type Shape,
 } from '../../lab/base/validate.ts';
+import { cloneSession } from '../../lab/operations/clone.ts';
 import { defaultCluster } from '../../lab/session/plan/read.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { type ClusterRequest, clusterChecks } from '../../lab/setup/cluster.ts';
@@ -46,8 +47,15 @@ export interface LabOptions
   readonly invariants?: boolean;
 }
 
-/** The lab object of a scenario, with a method that ends the run. */
+/** The lab object of a scenario, with methods that copy and end the run. */
 export interface CreatedLab extends Lab {
+  /**
+   * Returns an independent lab at the same moment. Properties that are strings carry over with their state.
+   * @param options `seed` decides the later timing and races. Without it, the clone continues as the original would
+   * @throws ScenarioFailure while an invariant, a property that is a function, a listener or traffic is in force:
+   * start those in the clone
+   */
+  clone(options?: { readonly seed?: Seed }): CreatedLab;
   /**
    * Ends the run as a scenario ends: virtual time passes until each property has its verdict. It prints the caveats of
    * a pass. Afterwards, the lab can only be read.
@@ -64,6 +72,10 @@ export const labChecks: Shape<LabOptions> = {
   limits: checkLimits,
   onLine: callback,
 };
+
+type CloneOptions = Pick<LabOptions, 'seed'>;
+
+const checkClone = options<CloneOptions>({ seed: checkSeed });
 
 /**
  * A project with which a lab starts.
@@ -98,13 +110,17 @@ export function startLab(
   given: LabOptions,
   entry: () => CreatedLab,
   readProject?: ProjectReader,
+  original?: Original,
 ): CreatedLab {
   const creation = new Error();
   Error.captureStackTrace?.(creation, entry);
   // The passwords of one lab must not mask the text of another.
-  const withOwnValues = separateValues();
-  const { lab, ...hooks } = withOwnValues(() => assembleLab(given, creation, readProject));
-  const created = withBoundary(lab, { ...hooks, around: withOwnValues });
+  const withOwnValues = separateValues(/* isClone */ original !== undefined);
+  const { lab, clone, ...hooks } = withOwnValues(() => assembleLab(given, creation, readProject, original));
+  const whole: CreatedLab = Object.assign(lab, {
+    clone: (cloneOptions: CloneOptions = {}) => clone(cloneOptions, created.clone),
+  });
+  const created: CreatedLab = withBoundary(whole, { ...hooks, around: withOwnValues, onInnerCall });
   const { finish } = lab;
   lab.finish = () => {
     const outcome = finish();
@@ -117,20 +133,40 @@ export function startLab(
   return created;
 }
 
+/** During another call, the world may be in the middle of an event. */
+function onInnerCall(method: PropertyKey): void {
+  if (method === 'clone')
+    throw new ScenarioFailure(
+      'lab.clone cannot run during another call of the lab: call it afterwards, for example after lab.next',
+    );
+}
+
 type ProjectReader = (machines: Partial<ClusterRequest>, cluster: ClusterRequest) => LabProject;
+
+/** The lab of which a new lab is a clone. */
+interface Original {
+  readonly errors: LabErrors;
+  readonly copyInto: (session: Session, lab: Lab) => void;
+}
+
+interface AssembledLab extends Pick<CallHooks, 'onError' | 'onEnd'> {
+  readonly lab: Lab & Pick<CreatedLab, 'finish'>;
+  readonly clone: (given: CloneOptions, entry: () => CreatedLab) => CreatedLab;
+}
 
 function assembleLab(
   given: LabOptions,
   creation: Error,
   readProject: ProjectReader | undefined,
-): Omit<CallHooks, 'around'> & { readonly lab: CreatedLab } {
+  original: Original | undefined,
+): AssembledLab {
   const { seed = 1, invariants = false, limits, onLine, ...machines } = given;
   const { managers, ...rest } = machines;
   const cluster = managers === undefined ? { ...defaultCluster, ...rest } : { managers, ...rest };
   const project = readProject?.(machines, cluster);
   let started: Parameters<Workload['start']> | undefined;
   const workload: Workload = {
-    setup: { cluster, fresh: project !== undefined },
+    setup: { cluster, fresh: project !== undefined || original !== undefined },
     start: (...args) => {
       started = args;
       return { location: () => undefined, run: () => undefined };
@@ -143,8 +179,11 @@ function assembleLab(
   assert(started !== undefined, 'the runner has started the workload');
   const [session, io] = started;
   const guesses = project?.enter(session);
-  const errors = new LabErrors(session);
+  const errors = new LabErrors(session, original?.errors);
   let isRunning = true;
+  const requireRunning = (): void => {
+    if (!isRunning) throw new ScenarioFailure('the lab has finished, and can only be read: create another');
+  };
   const lab = openLab(
     session,
     { ...io, cwd: project?.cwd },
@@ -156,27 +195,47 @@ function assembleLab(
       isRunning: () => isRunning,
       stopError: () => errors.ofRun(),
       around: (action) => {
-        if (!isRunning)
-          throw new ScenarioFailure('the lab has finished, and can only be read: create another');
+        requireRunning();
         const result = action();
         if (session.properties.hasFailed) throw errors.ofRun();
         return result;
       },
     },
   );
+  // After `openLab`, so that the watchers of the world have the same order as in the original.
+  original?.copyInto(session, lab);
   const finish: CreatedLab['finish'] = () => {
     isRunning = false;
     const outcome = outcomeOfRun(endRun());
     if (!outcome.passed) throw errors.ofRun(outcome.failure);
     const review = reviewSession(session, project?.caveatOptions ?? {}, guesses);
     printNewCaveats('createLab', review);
-    return { ...outcome, ...caveatsMember(review.caveats) };
+    return { ...outcome, seed: lab.seed, ...caveatsMember(review.caveats) };
+  };
+  // A lab that does nothing after it was cloned has left the verdicts to its clone.
+  const progress = (): string => `${session.swarm.world.digest} ${session.properties.results.length}`;
+  let clonedAt: string | undefined;
+  const clone: AssembledLab['clone'] = (cloneOptions, entry) => {
+    checkClone('clone', cloneOptions);
+    requireRunning();
+    const copyInto: Original['copyInto'] = (newSession, newLab) => {
+      cloneSession(session, newSession, cloneOptions.seed?.toString());
+      Lab.continueFrom(lab, newLab);
+    };
+    // The first world of the clone is replaced at once, so it is as small as possible.
+    const settings = { managers: 1, invariants, ...(limits && { limits }) };
+    const sameProject = project && (() => ({ ...project, enter: () => guesses ?? [] }));
+    const cloned = startLab(settings, entry, sameProject, { errors, copyInto });
+    clonedAt = progress();
+    return cloned;
   };
   const noteVerdicts = watchVerdicts(session.properties, creation);
-  noteVerdicts(isRunning);
+  const onEnd = (): void => noteVerdicts(isRunning && (clonedAt === undefined || clonedAt !== progress()));
+  onEnd();
   return {
     lab: Object.assign(lab, { finish }),
+    clone,
     onError: (error) => errors.complete(error),
-    onEnd: () => noteVerdicts(isRunning),
+    onEnd,
   };
 }

@@ -72,7 +72,7 @@ export class DockerClients {
   readonly #driver: Driver;
   readonly #engines = new Map<string, Endpoint>();
   /** The client configuration (`~/.docker`), shared by all machines. */
-  readonly #config = emptyConfig();
+  config = emptyConfig();
   #isReadOnly = false;
   #isPolling = false;
 
@@ -94,8 +94,8 @@ export class DockerClients {
     // An invalid image reference has no registry. The command itself reports the error.
     const registry = attempt(ParseFailure, () => registryOf(image));
     if (registry === undefined) return;
-    if (!this.#config.credentials.has(registry)) this.#driver.context.recorder?.implicitLogin(registry);
-    this.#config.credentials.set(registry, { username: 'operator', password: '' });
+    if (!this.config.credentials.has(registry)) this.#driver.context.recorder?.implicitLogin(registry);
+    this.config.credentials.set(registry, { username: 'operator', password: '' });
   }
 
   /** True while a wait tries its condition. Only the value that ends the wait matters to a verdict. */
@@ -321,7 +321,7 @@ export class DockerClients {
         both += text;
       },
       interrupted: () => interruptAt !== undefined && world.now >= interruptAt,
-      config: this.#config,
+      config: this.config,
     });
     const exitCode = this.#drive(
       this.#isReadOnly ? client : commands.run(this.#driver.senderOf(['docker', ...words]), client),

@@ -58,6 +58,12 @@ export class Driver implements Caller {
 
   readonly interrupted = (): boolean => false;
 
+  /** For a clone. */
+  continueFrom(original: Driver): void {
+    this.#limits = original.#limits;
+    this.events.continueFrom(original.events);
+  }
+
   /** Calls an operation that takes no virtual time. */
   call<A extends readonly unknown[], R>(operation: (session: Session, ...args: A) => R, ...args: A): R {
     const result = this.#around(() => this.#withSender(() => operation(this.session, ...args)), false);

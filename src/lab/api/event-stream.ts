@@ -51,6 +51,21 @@ export class EventStream {
     };
   }
 
+  /**
+   * Takes over the unread events of the lab whose world this one has copied.
+   * @throws ScenarioFailure if that lab has a listener, which may be a check
+   */
+  continueFrom(original: EventStream): void {
+    if (original.#listeners.size > 0)
+      throw new ScenarioFailure(
+        'a clone cannot call the listeners of lab.on, because they would read the original lab: unsubscribe first, and listen in each clone',
+      );
+    this.#kept = original.#kept.slice(original.#readCount);
+    this.#readAt = original.#readAt;
+    this.#hasOverflowed = original.#hasOverflowed;
+    this.#wasActionLong = original.#wasActionLong;
+  }
+
   /** Keeps the events that happen during `action`. */
   whileActing<Result>(action: () => Result): Result {
     if (this.#activity !== undefined) return action();

@@ -3,10 +3,12 @@
 // rest of its methods from `Waiter`, `LabFaults`, `LabRaft`, `LabListeners` and `LabAssertions`.
 
 import { assert } from '../../simulation/sim/assert.ts';
+import { copyPlain } from '../../simulation/sim/copy.ts';
 import { Rejection, ScenarioFailure } from '../base/failure.ts';
 import { callback, discardIfPromise, options, text } from '../base/validate.ts';
 import type { Explanation } from '../explain/explanation.ts';
 import { explanationText } from '../explain/text.ts';
+import { storyLines } from '../observe/story/story-text.ts';
 import {
   type Reply,
   type RequestOptions,
@@ -24,6 +26,7 @@ import {
   defineProgram,
   removeMachine,
 } from '../operations/setup.ts';
+import { storyOf } from '../operations/story.ts';
 import { fork, loadWorld } from '../operations/worlds.ts';
 import type { CustomProperty } from '../properties/properties.ts';
 import { checkSay, type SayOptions } from '../session/narrator.ts';
@@ -61,6 +64,20 @@ export class Lab extends LabAssertions {
       const lab = new Lab(session);
       return { lab, readOnly: (call, read) => lab.clients.evaluate(call, read) };
     });
+  }
+
+  /**
+   * Gives a new lab object what its original holds outside its session.
+   * @internal
+   * @throws ScenarioFailure if the original has traffic or a listener
+   */
+  static continueFrom(original: Lab, clone: Lab): void {
+    if (original.#traffic.some(({ isSending }) => isSending))
+      throw new ScenarioFailure(
+        'traffic would count nothing in a clone: stop it first, and start it in each clone',
+      );
+    clone.driver.continueFrom(original.driver);
+    clone.clients.config = copyPlain(original.clients.config);
   }
 
   get #session(): Session {
@@ -239,9 +256,9 @@ export class Lab extends LabAssertions {
     this.driver.call(removeMachine, name);
   }
 
-  /** The seed of the run. */
+  /** The seed of the run. In a clone with a seed, it is that seed. */
   get seed(): string {
-    return this.#session.beginning.seed;
+    return this.#session.seeds.at(-1) ?? '';
   }
 
   /**
@@ -307,8 +324,8 @@ export class Lab extends LabAssertions {
   }
 
   /**
-   * Explains the causes of a state in the story, and returns the explanation as data. The run is replayed for
-   * this and does not change.
+   * Explains the causes of a state in the story, and returns the explanation as data that prints as its text. The
+   * run is replayed for this and does not change.
    * @param subject a task (`web.3`, or its ID), a node, a service, a stack, `election`, `election 2`, `leader`,
    * `last`, `placement web.3` or `why-not worker2 for web.3`. Default: whatever is or was wrong
    * @throws ScenarioFailure for any other subject
@@ -316,8 +333,18 @@ export class Lab extends LabAssertions {
   explain(subject = ''): Explanation {
     text('the subject of lab.explain', subject);
     const explanation = explainSession(this.#session, subject);
-    this.#session.addStoryLine('say', '', explanationText(explanation));
-    return explanation;
+    const printed = explanationText(explanation);
+    this.#session.addStoryLine('say', '', printed);
+    return printingAs(this.#masked(printed), explanation);
+  }
+
+  /** The story of the run so far, as `lab story --all` prints it. The run may be replayed for this, and does not change. */
+  story(): string {
+    return this.#masked(storyLines(storyOf(this.#session)));
+  }
+
+  #masked(printed: string): string {
+    return this.#session.valueWatcher?.masked(printed, /* mayBePlan */ false) ?? printed;
   }
 
   /** Adds a line of narration to the story, and starts a chapter. */
@@ -327,4 +354,13 @@ export class Lab extends LabAssertions {
     if (!isCallback) checkSay('say', given);
     this.#session.say(text, isCallback ? {} : given);
   }
+}
+
+/** A copy of `data` for template literals and `console.log`. JSON and deep equality see only the data. */
+function printingAs<Data extends object>(printed: string, data: Data): Data {
+  const method = { value: () => printed, writable: true, configurable: true };
+  return Object.defineProperties(
+    { ...data },
+    { toString: method, [Symbol.for('nodejs.util.inspect.custom')]: method },
+  );
 }

@@ -33,6 +33,11 @@ export function watchFirstTasks(swarm: Swarm): void {
   });
 }
 
+/** Gives a copy of a swarm, which is watched already, the first tasks of its original. */
+export function copyFirstTasks(original: Swarm, copy: Swarm): void {
+  for (const [name, task] of firstTasks.get(original) ?? []) firstTasks.get(copy)?.set(name, task);
+}
+
 /** The first one with this task's name since `watchFirstTasks`, also of an earlier service of the same name. */
 export function firstTaskLike(swarm: Swarm, task: Task): FirstTask | undefined {
   return firstTasks.get(swarm)?.get(taskName(task));

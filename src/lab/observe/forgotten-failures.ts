@@ -21,6 +21,11 @@ export function watchFailedTasks(swarm: Swarm): void {
   });
 }
 
+/** Gives a copy of a swarm, which is watched already, the failures of its original. */
+export function copyFailedTasks(original: Swarm, copy: Swarm): void {
+  for (const id of failedServices.get(original) ?? []) failedServices.get(copy)?.add(id);
+}
+
 /** Call it after an assertion has found no failed task. It adds a caveat if the service has had one. */
 export function noteForgottenFailure({ swarm, notSimulated }: ReadingRun, service: string): void {
   const id = swarm.state()?.findByName('service', service)?.id;

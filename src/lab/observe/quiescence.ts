@@ -50,6 +50,15 @@ export class Quiescence {
     this.#busySince = swarm.world.now;
   }
 
+  /** Continues in a copy of the swarm. */
+  copyTo(swarm: Swarm): Quiescence {
+    const copy = new Quiescence(swarm, this.#awaitsExitsFrom);
+    [copy.#checkedAt, copy.#isReached, copy.#versions] = [this.#checkedAt, this.#isReached, this.#versions];
+    [copy.#quietSince, copy.#busySince] = [this.#quietSince, this.#busySince];
+    [copy.#wakeAt, copy.#updatedTasks] = [this.#wakeAt, this.#updatedTasks];
+    return copy;
+  }
+
   /** Whether nothing has changed or been pending for the quiet period. Ask at least once per virtual second. */
   isReached(): boolean {
     const { now } = this.#swarm.world;

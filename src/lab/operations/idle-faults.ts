@@ -1,6 +1,7 @@
 // Gives a workload a caveat for each of its own faults that changes nothing, such as the crash of a machine that is
 // off. A repair that changes nothing is harmless, and gets none.
 
+import { copyPlain } from '../../simulation/sim/copy.ts';
 import { listOf } from '../base/wording.ts';
 import type { PropertyCaveat } from '../properties/result.ts';
 import type { Session } from '../session/session.ts';
@@ -83,6 +84,11 @@ export function noteRestart(session: Session, hosts: readonly string[], isDelaye
   if (caveat === undefined) return;
   for (const key of [...keys, ...(isDelayed ? hosts.map(bootKey) : [])])
     restarts.idle.set(key, (restarts.idle.get(key) ?? new Set<string>()).add(caveat.text));
+}
+
+export function copyRestarts(original: Session, clone: Session): void {
+  const restarts = restartsOf.get(original);
+  if (restarts !== undefined) restartsOf.set(clone, copyPlain(restarts));
 }
 
 /** A delayed `restart` of these machines now has something to turn on. */

@@ -2,13 +2,14 @@
 // whose start-up they end.
 
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import type { SwarmWorld } from '../../simulation/cluster/types.ts';
 import { second } from '../../simulation/model/duration.ts';
 import { type Hit, watchHits } from '../observe/hits.ts';
 import { ContainerTracker } from '../observe/running.ts';
 import { type Condition, conditionOf } from './conditions/condition.ts';
 import { type Dependency, dependenciesOf, managersOf, servicesBehind } from './dependencies.ts';
 import type { PropertyHost } from './host.ts';
-import { Obligations, type OpenTarget } from './obligations.ts';
+import { Obligations, type ObligationsState, type OpenTarget } from './obligations.ts';
 import type { StatedProperty } from './properties.ts';
 
 export interface Impact {
@@ -20,11 +21,17 @@ export interface Impact {
   /** Set for the orderly shutdown of an engine alone. A reboot takes so long that Swarm replaces the tasks. */
   readonly isEngineOnly?: boolean | undefined;
   /** Whether it is still in force. Default: it is over at once. */
-  readonly lasts?: () => boolean;
+  readonly lasts?: (world: SwarmWorld) => boolean;
   /** False for a workload's own fault in a test that injects others, which is no evidence. Default: true. */
   readonly isEvidence?: boolean;
   /** False for a workload's own drain, which is no reason for a service to be up already. Default: true. */
   readonly endsStartup?: boolean;
+}
+
+/** The faults that are still followed. It refers to the obligations in the results of the properties. */
+interface ExposuresState {
+  readonly lasting: Impact[];
+  readonly obligations: ObligationsState;
 }
 
 export class Exposures {
@@ -49,10 +56,18 @@ export class Exposures {
     return [...inForce, ...measured.filter(({ monitor }) => monitor.isStarting)];
   }
 
+  get state(): ExposuresState {
+    return { lasting: this.#lasting, obligations: this.#obligations.state };
+  }
+
+  set state({ lasting, obligations }: ExposuresState) {
+    this.#lasting = lasting;
+    this.#obligations.state = obligations;
+  }
+
   /** Follows the workload's own faults in the current world. */
   watch(): void {
     const { swarm, faults } = this.#host;
-    const { world } = swarm;
     watchHits(swarm, ({ kind, hosts, taskId, isEngineOnly }: Hit) => {
       if (faults.isActing) return;
       const isOff = kind === 'crash' || kind === 'shutdown' || kind === 'pause';
@@ -65,7 +80,7 @@ export class Exposures {
         isEngineOnly,
         isEvidence: !faults.hasSource,
         endsStartup: kind !== 'drain',
-        ...(isOff && { lasts: () => hosts.some((host) => !world.isUp(host) || world.isPaused(host)) }),
+        ...(isOff && { lasts: (world) => hosts.some((host) => !world.isUp(host) || world.isPaused(host)) }),
       });
     });
   }
@@ -100,7 +115,7 @@ export class Exposures {
   /** A fault that lasts also exposes a property or a task that comes later. Call it once per virtual second. */
   recheck(): void {
     this.#obligations.check();
-    this.#lasting = this.#lasting.filter(({ lasts }) => lasts?.());
+    this.#lasting = this.#lasting.filter(({ lasts }) => lasts?.(this.#host.swarm.world));
     if (this.#lasting.length === 0) return;
     const { swarm } = this.#host;
     const unexposed = this.#affected.filter(

@@ -35,11 +35,16 @@ interface Loss extends Target {
   readonly specVersion: number | undefined;
 }
 
+export interface ObligationsState {
+  readonly losses: readonly Loss[];
+  readonly awaited: Map<Obligation, number>;
+}
+
 export class Obligations {
   readonly #host: PropertyHost;
   #losses: readonly Loss[] = [];
   /** Those that a state of their service meets, each with the time from which that counts. */
-  readonly #awaited = new Map<Obligation, number>();
+  #awaited = new Map<Obligation, number>();
 
   constructor(host: PropertyHost) {
     this.#host = host;
@@ -47,6 +52,14 @@ export class Obligations {
       this.#losses = [];
       this.#awaited.clear();
     });
+  }
+
+  get state(): ObligationsState {
+    return { losses: this.#losses, awaited: this.#awaited };
+  }
+
+  set state({ losses, awaited }: ObligationsState) {
+    [this.#losses, this.#awaited] = [losses, awaited];
   }
 
   /**

@@ -100,6 +100,8 @@ const defaultWithin: Partial<Record<Condition['kind'], number>> = {
 };
 const defaultEventually = 5 * minute;
 
+const metProbe: Probe = { holds: () => true, found: () => 'it has been true' };
+
 export class Properties {
   /** The session, not a machine. */
   readonly #host: PropertyHost;
@@ -120,6 +122,7 @@ export class Properties {
   /** Tracks which properties are exposed: a fault has hit a machine that they depend on. */
   readonly exposures: Exposures;
   readonly assertions: AssertionLog;
+  readonly #startups: Startups;
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
   keepsGoing = false;
   /**
@@ -148,6 +151,7 @@ export class Properties {
     this.#host = host;
     this.exposures = new Exposures(host);
     this.assertions = new AssertionLog(host);
+    this.#startups = new Startups(host);
     host.onWorldReplaced(() => this.#enterWorld());
   }
 
@@ -271,27 +275,50 @@ export class Properties {
    * @returns undefined after a failure, and for a property whose state is not plain data
    */
   save(): SavedProperties | undefined {
+    const isPlain = ({ property }: StatedProperty): boolean =>
+      'condition' in property && property.condition.kind !== 'all settled';
+    if (!this.#stated.every(isPlain) || this.hasFailed || this.#abandoned.size > 0) return undefined;
+    return this.hasListeners ? undefined : copyPlain(this.#state);
+  }
+
+  /** It is no copy, and leaves out the properties whose condition is a function. */
+  get #state(): SavedProperties {
     const { swarm, subjects } = this.#host;
-    const stated = this.#stated
-      .flatMap(savedMonitor)
-      .filter(({ result }) => result.condition?.kind !== 'all settled');
-    if (stated.length < this.#stated.length || this.hasFailed || this.#abandoned.size > 0) return undefined;
-    if (this.hasListeners) return undefined;
-    const results = [...this.#results];
-    return copyPlain({
-      results,
-      stated,
+    return {
+      results: [...this.#results],
+      stated: this.#stated.flatMap(savedMonitor),
       measured: this.measured.flatMap(savedMonitor),
       held: this.#held,
       clients: clientStates(swarm),
       subjects: subjects.state,
       assertions: this.assertions.save(),
-    });
+    };
+  }
+
+  /**
+   * Continues the properties of a run without injected faults. The session must hold a copy of its world.
+   * @throws ScenarioFailure if a verdict would be lost
+   */
+  continueFrom(original: Properties): void {
+    const custom = original.#stated.find(({ property }) => !('condition' in property))?.property.text;
+    if (custom !== undefined)
+      throw new ScenarioFailure(
+        `a clone cannot check ${JSON.stringify(custom)}, because its function would read the original lab: state it in each clone instead`,
+      );
+    if (original.hasFailed || original.#abandoned.size + original.#unmetSometimes.length > 0)
+      throw new ScenarioFailure('a lab cannot be cloned after a property has failed: clone it earlier');
+    const { state, exposures } = copyPlain({ state: original.#state, exposures: original.exposures.state });
+    this.#resume(state);
+    this.exposures.state = exposures;
+    this.#startups.continueFrom(original.#startups);
   }
 
   /** Resumes saved properties. The session must hold a copy of the world in which they were saved. */
   restore(saved: SavedProperties): void {
-    const { results, stated, measured, held, clients, subjects, assertions } = copyPlain(saved);
+    this.#resume(copyPlain(saved));
+  }
+
+  #resume({ results, stated, measured, held, clients, subjects, assertions }: SavedProperties): void {
     this.assertions.state = assertions;
     this.#host.subjects.state = subjects;
     restoreClients(this.#host.swarm, clients);
@@ -324,8 +351,12 @@ export class Properties {
     const host = this.#host;
     const { swarm, subjects } = host;
     const condition = conditionOf(property);
-    const probe =
-      'condition' in property
+    // A `sometimes` property that was met has stopped its probe. A new one would send requests again.
+    const isOver =
+      saved !== undefined && property.operator === 'sometimes' && saved.monitor.startedAt === undefined;
+    const probe = isOver
+      ? metProbe
+      : 'condition' in property
         ? createProbe(property.condition, host, property.operator, saved?.probe, result.within)
         : property.createProbe(host);
     const monitor = new Monitor(
@@ -512,7 +543,6 @@ export class Properties {
   /** Evaluates the properties between events: once per virtual second, and right after each deadline. */
   *#timer(wakeups: Wakeups): Fiber<void> {
     const { world } = this.#host.swarm;
-    const startups = new Startups(this.#host);
     const wait = new TickWait(wakeups);
     for (;;) {
       wait.tick = world.now - (world.now % second) + second;
@@ -520,7 +550,7 @@ export class Properties {
       wakeups.sample();
       if (world.now < wait.tick) continue;
       this.exposures.recheck();
-      startups.check([...this.#stated, ...this.measured]);
+      this.#startups.check([...this.#stated, ...this.measured]);
       this.onTick(this.#stated);
     }
   }

@@ -13,6 +13,13 @@ export class Startups {
 
   constructor(host: PropertyHost) {
     this.#host = host;
+    host.onWorldReplaced(() => {
+      this.#quiescence = undefined;
+    });
+  }
+
+  continueFrom(original: Startups): void {
+    this.#quiescence = original.#quiescence?.copyTo(this.#host.swarm);
   }
 
   /** Call it once per virtual second. */

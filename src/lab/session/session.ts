@@ -68,6 +68,9 @@ export type ServiceAmendment = (
   occasion: 'saved swarm' | 'definition' | 'update',
 ) => ServiceSpec;
 
+/** For the lines of sessions without `hasStory`: how many events had come before, at most. Copies share the lines. */
+export const storyPositions = new WeakMap<StoryLine, number>();
+
 export class Session implements PropertyHost {
   /** How the engines show dates and process IDs. It has no effect on the world. */
   view: View = standardView;
@@ -82,7 +85,8 @@ export class Session implements PropertyHost {
   readonly #trace: ((line: string) => void) | undefined;
   readonly #onStart: SessionOptions['onStart'];
   readonly #keepsSeed: boolean;
-  readonly #hasStory: boolean;
+  /** Whether `story` has the events of the world. */
+  readonly hasStory: boolean;
   readonly faults: FaultInjector;
   readonly #listeners = new Set<(line: StoryLine) => void>();
   readonly #worldListeners: (() => void)[] = [];
@@ -130,7 +134,7 @@ export class Session implements PropertyHost {
   ) {
     this.amendService = amendService;
     this.#keepsSeed = keepsSeed;
-    this.#hasStory = hasStory;
+    this.hasStory = hasStory;
     if (onLine !== undefined) this.listen(onLine);
     this.faults = new FaultInjector(this, faults);
     this.#invariants = invariants;
@@ -139,7 +143,7 @@ export class Session implements PropertyHost {
     this.#beginning = beginning;
     this.#swarm = this.#create(beginning);
     this.#inspector = new Inspector({ swarm: this.#swarm });
-    this.#random = new Streams(this.#swarm.world.seed, () => {});
+    this.#random = workloadStreams(this.#swarm);
     this.#outside = this.#outsideOf(this.#swarm);
     this.#fibers = new Fibers(this.#swarm);
     this.#subjects = new Subjects(this.#swarm);
@@ -182,6 +186,11 @@ export class Session implements PropertyHost {
   /** The seed and the cluster from which the current world was created. */
   get beginning(): WorldSetup {
     return this.#beginning;
+  }
+
+  /** The seed of `beginning`, and those of the clones that have led to this world. */
+  get seeds(): readonly string[] {
+    return [this.#beginning.seed, ...reseedsOf(this.#swarm)];
   }
 
   /** The date that a machine's own clock shows. */
@@ -326,6 +335,20 @@ export class Session implements PropertyHost {
     this.#enter(swarm);
   }
 
+  /** Like `copy`, with the workload's random streams and the earlier worlds. `cloneSession` copies the rest. */
+  continueFrom(other: Session): void {
+    this.copy(other);
+    this.#random.load(other.#random.save());
+    this.#racesOfEarlierWorlds = other.#racesOfEarlierWorlds;
+  }
+
+  /** Takes all later random numbers from another seed. No plan can repeat that. */
+  reseed(seed: string): void {
+    this.#swarm.world.inject({ kind: 'fault', fault: { kind: 'reseed', seed } });
+    this.#random.reseed(seed);
+    this.#history = undefined;
+  }
+
   /** @throws ScenarioFailure while nothing may be explained */
   requireExplanations(): void {
     if (this.explanations.refusal !== undefined) throw new ScenarioFailure(this.explanations.refusal);
@@ -358,6 +381,10 @@ export class Session implements PropertyHost {
     if (this.#history !== undefined) return this.#history.plan(this.#beginning, this.#swarm.world.now);
     if (this.#isPastConcealed)
       throw new ScenarioFailure('there is no plan for an exercise: its setup is hidden');
+    if (this.seeds.length > 1)
+      throw new ScenarioFailure(
+        'there is no plan for a clone with a seed, because a plan has only one seed: save the world instead',
+      );
     throw new ScenarioFailure(
       'there is no plan for this world: it was saved by a release that did not record commands',
     );
@@ -434,6 +461,7 @@ export class Session implements PropertyHost {
 
   #onStoryLine(line: StoryLine): void {
     this.#storyLines.push(line);
+    if (!this.hasStory) storyPositions.set(line, this.#swarm.world.handled);
     // A `kept` line reports an assertion or a property that held.
     if (line.kind === 'kept') this.heldCount += 1;
     // Bound the memory of long sessions by dropping the older half.
@@ -481,7 +509,7 @@ export class Session implements PropertyHost {
     this.#storyLines = [...storyLines];
     this.#story = new Story((line) => this.#onStoryLine(line));
     return [
-      ...(this.#hasStory ? [this.#story] : []),
+      ...(this.hasStory ? [this.#story] : []),
       ...(this.#trace ? [createTrace<SwarmTypes>(this.#trace)] : []),
     ];
   }
@@ -491,8 +519,11 @@ export class Session implements PropertyHost {
     this.describedImages.clear();
     this.#racesOfEarlierWorlds = this.metRaces;
     this.#swarm = swarm;
+    // The lines of a loaded or copied world came before all of its later events.
+    for (const line of this.hasStory ? [] : this.#storyLines)
+      if (!storyPositions.has(line)) storyPositions.set(line, swarm.world.handled);
     this.#inspector = new Inspector({ swarm });
-    this.#random = new Streams(swarm.world.seed, () => {});
+    this.#random = workloadStreams(swarm);
     this.#outside = this.#outsideOf(swarm);
     this.#fibers = new Fibers(swarm);
     this.#subjects = new Subjects(swarm);
@@ -513,6 +544,16 @@ export class Session implements PropertyHost {
       this.docker.contexts.set(name, { description: `the engine of ${name}`, host: engineAddress(name) });
     }
   }
+}
+
+function reseedsOf({ world }: Swarm): readonly string[] {
+  return world.journal.flatMap(({ input }) =>
+    input.kind === 'fault' && input.fault.kind === 'reseed' ? input.fault.seed : [],
+  );
+}
+
+function workloadStreams(swarm: Swarm): Streams {
+  return new Streams(reseedsOf(swarm).at(-1) ?? swarm.world.seed, () => {});
 }
 
 function requireMachine(names: readonly string[], name: string): string {

@@ -12,7 +12,6 @@ import { CommandHarness } from '../commands/harness.ts';
 const withoutMethod = new Map([
   ['cluster', 'a scenario has the field `cluster`'],
   ['outages', '`lab.measure` returns a live measurement, which has them'],
-  ['story', 'a quiet run records no story, so the result would depend on the flags: `onLine` receives it'],
   ['verdicts', 'a scenario always has an end, which gives the verdicts'],
 ]);
 

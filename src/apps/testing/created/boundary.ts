@@ -12,15 +12,23 @@ export interface CallHooks {
   readonly around: <Result>(action: () => Result) => Result;
   readonly onError: (error: ScenarioFailure | Rejection) => void;
   readonly onEnd: () => void;
+  /** The exception: it is called before each of the other calls, with the name of the method. */
+  readonly onInnerCall: (method: PropertyKey) => void;
 }
 
 /** Returns `root` with hooks around its methods, and around the methods of parts such as `lab.at(machine).service`. */
-export function withBoundary<Root extends object>(root: Root, { around, onError, onEnd }: CallHooks): Root {
+export function withBoundary<Root extends object>(
+  root: Root,
+  { around, onError, onEnd, onInnerCall }: CallHooks,
+): Root {
   let isInside = false;
 
-  const guardedCall = (method: (args: readonly unknown[]) => unknown) =>
+  const guardedCall = (key: PropertyKey, method: (args: readonly unknown[]) => unknown) =>
     function call(...args: readonly unknown[]): unknown {
-      if (isInside) return method(args);
+      if (isInside) {
+        onInnerCall(key);
+        return method(args);
+      }
       isInside = true;
       try {
         const result = around(() => method(args));
@@ -54,7 +62,7 @@ export function withBoundary<Root extends object>(root: Root, { around, onError,
         if (!calls.has(value))
           calls.set(
             value,
-            guardedCall((args) => Reflect.apply(value, target, args)),
+            guardedCall(key, (args) => Reflect.apply(value, target, args)),
           );
         return calls.get(value);
       },

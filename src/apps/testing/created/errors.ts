@@ -21,9 +21,10 @@ export class LabErrors {
   /** The report of the first violation. The swarm goes on changing, so it is written at once. */
   #report: string | undefined;
 
-  constructor(session: Session) {
+  /** @param original those of the lab of which this one is a clone */
+  constructor(session: Session, original?: LabErrors) {
     this.#session = session;
-    this.#setupLength = session.swarm.world.journal.length;
+    this.#setupLength = original ? original.#setupLength : session.swarm.world.journal.length;
     const causes = new ViolationCauses();
     causes.watch(session);
     session.properties.onFailure = (failure, probed) => {
@@ -70,6 +71,7 @@ export class LabErrors {
   }
 
   #message(text: string, report: string | undefined): string {
-    return [masked(`${text} (seed ${this.#session.beginning.seed})`)].concat(report ?? []).join('\n');
+    const seeds = this.#session.seeds.join(', cloned with seed ');
+    return [masked(`${text} (seed ${seeds})`)].concat(report ?? []).join('\n');
   }
 }

@@ -15,7 +15,7 @@ const maxNamed = 3;
 const maxWarnings = 10;
 
 /**
- * @param creation an error whose first frame is the call of `createLab`
+ * @param creation an error whose first frame is the call of `createLab` or `clone`
  * @returns a function to call whenever the properties may have changed
  */
 export function watchVerdicts(properties: Properties, creation: Error): (isRunning: boolean) => void {

@@ -111,13 +111,17 @@ export class Story implements Watcher<SwarmTypes> {
 
   /** Adds a line that does not come from the world, such as a script's command or comment. */
   addLine(at: number, kind: StoryKind, who: string, text: string): void {
-    this.#onLine({ at, kind, who, text });
+    this.add({ at, kind, who, text });
   }
 
   /** Adds a command line that the operator runs on a machine. */
   addCommand(at: number, host: string, command: string): void {
-    this.#hasRunCommand = true;
-    this.#onLine(commandLine(at, host, command));
+    this.add(commandLine(at, host, command));
+  }
+
+  add(line: StoryLine): void {
+    this.#hasRunCommand ||= line.command !== undefined;
+    this.#onLine(line);
   }
 
   /** Reads the names of the nodes and tasks that existed before this story started. */

@@ -7,12 +7,19 @@ import type { MarkerState } from './keeps-data.ts';
 import type { ProgramDataState } from './program-data.ts';
 import type { RespondsState, SuccessState } from './requests.ts';
 import type { StartupState } from './running.ts';
+import type { SettledState } from './settled.ts';
 
 /** What a probe is for: a property, which watches the whole run, or `lab wait` and `lab expect`. */
 export type ProbeUse = Operator | 'command';
 
 /** The saved state of a probe, as plain data. It lets a new probe continue in a copy of the world. */
-export type ProbeState = RespondsState | SuccessState | MarkerState | ProgramDataState | StartupState;
+export type ProbeState =
+  | RespondsState
+  | SuccessState
+  | MarkerState
+  | ProgramDataState
+  | StartupState
+  | SettledState;
 
 export interface Probe {
   /** What the probe remembers of the past. Absent if only the current state of the world matters. */

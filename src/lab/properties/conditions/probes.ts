@@ -50,7 +50,7 @@ export function createProbe(
     case 'all converged':
       return allConvergedProbe(host);
     case 'all settled':
-      return settledProbe(condition, host);
+      return settledProbe(condition, host, saved?.kind === 'settled' ? saved : undefined);
     case 'leader':
       return leaderProbe(condition.node, host);
     case 'managers':

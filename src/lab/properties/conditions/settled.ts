@@ -32,33 +32,51 @@ export function settlementOf(swarm: Swarm): Settlement {
 /** Some exemptions also match a state that passes by itself, so the self-test waits this long before it accepts one. */
 const exemptionDelay = minute;
 
-export function settledProbe({ withExemptions }: ConditionOf<'all settled'>, host: PropertyHost): Probe {
+export interface SettledState {
+  readonly kind: 'settled';
+  checkedAt: number;
+  exemptAt: number;
+  settlement: Settlement;
+}
+
+export function settledProbe(
+  { withExemptions }: ConditionOf<'all settled'>,
+  host: PropertyHost,
+  saved?: SettledState,
+): Probe {
   const { swarm } = host;
   if (withExemptions) host.exemptions ??= new Set();
-  let checkedAt = Number.NEGATIVE_INFINITY;
-  let exemptAt = Number.POSITIVE_INFINITY;
-  let settlement: Settlement = { exempt: new Map() };
+  const state: SettledState = saved ?? {
+    kind: 'settled',
+    checkedAt: Number.NEGATIVE_INFINITY,
+    exemptAt: Number.POSITIVE_INFINITY,
+    settlement: { exempt: new Map() },
+  };
   let checkedVersion = 0;
   // The check reads the whole swarm, so it runs only once per virtual second, and when a settled swarm changes.
   const check = (): Settlement => {
     const version = swarm.changes + swarm.world.journal.length;
+    const { now } = swarm.world;
+    const last = state.settlement;
     const mayHaveEnded =
-      settlement.difference === undefined && settlement.exempt.size === 0 && version !== checkedVersion;
-    if (swarm.world.now < checkedAt + second && !mayHaveEnded) return settlement;
+      last.difference === undefined && last.exempt.size === 0 && version !== checkedVersion;
+    if (now < state.checkedAt + second && !mayHaveEnded) return last;
     checkedVersion = version;
-    checkedAt = swarm.world.now;
-    settlement = settlementOf(swarm);
-    if (settlement.exempt.size > 0) exemptAt = Math.min(exemptAt, checkedAt);
-    if (withExemptions && checkedAt >= exemptAt + exemptionDelay && settlement.exempt.size > 0) {
-      for (const { name } of settlement.exempt.keys()) host.exemptions?.add(name);
-      settlement = { exempt: new Map() };
+    state.checkedAt = now;
+    state.settlement = settlementOf(swarm);
+    const { exempt } = state.settlement;
+    if (exempt.size > 0) state.exemptAt = Math.min(state.exemptAt, now);
+    if (withExemptions && now >= state.exemptAt + exemptionDelay && exempt.size > 0) {
+      for (const { name } of exempt.keys()) host.exemptions?.add(name);
+      state.settlement = { exempt: new Map() };
     }
-    return settlement;
+    return state.settlement;
   };
   const untested = (): string | undefined =>
     [...check().exempt].map(([{ reason }, difference]) => `${difference} (${reason})`).join('; ') ||
     undefined;
   return {
+    state,
     holds: () => check().difference === undefined,
     found: () => check().difference ?? 'the swarm has settled',
     untested,

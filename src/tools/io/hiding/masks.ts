@@ -26,9 +26,9 @@ export type MaskScope = 'all' | 'replay' | 'link' | 'project';
 const swarmToken = /(SWMTKN-1-)[0-9a-z]{50}-[0-9a-z]{25}|(SWMKEY-1-)[A-Za-z0-9+/]{43}/g;
 
 class Registry {
-  readonly projectMasks = new MaskList();
+  projectMasks = new MaskList();
   /** The projects as reports show them, in lower case. */
-  readonly projectTexts = new Set<string>();
+  projectTexts = new Set<string>();
   readonly runMasks = new MaskList();
   readonly runValues = new Map<string, RunValue>();
   readonly names: string[] = [];
@@ -45,10 +45,11 @@ export function forgetValues(): void {
 /**
  * For a created lab, which shares its process with unrelated labs. Returns a function that runs synchronous code
  * with values of its own: that code neither sees the values of the process, nor adds to them.
+ * @param isClone it starts with the values of the lab whose code is running
  */
-export function separateValues(): <R>(action: () => R) => R {
+export function separateValues(isClone = false): <R>(action: () => R) => R {
   const own = new Registry();
-  return (action) => {
+  const withOwnValues = <R>(action: () => R): R => {
     const outer = registry;
     registry = own;
     try {
@@ -57,6 +58,11 @@ export function separateValues(): <R>(action: () => R) => R {
       registry = outer;
     }
   };
+  if (!isClone) return withOwnValues;
+  // A lab reads no further project, so these can be shared.
+  [own.projectMasks, own.projectTexts] = [registry.projectMasks, registry.projectTexts];
+  for (const value of runValues()) withOwnValues(() => addRunValue(value));
+  return withOwnValues;
 }
 
 /** @param shownText what reports show of the project anyway. No part of it is masked */

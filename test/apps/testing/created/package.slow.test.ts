@@ -30,6 +30,10 @@ async function run() {
   stated('forgotten');
   stated('ended').endProperty('ended');
   try { stated('violated').crash('manager1'); } catch {}
+  const template = createLab({ managers: 1 });
+  template.property('has quorum');
+  template.clone().finish();
+  template.clone({ seed: 2 });
   const late = stated('late');
   await readFile('index.html');
   late.finish();
@@ -72,9 +76,10 @@ function node(...args: readonly string[]) {
 test.each([
   ['plain.mjs', ['plain.mjs']],
   ['a.test.mjs', ['node_modules/vitest/vitest.mjs', 'run']],
-])('%s gets a warning only for the lab that it never finishes', (file, args) => {
+])('%s gets a warning only for the labs that it never finishes', (file, args) => {
   expect(node(...args).stderr.match(/swarmlab: .*/g)).toEqual([
     expect.stringMatching(`${file}:5:\\d+: "forgotten" got no verdict`),
+    expect.stringMatching(`${file}:17:\\d+: "has quorum" got no verdict`),
   ]);
 });
 

@@ -33,3 +33,11 @@ test('options in the wrong place are rejected with their remedy', () => {
   expect(() => createPlainLab({ seed: 1, ...system })).toThrow("from 'swarmlab/testing'");
   expect(() => createLab({ envFile: ['test.env'] })).toThrow('needs `project`');
 });
+
+test('a clone has the properties and the guesses of its project', () => {
+  const lab = createLab({ ...system, managers: 1, workers: 1 });
+  const clone = lab.clone({ seed: 2 });
+  clone.crash('worker1');
+  expect(() => clone.finish()).toThrow(/violated.*worker1 is off/s);
+  expect(lab.clone().finish()).toEqual(lab.finish());
+});

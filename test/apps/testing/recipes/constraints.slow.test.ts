@@ -17,7 +17,11 @@ test('tasks run only on nodes that meet their constraints', () => {
     lab.service.create('web', { image: 'nginx', replicas: 4, constraints });
     lab.invariant('on allowed nodes', () => lab.alive('web').every(({ node }) => allowed.includes(node)));
     lab.finish();
-    expect(lab.alive('web')).toHaveLength(allowed.length > 0 ? 4 : 0);
+    try {
+      expect(lab.alive('web')).toHaveLength(allowed.length > 0 ? 4 : 0);
+    } catch (cause) {
+      throw new Error(`${lab.story()}\n${lab.explain('web')}`, { cause });
+    }
   });
   fc.assert(property, { numRuns: 50 });
 }, 60_000);

@@ -12,9 +12,13 @@ test('a global service has one task on each eligible node', () => {
     for (const [name, availability, agent] of steps) {
       lab.node.update(name, { availability, addLabels: { agent } });
       lab.wait('30s');
-      for (const each of lab.nodes()) {
-        const isEligible = each.availability === 'active' && each.labels.get('agent') !== 'off';
-        expect(lab.containers(each.name), each.name).toHaveLength(isEligible ? 1 : 0);
+      try {
+        for (const each of lab.nodes()) {
+          const isEligible = each.availability === 'active' && each.labels.get('agent') !== 'off';
+          expect(lab.containers(each.name), each.name).toHaveLength(isEligible ? 1 : 0);
+        }
+      } catch (cause) {
+        throw new Error(`${lab.story()}\n${lab.explain('agent')}`, { cause });
       }
     }
   });

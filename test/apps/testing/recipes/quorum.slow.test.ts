@@ -14,8 +14,12 @@ test.each([1, 2, 3, 4, 5, 7])('%i managers tolerate (N-1)/2 failures, and no mor
       const write = (name: string) => lab.rejection(() => lab.at(name).config.create(`c${failures}`, 'x'));
       return lab.managers().some((name) => write(name) === undefined);
     };
-    expect(canWriteWithout(tolerated)).toBe(true);
-    expect(canWriteWithout(tolerated + 1)).toBe(false);
+    try {
+      expect(canWriteWithout(tolerated)).toBe(true);
+      expect(canWriteWithout(tolerated + 1)).toBe(false);
+    } catch (cause) {
+      throw new Error(`${lab.story()}\n${lab.explain('leader')}`, { cause });
+    }
   });
   fc.assert(property, { numRuns: 5 });
 });

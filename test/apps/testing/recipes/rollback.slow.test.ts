@@ -18,7 +18,11 @@ test('a failed update rolls back, unless the leader changes', () => {
     lab.crash(victim);
     lab.wait('2m');
     const isRolledBack = lab.alive('web').some(({ image }) => image === 'web:1');
-    expect(isRolledBack || newLeaders.length > 0).toBe(true);
+    try {
+      expect(isRolledBack || newLeaders.length > 0).toBe(true);
+    } catch (cause) {
+      throw new Error(`${lab.story()}\n${lab.explain('web')}`, { cause });
+    }
   });
   fc.assert(property, { numRuns: 20 });
 }, 60_000);

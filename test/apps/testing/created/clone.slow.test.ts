@@ -1,0 +1,97 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { type CreatedLab, createLab } from '../../../../src/index.ts';
+import { caseCount, cases, firstSeed } from '../../../support/cases.ts';
+import { deployed } from './labs.ts';
+
+const machine = fc.constantFrom('manager1', 'manager2', 'worker1', 'worker2');
+const property = fc.constantFrom(
+  'web.running >= 2 within 40s',
+  'web.running >= 5 within 20s',
+  'web responds within 1m',
+  'web.success >= 50%',
+  'sometimes web responds',
+  'sometimes node worker1 down',
+  'eventually web responds',
+  'eventually all converged',
+  'all settled within 3m',
+  'has quorum within 1m',
+  'web keeps its data',
+);
+
+/** A method of the lab object, with its arguments. */
+const step: fc.Arbitrary<readonly [keyof CreatedLab, ...unknown[]]> = fc.oneof(
+  fc.tuple(fc.constantFrom('crash', 'restart', 'reboot', 'pause', 'isolate'), machine),
+  fc.tuple(fc.constant('boot'), fc.constant('20s'), machine),
+  { arbitrary: fc.tuple(fc.constant('property'), property), weight: 2 },
+  { arbitrary: fc.tuple(fc.constant('wait'), fc.constantFrom('1ms', '2500ms', '25s')), weight: 2 },
+  fc.constantFrom<readonly [keyof CreatedLab, ...unknown[]]>(
+    ['repair'],
+    ['next', undefined, '10s'],
+    ['random', 'purpose', 1000],
+    ['expect', 'has quorum'],
+    ['docker', 'service update -d --image web:2 web'],
+    ['docker', 'service scale -d web=4'],
+  ),
+);
+type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
+
+/** The result or the error of each step. */
+function play(lab: CreatedLab, steps: readonly Step[]): readonly unknown[] {
+  return steps.map(([method, ...args]) => {
+    try {
+      return Reflect.apply(Reflect.get<object, string>(lab, method), lab, args);
+    } catch (error) {
+      return String(error);
+    }
+  });
+}
+
+test('a clone without a seed ends as its original does, and leaves it alone', () => {
+  const steps = (minLength: number) => fc.array(step, { minLength, maxLength: 7 });
+  const ends = fc.property(fc.nat(), steps(3), steps(1), (seed, before, after) => {
+    const prepared = (): CreatedLab => {
+      const lab = createLab({ managers: 3, workers: 2, seed });
+      lab.docker('service create -d --name web --replicas 3 -p 80:80 web:1');
+      lab.wait(seed % 4 === 0 ? '1s' : '10s');
+      play(lab, before);
+      return lab;
+    };
+    const rest: readonly Step[] = [...after, ['finish'], ['story'], ['plan']];
+    const original = prepared();
+    const [refusal] = play(original, [['clone', { seed: 2 }]]);
+    fc.pre(typeof refusal !== 'string' || !refusal.includes('a property has failed'));
+    const expected = play(prepared(), rest);
+    expect(play(original.clone(), rest)).toEqual(expected);
+    expect(play(original, rest)).toEqual(expected);
+  });
+  fc.assert(ends, { seed: firstSeed, numRuns: caseCount(6, 100) });
+});
+
+/** The statistic of the two-sample Kolmogorov-Smirnov test. */
+function largestGap(one: readonly number[], other: readonly number[]): number {
+  const shareUpTo = (values: readonly number[], limit: number): number =>
+    values.filter((value) => value <= limit).length / values.length;
+  return Math.max(
+    ...[...one, ...other].map((each) => Math.abs(shareUpTo(one, each) - shareUpTo(other, each))),
+  );
+}
+
+test('elections in the clones of a few labs take as long as in new labs', () => {
+  const count = cases(40, 200);
+  const election = (lab: CreatedLab): number => {
+    const start = lab.seconds;
+    lab.crash('manager1');
+    return lab.next('leader').seconds - start;
+  };
+  const labOf = (seed: number) => deployed({}, { managers: 3, seed });
+  const seeds = Array.from({ length: count }, (_, i) => firstSeed + i);
+  // The clones of one lab share the phase of its ticks, and so the fraction of a second.
+  const inClones = seeds.slice(0, count / 20).flatMap((first, i) => {
+    const original = labOf(first);
+    return seeds.slice(20 * i, 20 * (i + 1)).map((seed) => election(original.clone({ seed })));
+  });
+  const inNewLabs = seeds.map((seed) => election(labOf(1000 + seed)));
+  // The critical value at a significance level of 0.001.
+  expect(largestGap(inClones, inNewLabs)).toBeLessThan(1.95 * Math.sqrt(2 / count));
+});
