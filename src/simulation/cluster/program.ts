@@ -4,7 +4,8 @@
 import { answerLookUp, handlePull, handleRegistryTimer, type RegistryContext } from '../agent/registry.ts';
 import { electionStream, raftEnvironment } from '../manager/raft-environment.ts';
 import { behaviourOf, hasBehaviour } from '../model/images/image-behaviour.ts';
-import { redrawElectionTimeout, ticksToElection } from '../raft/index.ts';
+import { ticksToElection } from '../raft/index.ts';
+import { redrawElectionTimeout } from '../raft/role.ts';
 import { assert } from '../sim/assert.ts';
 import type { Context, Program } from '../sim/context.ts';
 import { bootNode, keepNode } from './boot.ts';

@@ -75,7 +75,6 @@ export { type ReadState, readIndex } from './readindex.ts';
 export { advance, hasReady, type Ready, type SoftState, takeReady } from './ready.ts';
 export { reportSnapshot, reportUnreachable } from './replication.ts';
 export { compact, type DurableState, keepSnapshot, restart } from './restart.ts';
-export { redrawElectionTimeout } from './role.ts';
 export type { Snapshot } from './snapshot.ts';
 export {
   type Config,

@@ -47,6 +47,21 @@ function play(lab: CreatedLab, steps: readonly Step[]): readonly unknown[] {
   });
 }
 
+const state = (text: string): Step => ['property', text];
+const wait = (time: string): Step => ['wait', time];
+const createPinned: Step = ['docker', 'service create -d --name db --constraint node.hostname==worker1 db'];
+
+/** Each needs state outside the monitors: a stopped probe, the end of a start-up, and a fault that lasts. */
+const examples: [seed: number, before: Step[], after: Step[]][] = [
+  [1, [state('sometimes web responds'), wait('5s')], [wait('5s')]],
+  [1, [state('web.running >= 5 within 20s'), wait('25s')], []],
+  [
+    1,
+    [state('has quorum'), ['crash', 'worker1']],
+    [createPinned, state('db.running = 1 within 9s'), wait('20s')],
+  ],
+];
+
 test('a clone without a seed ends as its original does, and leaves it alone', () => {
   const steps = (minLength: number) => fc.array(step, { minLength, maxLength: 7 });
   const ends = fc.property(fc.nat(), steps(3), steps(1), (seed, before, after) => {
@@ -65,7 +80,7 @@ test('a clone without a seed ends as its original does, and leaves it alone', ()
     expect(play(original.clone(), rest)).toEqual(expected);
     expect(play(original, rest)).toEqual(expected);
   });
-  fc.assert(ends, { seed: firstSeed, numRuns: caseCount(6, 100) });
+  fc.assert(ends, { seed: firstSeed, numRuns: examples.length + caseCount(4, 100), examples });
 });
 
 /** The statistic of the two-sample Kolmogorov-Smirnov test. */
@@ -77,7 +92,7 @@ function largestGap(one: readonly number[], other: readonly number[]): number {
   );
 }
 
-test('elections in the clones of a few labs take as long as in new labs', () => {
+test('elections in the clones take as long as in new labs', () => {
   const count = cases(40, 200);
   const election = (lab: CreatedLab): number => {
     const start = lab.seconds;
@@ -87,9 +102,9 @@ test('elections in the clones of a few labs take as long as in new labs', () => 
   const labOf = (seed: number) => deployed({}, { managers: 3, seed });
   const seeds = Array.from({ length: count }, (_, i) => firstSeed + i);
   // The clones of one lab share the phase of its ticks, and so the fraction of a second.
-  const inClones = seeds.slice(0, count / 20).flatMap((first, i) => {
+  const inClones = seeds.slice(0, count / 40).flatMap((first, i) => {
     const original = labOf(first);
-    return seeds.slice(20 * i, 20 * (i + 1)).map((seed) => election(original.clone({ seed })));
+    return seeds.slice(40 * i, 40 * (i + 1)).map((seed) => election(original.clone({ seed })));
   });
   const inNewLabs = seeds.map((seed) => election(labOf(1000 + seed)));
   // The critical value at a significance level of 0.001.

@@ -110,8 +110,9 @@ test('a clone knows what the original has observed', () => {
   lab.docker(
     'service create --name db --mount source=data,target=/data --constraint node.role==worker redis',
   );
+  lab.docker('swarm update --task-history-limit 1');
   lab.fork('deployed');
-  lab.crash(lab.alive('db')[0]?.node ?? '');
+  lab.node.update(lab.alive('db')[0]?.node ?? '', { availability: 'drain' });
   lab.wait('1m');
   const clone = lab.clone();
   expect(thrownBy(() => clone.expect('db keeps its data')).message).toBe(
