@@ -42,8 +42,9 @@ function drawElectionTimeout<D, S>(raft: RaftState<D, S>, env: Environment<D>): 
 
 /** Replaces an election timeout that has not expired with another such timeout. etcd has no such function. */
 export function redrawElectionTimeout<D, S>(raft: RaftState<D, S>, env: Environment<D>): void {
-  do raft.randomizedElectionTimeout = drawElectionTimeout(raft, env);
-  while (raft.randomizedElectionTimeout <= raft.electionElapsed);
+  let timeout = 0;
+  while (timeout <= raft.electionElapsed) timeout = drawElectionTimeout(raft, env);
+  raft.randomizedElectionTimeout = timeout;
 }
 
 /**
