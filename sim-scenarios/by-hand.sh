@@ -27,12 +27,16 @@ docker node ls --filter node.label=bar=baz
 
 docker swarm update --task-history-limit 1
 
-lab say 'The tasks of a drained node move to other nodes.'
-docker service create -d --name web --replicas 4 nginx
+lab say 'web gets six tasks, one on each node.'
+docker service create -d --name web --replicas 6 nginx
 lab wait converged web
+for node in $(docker node ls --format '{{.Hostname}}'); do lab expect tasks web 1 $node; done
+
+lab say 'worker2 is drained, so its task is replaced on another node.'
 docker node update --availability drain worker2
 lab wait converged web
-test -z "$(docker node ps worker2 --filter desired-state=running -q)"
+lab expect tasks web 0 worker2
+lab expect tasks web 6
 
 lab say 'A node that has left stays in the list as Down until it is removed.'
 ssh worker3 docker swarm leave --force
@@ -40,5 +44,5 @@ lab wait node worker3 down
 docker node ls
 docker node rm worker3
 lab wait converged web
-lab expect tasks web 4 --message 'four tasks of web run'
+lab expect tasks web 6 --message 'six tasks of web run'
 test "$(docker node ls -q | wc -l)" -eq 5
