@@ -146,6 +146,7 @@ export class DockerClients {
       const errorOutput = trimNewlines(stderr);
       if (exitCode !== 0) throw new Rejection(errorOutput || `docker exited with code ${exitCode}`);
       if (errorOutput !== '') this.#onStderr(host, errorOutput);
+      this.#driver.session.narrator?.onStderr(stderr, ['docker', ...words]);
       this.#noteStaleReplicas(words);
       this.#noteStaleStates(words, stdout);
       return trimNewlines(stdout);

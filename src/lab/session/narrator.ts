@@ -24,6 +24,8 @@ export interface Narrator {
   onChapter(caption: Caption): void;
   /** Called when a command starts. */
   onCommand(machine: string, words: readonly string[]): OnResult;
+  /** @param words those of the command that has written the text, if there is one */
+  onStderr(text: string, words: readonly string[] | undefined): void;
   /** Called when `lab.raft` creates nodes outside the swarm. */
   onHarness(readLogs: () => readonly RaftLog[]): void;
   onHarnessLine(text: string): void;

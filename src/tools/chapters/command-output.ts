@@ -8,14 +8,22 @@ const unlistedFields: readonly string[] = ['id', 'slot', 'message', 'labels'];
 
 /** @param isReceipt whether the output only confirms a change, with an ID or with progress. Its last sentence is kept */
 export function shortOutput(
+  warnings: string,
   printed: string | readonly unknown[],
   isReceipt: boolean,
 ): { readonly output: string; readonly omitted: number } {
-  const all = typeof printed === 'string' ? printed.split(/\r?\n/) : listingLines(printed);
-  const lines = all.map((line) => line.trimEnd().replaceAll('\t', '  ')).filter((line) => line !== '');
-  if (isReceipt) return { output: lines.findLast((line) => line.includes(' ')) ?? '', omitted: 0 };
+  const own = printedLines(printed);
+  const lines = [
+    ...printedLines(warnings),
+    ...(isReceipt ? own.filter((line) => line.includes(' ')).slice(-1) : own),
+  ];
   const shown = lines.length > maxLines ? lines.slice(0, maxLines - 2) : lines;
   return { output: shown.join('\n'), omitted: lines.length - shown.length };
+}
+
+export function printedLines(printed: string | readonly unknown[]): readonly string[] {
+  const lines = typeof printed === 'string' ? printed.split(/\r?\n/) : listingLines(printed);
+  return lines.map((line) => line.trimEnd().replaceAll('\t', '  ')).filter((line) => line !== '');
 }
 
 function listingLines(items: readonly unknown[]): readonly string[] {

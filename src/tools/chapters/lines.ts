@@ -1,5 +1,6 @@
 // Turns the entries of a chapter into lines in the reader's language, for the terminal and both pages.
 
+import { groupsOf } from '../../lab/base/groups.ts';
 import { plain } from '../../lab/base/sentence.ts';
 import type { Caption } from '../../lab/session/plan/narration.ts';
 import { second } from '../../simulation/model/duration.ts';
@@ -16,7 +17,10 @@ export interface Line {
 
 type Group = [Entry, ...Entry[]];
 
-/** Tasks that change in the same way within this time share a line, which states how long they took. */
+/**
+ * Tasks that change in the same way within this time share a line, which states how long they took. Failures and
+ * rejections with the same error share a line whenever nothing else comes between them.
+ */
 const groupWindow = 2 * second;
 /** Of more changes in a row, the middle is left out. */
 const maxTaskLines = 10;
@@ -85,7 +89,13 @@ function wordsOf(
     case 'task': {
       const tasks = group.filter((each): each is TaskEntry => each.what === 'task');
       const tenths = Math.round((((tasks.at(-1) ?? entry).at - entry.at) * 10) / second);
-      return [['change', t.tasks(entry, tasks, tenths / 10)]];
+      const places = groupsOf(tasks, ({ task }) => task).map((attempts): [string, string[]] => [
+        attempts[0].task,
+        groupsOf(attempts, ({ machine }) => machine).map(({ 0: { machine }, length }) =>
+          length > 1 ? t.repeated(machine, length) : machine,
+        ),
+      ]);
+      return [['change', t.tasks(entry, places, tenths / 10)]];
     }
     case 'check':
       return [
@@ -112,7 +122,7 @@ function areAlike(first: Entry, next: Entry): boolean {
     next.what === 'task' &&
     first.change === next.change &&
     first.error === next.error &&
-    next.at - first.at < groupWindow
+    (first.error !== '' || next.at - first.at < groupWindow)
   );
 }
 

@@ -24,7 +24,7 @@ import { assertionLine } from '../run/session-run.ts';
 import { watchBalancers } from './balancer-entries.ts';
 import { chapterTexts as en } from './catalogue/en/chapters.ts';
 import { chapterTexts as zh } from './catalogue/zh/chapters.ts';
-import { shortOutput } from './command-output.ts';
+import { printedLines, shortOutput } from './command-output.ts';
 import { type Entry, entryOf } from './entries.ts';
 import { type Picture, pictureOf } from './picture.ts';
 import { watchTasks } from './task-entries.ts';
@@ -59,6 +59,7 @@ interface Command {
   readonly words: readonly string[];
   readonly entry: Extract<Entry, { readonly what: 'command' }>;
   hasActed: boolean;
+  stderr: string;
 }
 
 const start: Caption = { text: en.startingPoint, zh: zh.startingPoint };
@@ -162,14 +163,23 @@ export class ChapterRecorder implements Narrator {
       const isListed = isLab && listedLabCommands.includes(words[1]);
       const isReceipt =
         command.hasActed &&
-        !hasFailed &&
         words[0] === 'docker' &&
         !words.some((word) => ['exec', 'run', 'stack'].includes(word));
-      const result = shortOutput(printed, isReceipt);
-      const isShown = isLab && !isListed ? hasFailed && !isCheck : hasFailed || result.output !== '';
+      const isQuiet = isLab && !isListed;
+      // What a failed command has printed is its standard error already.
+      const result = hasFailed
+        ? shortOutput('', printed, false)
+        : shortOutput(command.stderr, isQuiet ? '' : printed, isReceipt);
+      const isShown = hasFailed ? !(isQuiet && isCheck) : result.output !== '';
       if (isShown) this.#add({ what: 'result', at: this.#now, line: entry.line, hasFailed, ...result });
       else if (!command.hasActed && !isListed) this.#dropped.add(entry);
     };
+  }
+
+  onStderr(text: string, words: readonly string[] | undefined): void {
+    const command = [...this.#running].findLast((each) => equalData(each.words, words));
+    if (command !== undefined) command.stderr += text;
+    else for (const line of printedLines(text)) this.#add({ what: 'note', at: this.#now, text: line });
   }
 
   onHarness(readLogs: () => readonly RaftLog[]): void {
@@ -197,7 +207,7 @@ export class ChapterRecorder implements Narrator {
       .join(' ');
     const entry = { what: 'command', at: this.#now, line } as const;
     this.#add(entry);
-    return { words, entry, hasActed: false };
+    return { words, entry, hasActed: false, stderr: '' };
   }
 
   /** @returns whether there was a new one */

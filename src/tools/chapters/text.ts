@@ -39,6 +39,7 @@ export function terminalChapters(
   { columns, paint, t, listsChecks }: ChapterLayout,
 ): readonly string[] {
   const width = columns - indent.length;
+  const shortened = imageShortener(chapters);
   return chapters.map((chapter, i) => {
     const { text, from, entries, updates, subjects } = chapter;
     const lines = linesOf(
@@ -49,7 +50,7 @@ export function terminalChapters(
     const isOnlyUpdate = updates.length > 0 && subjects?.every(({ kind }) => kind === 'update');
     const drawings = [
       ...updates.map((update) => chartRows(update, from, width - bar.length, t)),
-      ...(isOnlyUpdate ? [] : [figureRows(chapter, chapters[i - 1]?.picture, width - bar.length, t)]),
+      ...(isOnlyUpdate ? [] : [figureRows(chapter, chapters[i - 1]?.picture, shortened, width - bar.length, t)]),
     ];
     const rows = [
       ...rowsOf(t.translated(chapter) ?? text, width).map((row) => paint('bold', row)),
@@ -99,10 +100,19 @@ function chartRows(update: ShownUpdate, origin: number, width: number, t: Chapte
   ];
 }
 
-/** Images lose their repository if the table then needs fewer rows. */
+/** Removes the registry and the namespace of an image, unless another image of the run would then read the same. */
+function imageShortener(chapters: readonly RecordedChapter[]): (image: string) => string {
+  const tasks = chapters.flatMap(({ picture }) => picture.machines.flatMap(({ tasks }) => tasks));
+  const images = [...new Set(tasks.map(({ image }) => image))];
+  const nameOf = (image: string): string => image.replace(/^.*\//, '');
+  return (image) => (images.some((other) => other !== image && nameOf(other) === nameOf(image)) ? image : nameOf(image));
+}
+
+/** Images are shortened if the table then needs fewer rows. */
 function figureRows(
   chapter: RecordedChapter,
   before: Picture | undefined,
+  shortened: (image: string) => string,
   width: number,
   t: ChapterTexts,
 ): readonly string[] {
@@ -114,6 +124,6 @@ function figureRows(
       ),
       ...notes.flatMap((note) => rowsOf(note, width)),
     ]);
-  const [whole, onlyTags] = [rowsWith(), rowsWith((image) => image.replace(/^.*:/, ':'))];
-  return onlyTags.length < whole.length ? onlyTags : whole;
+  const [whole, short] = [rowsWith(), rowsWith(shortened)];
+  return short.length < whole.length ? short : whole;
 }

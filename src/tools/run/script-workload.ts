@@ -171,6 +171,7 @@ class ScriptExecution implements Execution {
     const session = this.#session;
     const printError = (text: string): void => {
       if (text.trim() !== '') this.#lastStderr = { text, commands: system.commands };
+      session.narrator?.onStderr(text, session.commands.current?.words);
       err?.(text);
     };
     const main = system.processes.start((proc) => {

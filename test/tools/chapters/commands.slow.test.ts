@@ -64,6 +64,12 @@ test('`lab say` starts a chapter, with its commands, checks and picture', async 
   expect(out).not.toContain('kx7Qw9zz41');
 });
 
+test("a script's standard error is printed only in its chapter", async () => {
+  const file = write('story.sh', cluster, 'lab say Look', 'echo careful >&2');
+  const { out, err } = await inProcess(['run', file, '--chapters']);
+  expect([/Look\s+careful/.test(out), err.includes('careful')]).toEqual([true, false]);
+});
+
 test('without narration, each command and fault is a chapter', async () => {
   const file = write('story.sh', cluster, `${create} nginx`, 'lab crash worker1', 'sleep 30');
   expect((await inProcess(['run', file, '--chapters'])).out).toMatch(

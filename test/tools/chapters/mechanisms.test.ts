@@ -48,6 +48,52 @@ test.each([
   expect(last).toMatch(picture);
 });
 
+test.each([
+  ['lab isolate manager1', 'manager1 steps down: it reaches no majority.'],
+  ['lab isolate manager3; sleep 45; lab heal', /manager1 steps down: it learns of the higher term \d/],
+])('after `%s`, the leader steps down with its reason', (faults, line) => {
+  expect(storyOf(`lab cluster --managers 3 --workers 0; lab say Look; ${faults}; sleep 90`).last).toMatch(line);
+});
+
+test('a narrow table shortens an image only if it stays distinct', () => {
+  const { last } = storyOf(`lab cluster --managers 1 --workers 3; lab say Look
+    for image in example.com/team/shop:1 example.com/team/mail:1; do
+      docker service create -q --mode global $image
+    done
+    docker service create -q example.org/mail:1`);
+  expect(new Set(last.match(/\[\S+\]/g))).toEqual(new Set([]));
+});
+
+test('the attempts of one task on one machine are counted in one line', () => {
+  const { last } = storyOf(`lab cluster --managers 1 --workers 0; lab image app:1 --missing; lab say Look
+    docker service create -d --name app --restart-max-attempts 3 app:1; sleep 60`);
+  expect(last.match(/Rejected.*/g)).toEqual([expect.stringContaining('app.1 on manager1 (4 times)')]);
+});
+
+const warning = /\$ docker service create.*\n.*could not be accessed/;
+
+test('a script shows its standard error in order, unless it redirects it', () => {
+  const { last } = storyOf(`lab cluster --managers 1 --workers 0; lab image app:1 --private; lab say Look
+    echo careful >&2
+    docker service create -d --name shown app:1
+    docker service create -d --name hidden app:1 2>/dev/null`);
+  expect(last).toMatch(new RegExp(`careful\\n.*${warning.source}`));
+  expect(last.match(/could not be accessed/g)).toHaveLength(1);
+});
+
+test('a typed call shows its warning', () => {
+  const { last } = storyOf({
+    title: '',
+    cluster: { managers: 1 },
+    script(lab) {
+      lab.say('Look');
+      lab.image('app:1', { pull: 'private' });
+      lab.docker('service create -d app:1');
+    },
+  });
+  expect(last).toMatch(warning);
+});
+
 test('a typed call shows its listing or its refusal, and a discarded entry shows the logs', () => {
   const { chapters } = storyOf({
     title: '',

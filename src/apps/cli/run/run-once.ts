@@ -257,7 +257,8 @@ function outputOf(
   { out, err }: StreamWriter,
 ): CheckOptions {
   if (!isScenario(program)) {
-    if (quiet || json || chapters) return { err };
+    if (chapters) return {};
+    if (quiet || json) return { err };
     const onSession = (session: Session): void => {
       session.faults.onLine = (line) => out(`${formatTime(session.swarm.world.now)}  fault: ${line}\n`);
     };

@@ -121,8 +121,8 @@ export type SwarmEvent = { readonly at: number } & (
       readonly votes?: { readonly voters: readonly string[]; readonly of: number };
     }
   | { readonly what: 'no-leader' }
-  /** A leader that reaches no majority has noticed that. */
-  | { readonly what: 'steps-down'; readonly machine: string }
+  /** A leader has learned of `higherTerm`, or else has noticed that it reaches no majority. */
+  | { readonly what: 'steps-down'; readonly machine: string; readonly higherTerm?: number }
   /** By `lab timeout`. */
   | { readonly what: 'timed-out'; readonly machine: string }
   | {

@@ -62,6 +62,8 @@ export class SwarmTimeline<Extra extends { readonly what: 'property'; readonly a
   readonly #images = new Set<string>();
   readonly #timelineEvents: (SwarmEvent | Extra)[] = [];
   readonly #terms: Term[] = [];
+  /** The term in which each machine leads or last led. */
+  readonly #wonTerms = new Map<string, number>();
   /** The periods in which some service is starting or updating. */
   readonly #busy = new Spans();
   /** The periods in which some service lacks tasks, and is neither starting nor updating. */
@@ -81,7 +83,7 @@ export class SwarmTimeline<Extra extends { readonly what: 'property'; readonly a
   #isQuorumLost = false;
   /** Whether a fault or a change of membership may have changed the quorum. */
   #needsQuorumCheck = true;
-  /** Whether a hopeless campaign, one that reaches no majority, was seen since the quorum last changed. */
+  /** Whether a hopeless campaign, one that reaches no majority, was seen since the quorum or the leader last changed. */
   #sawHopelessCampaign = false;
   /** The number of Raft election campaigns. Of several that cannot win, only the first is counted. */
   campaigns = 0;
@@ -108,6 +110,7 @@ export class SwarmTimeline<Extra extends { readonly what: 'property'; readonly a
       this.#downtimes.set(service.spec.name, shouldBeUp(service));
     this.#containers.resume(swarm.world);
     this.#now = swarm.world.now;
+    for (const { name } of swarm.machines) this.#wonTerms.set(name, swarm.managerOf(name)?.raft.term ?? 0);
     const leader = swarm.leader();
     const term = leader === undefined ? 0 : (swarm.managerOf(leader)?.raft.term ?? 0);
     if (leader !== undefined) this.#terms.push({ from: this.#now, term, leader });
@@ -265,10 +268,15 @@ export class SwarmTimeline<Extra extends { readonly what: 'property'; readonly a
         this.#needsQuorumCheck = true;
         this.#touchAll();
         return;
-      case 'raft.deposed':
-        if (this.#isStranded(host)) this.#record({ what: 'steps-down', machine: host });
+      case 'raft.elected':
+        this.#wonTerms.set(host, note.term);
+        return;
+      case 'raft.deposed': {
+        const isOutdated = note.term !== this.#wonTerms.get(host);
+        this.#record({ what: 'steps-down', machine: host, ...(isOutdated && { higherTerm: note.term }) });
         if (this.#terms.at(-1)?.leader === host) this.#depose();
         return;
+      }
       default:
     }
   }
@@ -308,6 +316,7 @@ export class SwarmTimeline<Extra extends { readonly what: 'property'; readonly a
 
   /** Records that `host` has become a leader. */
   #announce(host: string, term: number): void {
+    this.#sawHopelessCampaign = false;
     this.#needsQuorumCheck = true;
     const nodeCountAt = (machine: string) => this.#swarm.managerOf(machine)?.store.tables.node.size ?? 0;
     const current = this.isLed ? this.#terms.at(-1)?.leader : undefined;

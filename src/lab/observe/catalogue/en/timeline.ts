@@ -88,7 +88,7 @@ export function eventSentence(event: SwarmEvent): Sentence {
     case 'leads':
       return say`${b(event.machine)} leads in term ${event.term}.${event.votes ? ` It has ${event.votes.voters.length} of ${event.votes.of} votes: ${event.votes.voters.join(', ')}.` : ''}`;
     case 'steps-down':
-      return say`${b(event.machine)} steps down: it reaches no majority.`;
+      return say`${b(event.machine)} steps down: it ${event.higherTerm ? `learns of the higher term ${event.higherTerm}` : 'reaches no majority'}.`;
     case 'no-leader':
       return say`There is no leader.`;
     case 'stack':

@@ -2,9 +2,9 @@
 
 import type { Restored } from '../../view-model/restored.ts';
 
-export function list(names: readonly string[]): string {
+export function list(names: readonly string[], separator = '、'): string {
   const shown = names.length > 4 ? [...names.slice(0, 3), `另外 ${names.length - 3} 个`] : names;
-  return shown.join('、');
+  return shown.join(separator);
 }
 
 /** What a service is rolled back to. */

@@ -95,7 +95,7 @@ export function eventSentence(event: SwarmEvent): Sentence {
     case 'leads':
       return say`${b(event.machine)} 在任期 ${event.term} 成为领导者。${event.votes ? `它得到 ${event.votes.of} 票中的 ${event.votes.voters.length} 票：${event.votes.voters.join('、')}。` : ''}`;
     case 'steps-down':
-      return say`${b(event.machine)} 联系不到多数节点，主动退位。`;
+      return say`${b(event.machine)} ${event.higherTerm ? `得知更高的任期 ${event.higherTerm}` : '联系不到多数节点'}，主动退位。`;
     case 'no-leader':
       return say`没有领导者。`;
     case 'stack':

@@ -1,6 +1,5 @@
 // The generated texts of chapters in English.
 
-import { groupsOf } from '../../../../lab/base/groups.ts';
 import { count, listOf } from '../../../../lab/base/wording.ts';
 import { eventSentence } from '../../../../lab/observe/catalogue/en/timeline.ts';
 import type { BalancerViewModel } from '../../../../lab/observe/view-model/view-model.ts';
@@ -32,11 +31,20 @@ export const chapterTexts = {
   headings: { timeline: 'Timeline', chapters: 'Chapters', caveats: 'Caveats' },
 
   event: eventSentence,
-  tasks: ({ change, error }: TaskEntry, tasks: readonly TaskEntry[], seconds: number) => {
-    const places = groupsOf(tasks, ({ task }) => task).map(
-      (alike) => `${alike[0].task} on ${listOf(alike.map(({ machine }) => machine))}`,
-    );
-    return `${changes[change]}${seconds > 0 ? ` within ${seconds} s` : ''}: ${listOf(places, 3)}${error && ` (${error})`}.`;
+  repeated: (machine: string, times: number) => `${machine} (${times} times)`,
+  tasks: (
+    { change, error }: TaskEntry,
+    tasks: readonly (readonly [task: string, machines: readonly string[]])[],
+    seconds: number,
+  ) => {
+    const places = tasks.map(([task, machines]) => `${task} on ${listOf(machines)}`);
+    // A list of machines within a list of tasks needs another separator.
+    const list = tasks.some(([, { length }]) => length > 1)
+      ? [...places.slice(0, 3), ...(places.length > 3 ? [count(places.length - 3, 'more task')] : [])].join(
+          '; ',
+        )
+      : listOf(places, 3);
+    return `${changes[change]}${seconds > 0 ? ` within ${seconds} s` : ''}: ${list}${error && ` (${error})`}.`;
   },
   commandFails: (line: string | undefined, output: string) =>
     `${line === undefined ? 'The command' : `"${line}"`} fails${output ? `: ${output}` : '.'}`,

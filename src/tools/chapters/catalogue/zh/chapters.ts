@@ -1,6 +1,5 @@
 // The generated texts of chapters in Chinese.
 
-import { groupsOf } from '../../../../lab/base/groups.ts';
 import { list } from '../../../../lab/observe/catalogue/zh/format.ts';
 import { eventSentence } from '../../../../lab/observe/catalogue/zh/timeline.ts';
 import type { ChapterTexts } from '../en/chapters.ts';
@@ -26,11 +25,10 @@ export const chapterTexts: ChapterTexts = {
   headings: { timeline: '时间线', chapters: '章节', caveats: '注意事项' },
 
   event: eventSentence,
+  repeated: (machine, times) => `${machine}（${times} 次）`,
   tasks: ({ change, error }, tasks, seconds) => {
-    const places = groupsOf(tasks, ({ task }) => task).map(
-      (alike) => `${alike[0].task} 在 ${list(alike.map(({ machine }) => machine))}`,
-    );
-    return `${seconds > 0 ? `${seconds} 秒内` : ''}${changes[change]}：${list(places)}${error && `，${error}`}。`;
+    const places = tasks.map(([task, machines]) => `${task} 在 ${list(machines)}`);
+    return `${seconds > 0 ? `${seconds} 秒内` : ''}${changes[change]}：${list(places, '；')}${error && `，${error}`}。`;
   },
   commandFails: (line, output) =>
     `命令${line === undefined ? '' : ` ${line} `}失败${output ? `：${output}` : '。'}`,
