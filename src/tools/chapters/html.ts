@@ -12,7 +12,7 @@ import { linesOf } from './lines.ts';
 import type { Figure } from './log-figure.ts';
 import type { Picture } from './picture.ts';
 import type { RecordedChapter } from './record.ts';
-import { type UpdateChart, updateChart } from './update-chart.ts';
+import { type Cell, cellsPerTick, type UpdateChart, updateChart } from './update-chart.ts';
 
 export interface NarratedRun {
   readonly title: string;
@@ -70,13 +70,20 @@ function chapterHtml(
   );
 }
 
-function chartHtml({ heading, slots, marks, legend, axis }: UpdateChart): Content {
+/** The hues of versions lie between cyan and purple, away from the red of a failure. */
+function cellHtml(cell: Cell): Html {
+  return typeof cell === 'number'
+    ? html`<i style="background: hsl(${170 + ((40 + 85 * cell) % 130)} 50% ${cell % 2 === 0 ? 70 : 42}%)"></i>`
+    : html`<i class="runs-${cell}"></i>`;
+}
+
+function chartHtml({ heading, ticks, slots, marks, legend }: UpdateChart): Content {
+  const axis = ticks.map((time) => html`<small style="grid-column: span ${cellsPerTick}">${time}</small>`);
+  const row = (cells: Content): Html =>
+    html`<div class="slot" style="grid-template-columns: repeat(${cellsPerSlot}, minmax(0, 1fr))">${cells}</div>`;
   const rows = [
-    html`<i></i><div class="slot">${axis.map((time) => html`<small>${time}</small>`)}</div>`,
-    slots.map(
-      ({ name, cells }) =>
-        html`<b>${name}</b><div class="slot">${cells.map((cell) => html`<i class="runs-${cell}"></i>`)}</div>`,
-    ),
+    html`<i></i>${row(axis)}`,
+    slots.map(({ name, cells }) => html`<b>${name}</b>${row(cells.map(cellHtml))}`),
     marks.map(({ cell, text }) =>
       cell < cellsPerSlot / 2
         ? html`<i></i><small style="margin-left: ${(100 * cell) / cellsPerSlot}%">▲ ${text}</small>`
@@ -85,11 +92,7 @@ function chartHtml({ heading, slots, marks, legend, axis }: UpdateChart): Conten
   ];
   return [
     html`<p>${heading}</p><div class="entries" role="img" aria-label="${heading}">${rows}</div>`,
-    note(
-      legend.map(
-        ([cell, meaning]) => html`<span class="slot-key"><i class="runs-${cell}"></i> ${meaning}</span> `,
-      ),
-    ),
+    note(legend.map(([cell, meaning]) => html`<span class="slot-key">${cellHtml(cell)} ${meaning}</span> `)),
   ];
 }
 

@@ -26,7 +26,7 @@ const groupWindow = 2 * second;
 const maxTaskLines = 10;
 const maxLines = 60;
 
-export function offsetText(time: number): string {
+function offsetText(time: number): string {
   return `+${(Math.max(0, time) / second).toFixed(1)}s`;
 }
 

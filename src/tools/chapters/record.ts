@@ -29,6 +29,7 @@ import { type Entry, entryOf } from './entries.ts';
 import { type Picture, pictureOf } from './picture.ts';
 import { watchTasks } from './task-entries.ts';
 import { type ShownUpdate, shownUpdate } from './update-chart.ts';
+import { TaskVersions } from './versions.ts';
 
 export interface RecordedChapter extends Caption, Pick<Chapter, 'from' | 'to' | 'logs'> {
   /** In order of time. */
@@ -95,6 +96,7 @@ export class ChapterRecorder implements Narrator {
   readonly #taskIds = new WeakMap<Entry, string>();
   /** The entry of each open check. Only the end of the run shows whether the check has failed. */
   readonly #checks = new Map<Check, Entry>();
+  readonly #versions = new TaskVersions();
   #readLogs: (() => readonly RaftLog[]) | undefined;
   #lastFault: Fault | undefined;
 
@@ -232,7 +234,7 @@ export class ChapterRecorder implements Narrator {
   }: Draft): RecordedChapter {
     const updates = draft.updates
       .until(ending.to)
-      .flatMap((update) => shownUpdate(update, from, ending.to) ?? []);
+      .flatMap((update) => shownUpdate(update, from, ending.to, this.#versions) ?? []);
     const isCharted = (entry: Entry): boolean =>
       updates.some(
         ({ from, to, lanes }) =>
@@ -269,6 +271,7 @@ export class ChapterRecorder implements Narrator {
     };
     swarm.watch(timeline);
     swarm.watch(updates);
+    this.#versions.watch(swarm);
     watchBalancers(swarm, (entry) => this.#add(entry));
     const stops = new Map<string, Entry>();
     watchTasks(swarm, (entry, { id }) => {

@@ -10,7 +10,7 @@ import { isHeld, type Line, linesOf } from './lines.ts';
 import type { Picture } from './picture.ts';
 import type { RecordedChapter } from './record.ts';
 import { tableLines } from './table.ts';
-import { type ShownUpdate, signs, updateChart } from './update-chart.ts';
+import { type Cell, cellsPerTick, type ShownUpdate, updateChart } from './update-chart.ts';
 
 export interface ChapterLayout {
   readonly columns: number;
@@ -22,7 +22,10 @@ export interface ChapterLayout {
 
 const indent = '   ';
 const bar = '| ';
-const [minCells, maxCells] = [20, 64];
+const minCells = 20;
+/** The signs of a chart are ASCII, whose width is the same in a Chinese terminal. */
+const signs = { earlier: ' ', waiting: '~', both: '+', none: '.', failed: 'x' } as const;
+const versionSigns = '-#=o*%@ABCDEFGHIJKLMNPQRSTUVWYZ';
 const colours: Partial<Record<Line['kind'], Colour>> = {
   command: 'cyan',
   error: 'yellow',
@@ -31,6 +34,8 @@ const colours: Partial<Record<Line['kind'], Colour>> = {
 };
 
 const safe = (text: string): string => masked(text).split('\n').map(printable).join('\n');
+const signOf = (cell: Cell): string =>
+  typeof cell === 'number' ? versionSigns.charAt(cell % versionSigns.length) : signs[cell];
 const rowsOf = (text: string, width: number): readonly string[] => wrapped(safe(text), width).split('\n');
 
 /** One text for each chapter. */
@@ -50,7 +55,9 @@ export function terminalChapters(
     const isOnlyUpdate = updates.length > 0 && subjects?.every(({ kind }) => kind === 'update');
     const drawings = [
       ...updates.map((update) => chartRows(update, from, width - bar.length, t)),
-      ...(isOnlyUpdate ? [] : [figureRows(chapter, chapters[i - 1]?.picture, shortened, width - bar.length, t)]),
+      ...(isOnlyUpdate
+        ? []
+        : [figureRows(chapter, chapters[i - 1]?.picture, shortened, width - bar.length, t)]),
     ];
     const rows = [
       ...rowsOf(t.translated(chapter) ?? text, width).map((row) => paint('bold', row)),
@@ -76,19 +83,19 @@ function entryRows(lines: readonly Line[], width: number, paint: Paint): readonl
 
 function chartRows(update: ShownUpdate, origin: number, width: number, t: ChapterTexts): readonly string[] {
   const margin = Math.max(...update.lanes.map(({ name }) => widthOf(name))) + 2;
-  const length = Math.max(minCells, Math.min(maxCells, width - margin));
-  const {
-    heading,
-    slots,
-    marks,
-    legend,
-    axis: [from, to],
-  } = updateChart(update, origin, length, t);
+  // The label of the last tick may reach beyond the cells.
+  const maxCells = Math.max(minCells, Math.floor((width - margin) / cellsPerTick) * cellsPerTick);
+  const { heading, ticks, slots, marks, legend } = updateChart(update, origin, maxCells, t);
+  const keys: string[] = [];
+  for (const key of legend.map(([cell, meaning]) => `${signOf(cell)} ${meaning}`)) {
+    const fits = keys.length > 0 && widthOf(`${keys.at(-1)}   ${key}`) <= width;
+    keys.push(fits ? `${keys.pop()}   ${key}` : key);
+  }
   return [
     ...rowsOf(heading, width),
     ...tableLines([
-      ['', from + to.padStart(length - from.length)],
-      ...slots.map(({ name, cells }) => [safe(name), cells.map((cell) => signs[cell]).join('')]),
+      ['', ticks.map((tick) => tick.padEnd(cellsPerTick)).join('')],
+      ...slots.map(({ name, cells }) => [safe(name), cells.map(signOf).join('')]),
       ...marks.map(({ cell, text }) => [
         '',
         cell > widthOf(text)
@@ -96,16 +103,17 @@ function chartRows(update: ShownUpdate, origin: number, width: number, t: Chapte
           : `${' '.repeat(cell)}^ ${text}`,
       ]),
     ]),
-    ...rowsOf(legend.map(([cell, meaning]) => `${signs[cell]} ${meaning}`).join('   '), width),
+    ...keys.flatMap((row) => rowsOf(row, width)),
   ];
 }
 
-/** Removes the registry and the namespace of an image, unless another image of the run would then read the same. */
+/** Removes the registry, the namespace and `:latest` from an image, unless another image of the run would then read the same. */
 function imageShortener(chapters: readonly RecordedChapter[]): (image: string) => string {
   const tasks = chapters.flatMap(({ picture }) => picture.machines.flatMap(({ tasks }) => tasks));
   const images = [...new Set(tasks.map(({ image }) => image))];
-  const nameOf = (image: string): string => image.replace(/^.*\//, '');
-  return (image) => (images.some((other) => other !== image && nameOf(other) === nameOf(image)) ? image : nameOf(image));
+  const nameOf = (image: string): string => image.replace(/^.*\/|:latest$/g, '');
+  return (image) =>
+    images.some((other) => other !== image && nameOf(other) === nameOf(image)) ? image : nameOf(image);
 }
 
 /** Images are shortened if the table then needs fewer rows. */

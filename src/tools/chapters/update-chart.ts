@@ -1,120 +1,162 @@
 // An update as rows of cells over time, one row for each slot.
 
+import { groupsOf } from '../../lab/base/groups.ts';
 import {
   isInProgress,
   type TaskBar,
   type UpdateViewModel,
 } from '../../lab/observe/view-model/update-view.ts';
+import { compareNatural } from '../../simulation/docker/output/format.ts';
+import { second } from '../../simulation/model/duration.ts';
 import type { ChapterTexts } from './catalogue/en/chapters.ts';
-import { offsetText } from './lines.ts';
+import type { TaskVersions } from './versions.ts';
+
+type Bar = TaskBar & { readonly version: number };
 
 /** The part of an update that falls into one chapter. */
-export type ShownUpdate = Pick<
-  UpdateViewModel,
-  'service' | 'from' | 'to' | 'lanes' | 'otherSlots' | 'transitions'
->;
+export interface ShownUpdate
+  extends Pick<UpdateViewModel, 'service' | 'from' | 'to' | 'otherSlots' | 'transitions'> {
+  /** In the order of their names. */
+  readonly lanes: readonly { readonly name: string; readonly tasks: readonly Bar[] }[];
+}
 
-/** What a slot runs during one cell. The signs are ASCII, whose width is the same in a Chinese terminal. */
-export const signs = { old: '-', waiting: '~', new: '#', both: '+', none: '.', failed: 'x' } as const;
+const states = ['waiting', 'both', 'none', 'failed'] as const;
 
-type Cell = keyof typeof signs;
+/** What a slot runs during one cell. A number is the version of its only task. `earlier` is before the update. */
+export type Cell = number | (typeof states)[number] | 'earlier';
 
 export interface UpdateChart {
   readonly heading: string;
+  /** The labels of the time axis, one for every `cellsPerTick` cells from the first. */
+  readonly ticks: readonly string[];
   readonly slots: readonly { readonly name: string; readonly cells: readonly Cell[] }[];
   /** The pauses and rollbacks, each with the index of its cell. */
   readonly marks: readonly { readonly cell: number; readonly text: string }[];
   readonly legend: readonly (readonly [Cell, string])[];
-  readonly axis: readonly [from: string, to: string];
 }
 
+export const cellsPerTick = 10;
 /** The share of the axis that follows the last change. */
 const tail = 0.15;
 
 /** Undefined if none of its tasks starts or ends between `start` and `end`, and if it is not waiting for one. */
-export function shownUpdate(update: UpdateViewModel, start: number, end: number): ShownUpdate | undefined {
+export function shownUpdate(
+  update: UpdateViewModel,
+  start: number,
+  end: number,
+  versions: TaskVersions,
+): ShownUpdate | undefined {
   const from = Math.max(start, update.from);
   const bars = update.lanes.flatMap(({ tasks }) => tasks);
   const isActive = isInProgress(update.transitions.at(-1)?.to);
   const isWaiting =
     isActive && bars.some(({ running, ended }) => running === undefined && ended === undefined);
-  const hasEndedBefore =
-    !isActive && update.transitions.every(({ at, to }) => at <= start || to === undefined);
+  const lastStatus = update.transitions.findLast(({ to }) => to !== undefined)?.at ?? start;
   const lastChange = Math.max(...bars.flatMap(changeTimes));
   const last = isWaiting && lastChange <= from ? end : lastChange;
-  if (last <= from || hasEndedBefore) return undefined;
-  const lastMark = update.transitions.findLast(({ cause }) => cause === 'failures')?.at ?? 0;
-  return { ...update, from, to: Math.min(update.to, Math.max(lastMark, last + (last - from) * tail)) };
+  if (last <= from || (!isActive && lastStatus <= start)) return undefined;
+  const lanes = update.lanes
+    .toSorted((a, b) => compareNatural(a.name, b.name))
+    .map(({ name, tasks }) => ({
+      name,
+      tasks: tasks.map((bar) => ({ ...bar, version: versions.of(update.service, bar.id) })),
+    }));
+  const to = Math.min(update.to, Math.max(lastStatus, last + (last - from) * tail));
+  return { ...update, from, to, lanes };
 }
 
 function changeTimes({ running, ended }: TaskBar): readonly number[] {
   return [running ?? [], ended ?? []].flat();
 }
 
-function runningAt(bars: readonly TaskBar[], at: number): readonly TaskBar[] {
+function runningAt(bars: readonly Bar[], at: number): readonly Bar[] {
   return bars.filter(
     ({ running, ended }) => running !== undefined && running <= at && (ended === undefined || ended > at),
   );
 }
 
 /** What runs at the start of a period, and after each change in it. */
-function statesIn(bars: readonly TaskBar[], from: number, to: number): readonly (readonly TaskBar[])[] {
+function statesIn(bars: readonly Bar[], from: number, to: number): readonly (readonly Bar[])[] {
   return [from, ...bars.flatMap(changeTimes).filter((at) => at > from && at <= to)].map((at) =>
     runningAt(bars, at),
   );
 }
 
 /** A failure, a gap or an overlap fills its cell however short it is, because it is what tells updates apart. */
-function cellOf(bars: readonly TaskBar[], from: number, to: number): Cell {
+function cellOf(bars: readonly Bar[], from: number, to: number): Cell {
   if (bars.some(({ verdict, ended = from }) => verdict !== undefined && ended > from && ended <= to))
     return 'failed';
   const counts = statesIn(bars, from, to).map(({ length }) => length);
-  if (counts.includes(0)) return 'none';
+  const [task] = runningAt(bars, to);
+  if (task === undefined || counts.includes(0)) return 'none';
   if (Math.max(...counts) > 1) return 'both';
-  const isWaiting = (bar: TaskBar): boolean => bar.created < to && changeTimes(bar).every((at) => at > to);
-  if (bars.some(isWaiting)) return 'waiting';
-  return runningAt(bars, to)[0]?.isNew ? 'new' : 'old';
+  const isWaiting = (bar: Bar): boolean => bar.created < to && changeTimes(bar).every((at) => at > to);
+  return bars.some(isWaiting) ? 'waiting' : task.version;
+}
+
+/**
+ * The time of one cell: half a second, so that most charts of a run have the same scale, or the shortest round time
+ * with which the period fits into `maxCells`.
+ * @returns also the time of the first tick, and the number of cells
+ */
+function scaleOf(from: number, to: number, origin: number, maxCells: number) {
+  for (let unit = second / 10; ; unit *= 10)
+    for (const step of [5 * unit, 10 * unit, 20 * unit]) {
+      const start = from - ((from - origin) % (step * cellsPerTick));
+      const length = Math.ceil((to - start) / step) + 2;
+      if (length <= maxCells) return { step, start, length };
+    }
 }
 
 /** @param origin the start of the chapter, from which times count */
 export function updateChart(
   { service, from, to, lanes, otherSlots, transitions }: ShownUpdate,
   origin: number,
-  length: number,
+  maxCells: number,
   t: ChapterTexts,
 ): UpdateChart {
-  // The first cell has the state before the period, and the last has the state at its end.
-  const edge = (i: number): number =>
-    from + ((to - from) * Math.min(Math.max(i - 1, 0), length - 2)) / (length - 2);
+  const { step, start, length } = scaleOf(from, to, origin, maxCells);
+  // A cell shows the period that ends at its time. The first has the state before the update, and the last its end.
+  const edge = (i: number): number => Math.min(Math.max(start + i * step, from), to);
+  const first = Math.floor((from - start) / step);
   const slots = lanes.map(({ name, tasks }) => ({
     name,
-    cells: Array.from({ length }, (_, i) => cellOf(tasks, edge(i), edge(i + 1))),
+    cells: Array.from({ length }, (_, i) => (i < first ? 'earlier' : cellOf(tasks, edge(i - 1), edge(i)))),
   }));
   const bars = lanes.flatMap(({ tasks }) => tasks);
   const counts = statesIn(bars, from, to).map((running) => running.length);
-  const images = (isNew: boolean): string =>
-    [...new Set(bars.filter((bar) => bar.isNew === isNew).map(({ image }) => image))].join(' ');
-  const meanings: UpdateChart['legend'] = [
-    ['old', `${t.cells.old} ${images(false)}`],
-    ['new', `${t.cells.new} ${images(true)}`],
-    ['waiting', t.cells.waiting],
-    ['both', t.cells.both],
-    ['none', t.cells.none],
-    ['failed', t.cells.failed],
+  // A version that only fails, or only runs beside another, fills no cell with its own symbol, but is named too.
+  const shown = bars.filter(
+    ({ running, verdict, ended = to }) => (running ?? verdict) !== undefined && ended > from,
+  );
+  const versions = groupsOf(shown, ({ version }) => version)
+    .map(([bar]) => bar)
+    .sort((a, b) => a.version - b.version);
+  const legend = [
+    ...versions.map(({ version, image }): [Cell, string] => [
+      version,
+      versions.filter((other) => other.image === image).length > 1 ? t.spec(image, version + 1) : image,
+    ]),
+    ...states
+      .filter((state) => slots.some(({ cells }) => cells.includes(state)))
+      .map((state): [Cell, string] => [state, t.cells[state]]),
   ];
   return {
     heading:
       otherSlots > 0
         ? t.someSlots(service, lanes.length, lanes.length + otherSlots)
         : t.slots(service, Math.min(...counts), Math.max(...counts)),
+    ticks: Array.from(
+      { length: Math.ceil(length / cellsPerTick) },
+      (_, i) => `+${(start - origin + i * cellsPerTick * step) / second}s`,
+    ),
     slots,
     marks: transitions
       .filter(({ at, cause }) => at >= from && at <= to && (cause === 'failures' || cause === 'rollback'))
       .map(({ at, to: state }) => ({
-        cell: Math.ceil(((at - from) / (to - from)) * (length - 2)),
+        cell: Math.ceil((at - start) / step),
         text: state === 'rollback_started' ? t.rollbackStarts : t.pauses,
       })),
-    legend: meanings.filter(([cell]) => slots.some(({ cells }) => cells.includes(cell))),
-    axis: [offsetText(from - origin), offsetText(to - origin)],
+    legend,
   };
 }

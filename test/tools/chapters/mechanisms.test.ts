@@ -31,12 +31,33 @@ test.each([
 });
 
 test.each([
-  ['rollback', /#x\.*-+$/, 'rollback starts ^'],
-  ['pause', /#x[^-]*$/, 'paused ^'],
+  ['rollback', /#x\.*-+$/, '^ rollback starts'],
+  ['pause', /(#x\.+){3}/, '^ paused'],
 ])('a failed update shows its %s', (action, row, mark) => {
   const { rows, last } = update(`--update-failure-action ${action}`, '--exit 1 --after 2s');
-  expect(rows).toEqual([expect.stringMatching(row), expect.stringMatching(/^-+$/)]);
+  expect(rows).toEqual(expect.arrayContaining([expect.stringMatching(row), expect.stringMatching(/^-+$/)]));
   expect(last).toContain(mark);
+});
+
+test('the axis of a chart has ticks at their cells, and reaches the end of the update', () => {
+  const { last, rows } = update('--update-failure-action rollback', '--exit 1 --after 2s');
+  expect(last).toMatch(/\| {8}\+0s {7}\+5s {7}\+10s/);
+  const cellAt = (line: RegExp, text: string): number => Math.ceil(2 * Number(line.exec(text)?.[1]));
+  expect(rows.map((row) => row.indexOf('x'))).toContain(cellAt(/\+(\S+)s Reported as failed/, last));
+  const good = update('--update-delay 1s');
+  expect(good.rows[0]?.length).toBeGreaterThan(cellAt(/\+(\S+)s The updater completed/, good.last));
+  expect(good.last).toContain('~ still runs');
+});
+
+test('a version keeps its symbol, and a slot its row', () => {
+  const { chapters } = storyOf(`lab cluster --managers 1 --workers 0
+    docker service create -q --name web --replicas 4 app:1; lab say Look
+    for change in '--image app:2' --rollback --rollback --force; do docker service update -q $change web; done`);
+  const rows = [...(printed(chapters).at(-1) ?? '').matchAll(/\| (web\.\d) +(\S)\S*(\S)$/gm)];
+  expect(rows.map(([, slot, first, last]) => `${slot} ${first}${last}`)).toEqual(
+    ['-#', '#-', '-#', '#='].flatMap((signs) => [1, 2, 3, 4].map((slot) => `web.${slot} ${signs}`)),
+  );
+  expect(printed(chapters).at(-1)).toContain('# app:2 (spec 2)   = app:2 (spec 3)');
 });
 
 test.each([
@@ -52,16 +73,24 @@ test.each([
   ['lab isolate manager1', 'manager1 steps down: it reaches no majority.'],
   ['lab isolate manager3; sleep 45; lab heal', /manager1 steps down: it learns of the higher term \d/],
 ])('after `%s`, the leader steps down with its reason', (faults, line) => {
-  expect(storyOf(`lab cluster --managers 3 --workers 0; lab say Look; ${faults}; sleep 90`).last).toMatch(line);
+  expect(storyOf(`lab cluster --managers 3 --workers 0; lab say Look; ${faults}; sleep 90`).last).toMatch(
+    line,
+  );
 });
 
-test('a narrow table shortens an image only if it stays distinct', () => {
+test.each([
+  [
+    ['a.example/team/mail:1', 'a.example/team/shop:1'],
+    ['[mail:1]', '[shop:1]'],
+  ],
+  [
+    ['a.example/team/mail:1', 'b.example/team/mail:1'],
+    ['[a.example/team/mail:1]', '[b.example/team/mail:1]'],
+  ],
+])('a narrow table shows %j as %j', (images, cells) => {
   const { last } = storyOf(`lab cluster --managers 1 --workers 3; lab say Look
-    for image in example.com/team/shop:1 example.com/team/mail:1; do
-      docker service create -q --mode global $image
-    done
-    docker service create -q example.org/mail:1`);
-  expect(new Set(last.match(/\[\S+\]/g))).toEqual(new Set([]));
+    for image in ${images.join(' ')}; do docker service create -q --mode global $image; done`);
+  expect(new Set(last.match(/\[\S+\]/g))).toEqual(new Set(cells));
 });
 
 test('the attempts of one task on one machine are counted in one line', () => {

@@ -122,13 +122,12 @@ const timeline = `
 .is-command, .is-output { font: 13px/1.5 ui-monospace, monospace; white-space: pre-wrap; }
 .is-command { font-weight: 600; }
 .is-error, .is-failed { color: var(--bad); white-space: pre-wrap; }
-.slot { display: flex; justify-content: space-between; align-self: center; }
-.slot i { flex: 1; height: 16px; }
+.slot { display: grid; align-self: center; }
+.slot i { height: 16px; }
+.slot small { border-left: 1px solid var(--edge); white-space: nowrap; }
 .slot-key { margin-right: 12px; white-space: nowrap; }
 .slot-key i { display: inline-block; width: 14px; height: 12px; }
-.runs-old { background: var(--h1); }
 .runs-waiting { background: repeating-linear-gradient(var(--h1) 0 3px, var(--h4) 3px 4px); }
-.runs-new { background: var(--h4); }
 .runs-both { background: linear-gradient(var(--accent) 50%, var(--h4) 50%); }
 .runs-none { border-bottom: 2px dotted var(--edge); }
 .runs-failed { background: var(--bad); transform: scaleY(1.35); }

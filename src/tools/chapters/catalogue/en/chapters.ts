@@ -58,13 +58,12 @@ export const chapterTexts = {
   someSlots: (service: string, shown: number, all: number) =>
     `${shown} of the ${all} slots of ${service} over time:`,
   cells: {
-    old: 'old',
-    new: 'new',
-    waiting: 'being replaced',
+    waiting: 'still runs, being replaced',
     both: 'both run',
     none: 'none runs',
     failed: 'fails',
   },
+  spec: (image: string, number: number) => `${image} (spec ${number})`,
   rollbackStarts: 'rollback starts',
   pauses: 'paused',
 

@@ -40,7 +40,8 @@ export const chapterTexts: ChapterTexts = {
   slots: (service, fewest, most) =>
     `${service} 各槽位随时间的变化，其间有 ${fewest === most ? '' : `${fewest} 至 `}${most} 个任务在运行：`,
   someSlots: (service, shown, all) => `${service} 共 ${all} 个槽位，其中 ${shown} 个随时间的变化：`,
-  cells: { old: '旧', new: '新', waiting: '正在替换', both: '新旧并存', none: '无任务运行', failed: '失败' },
+  cells: { waiting: '仍在运行，等待替换', both: '新旧并存', none: '无任务运行', failed: '失败' },
+  spec: (image, number) => `${image}（第 ${number} 份定义）`,
   rollbackStarts: '开始回滚',
   pauses: '暂停',
 
