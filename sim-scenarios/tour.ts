@@ -1,9 +1,8 @@
 // A tour of a swarm from its first election to the loss of its leader.
 //
 // The managers elect a leader. The scheduler spreads replicas and applies label constraints. A global service runs
-// one task per node. A rolling update replaces tasks one at a time, and a bad image pauses it and is rolled back.
-// Finally the leader crashes, and the other two managers elect a new one while the other nodes keep running their
-// containers.
+// one task per node. A rolling update replaces tasks one at a time, and a bad image pauses it, keeps crashing and is
+// rolled back. Finally the leader crashes, the other two managers elect a new one, and the lost task is replaced.
 
 import type { Scenario } from 'swarmlab';
 
@@ -21,6 +20,10 @@ export default {
   },
 
   script(lab) {
+    const images = () => lab.alive('web').map(({ image }) => image);
+    const webTasks = () => lab.alive('web').map(({ id }) => id);
+    const broken = 'nginx:1.29-broken';
+
     lab.say(
       'A swarm is a group of machines, called nodes. Its managers store what should run. One of them, the leader, assigns the work for a numbered period, called a term. Workers only run containers.',
       {
@@ -34,7 +37,7 @@ export default {
       subject: 'service web',
       zh: '服务让一个容器的若干副本保持运行。每个副本是一个任务，web 有四个。',
     });
-    lab.service.create('web', { image: 'nginx:1.27', replicas: 4, update: { parallelism: 1, delay: '2s' } });
+    lab.service.create('web', { image: 'nginx:1.27', replicas: 4, update: { delay: '4s' } });
     lab.untilConverged('web');
     lab.expectEqual(
       'the number of nodes web runs on',
@@ -60,59 +63,85 @@ export default {
     });
     lab.service.create('agent', { image: 'monitor:3', mode: 'global' });
     lab.untilConverged('agent');
-    lab.expectEqual('the number of agent tasks', lab.running('agent').length, 6);
+    lab.expectEqual(
+      'the nodes that run agent',
+      new Set(lab.running('agent').map((task) => task.node)).size,
+      6,
+    );
 
     lab.say('Each task fills a numbered slot. A rolling update replaces the task of one slot at a time.', {
       subject: 'update web',
       zh: '每个任务占一个带编号的槽位。滚动更新每次替换一个槽位中的任务。',
     });
     lab.service.update('web', { image: 'nginx:1.28' });
-    lab.untilUpdate('web', 'completed');
-    lab.expect(
-      'every web task runs nginx:1.28',
-      lab.running('web').every((task) => task.image === 'nginx:1.28'),
-    );
-
-    lab.say('The next image crashes after three seconds. The update pauses, but undoes nothing.', {
-      subject: 'update web',
-      zh: '下一个镜像运行三秒就崩溃。更新在第一次崩溃时暂停，但不会撤销已做的改动。',
+    let fewest = 4;
+    lab.until('the update to complete', () => {
+      fewest = Math.min(fewest, images().length);
+      return lab.updateStatus('web')?.state === 'completed';
     });
-    lab.image('nginx:1.29-broken', { exits: { after: '3s', code: 1 } });
-    lab.service.update('web', { image: 'nginx:1.29-broken', update: { monitor: '10s' } });
-    lab.untilUpdate('web', 'paused');
-    lab.expect(
-      'at least two web tasks still run nginx:1.28',
-      lab.running('web').filter((task) => task.image === 'nginx:1.28').length >= 2,
-    );
+    lab.expectEqual('the fewest tasks that ran', fewest, 3);
+    lab.expectEqual('the images of web', images(), Array(4).fill('nginx:1.28'));
 
-    lab.say('A rollback restores the previous version, in the slots that the update has reached.', {
+    lab.say('The next image crashes after 3 s. The update pauses but undoes nothing, so it keeps crashing.', {
       subject: 'update web',
-      zh: '回滚把更新已经改动的槽位恢复到上一个版本。',
+      zh: '下一个镜像运行 3 秒就崩溃。更新暂停，但不撤销任何改动，所以它反复崩溃。',
     });
+    lab.image(broken, { exits: { after: '3s', code: 1 } });
+    lab.service.update('web', { image: broken });
+    const crashes = () => lab.tasks('web').filter(({ state }) => state === 'failed').length;
+    lab.until('three crashes and another start', () => crashes() === 3 && images().includes(broken));
+    lab.wait('1s');
+    lab.expect('update web paused');
+    lab.expectEqual('the images of web', images().toSorted(), [...Array(3).fill('nginx:1.28'), broken]);
+
+    lab.say('A rollback restores the previous version, in the one slot that the update has reached.', {
+      subject: 'update web',
+      zh: '回滚把更新已经改动的那一个槽位恢复到上一个版本。',
+    });
+    const beforeRollback = webTasks();
     lab.service.rollback('web');
     lab.untilUpdate('web', 'rollback_completed');
-    lab.expect(
-      'every web task runs nginx:1.28 again',
-      lab.running('web').every((task) => task.image === 'nginx:1.28'),
-    );
+    lab.expectEqual('the images of web', images(), Array(4).fill('nginx:1.28'));
+    lab.expectEqual('the replaced tasks', webTasks().filter((id) => !beforeRollback.includes(id)).length, 1);
 
     lab.say(
-      `The leader, ${leader}, loses power. The other two are a quorum, more than half of the managers, so they can elect a new leader. It replaces any task of web that was lost.`,
+      `The leader, ${leader}, loses power. When its messages stop, another manager asks for votes in a new term. It wins with a quorum: more than half of the managers.`,
       {
-        zh: `领导者 ${leader} 断电。其余两个管理节点超过半数，即达到法定人数，所以能选出新的领导者。新领导者会补上 web 丢失的任务。`,
+        subject: 'vote',
+        zh: `领导者 ${leader} 断电。它的消息停止后，另一个管理节点在新的任期请求投票。得票达到法定人数，即超过管理节点的半数，它就当选。`,
       },
     );
+    const oldTerm = lab.term(leader);
     lab.crash(leader);
-    lab.until('another leader', () => lab.leader() !== undefined && lab.leader() !== leader, '2m');
+    const next = lab.untilLeader();
+    const term = lab.term(next);
+    lab.expect('another manager leads, in a higher term', next !== leader && term > oldTerm);
+    lab.expectEqual('its votes', lab.raftState().filter(({ vote }) => vote === next).length, 2);
+
+    lab.say(`The new leader waits for ${leader}, marks it down, and replaces its task of web.`, {
+      subject: 'service web',
+      zh: `新领导者等待 ${leader} 无果，把它标记为下线，并补上它运行的 web 任务。`,
+    });
+    lab.expect('web.running = 3');
     lab.untilNode(leader, 'down');
     lab.untilConverged('web');
-    lab.expectEqual('the number of web tasks that run', lab.running('web').length, 4);
+    lab.expect('web.running = 4');
 
-    lab.say(`${leader} returns as a follower. It gets its global task, but no task moves back.`, {
-      zh: `${leader} 恢复后成为跟随者。它得到全局服务的任务，但其他任务不会迁回。`,
+    lab.say(`${leader} returns as a follower in the new term. It gets its global task, but no task of web.`, {
+      zh: `${leader} 恢复后成为新任期中的跟随者。它得到全局服务的任务，但 web 的任务不会迁回。`,
     });
+    const beforeReturn = webTasks();
     lab.restart(leader);
     lab.untilNode(leader, 'ready');
     lab.untilConverged();
+    const returned = () => lab.raftState().find(({ name }) => name === leader);
+    lab.until(`${leader} to hear from the leader`, () => returned()?.leader !== undefined);
+    lab.expectEqual(
+      'its role and term',
+      [returned()?.role, returned()?.term],
+      ['follower', lab.term(lab.untilLeader())],
+    );
+    lab.expect(`tasks agent 1 ${leader}`);
+    lab.expect('web has the same tasks', webTasks().join() === beforeReturn.join());
   },
 } satisfies Scenario;

@@ -52,18 +52,20 @@ export function figuresOf(
   );
   const hasChanged = ({ swarm, ...service }: (typeof all)[number]): number =>
     Number(!swarmsOf(before)[swarm]?.services.some((old) => equalData(old, service)));
-  const wanted = named.length > 0 ? named : all;
+  const showsAll =
+    named.length === 0 && !(subjects.length > 0 && subjects.every(({ kind }) => kind === 'vote'));
+  const wanted = showsAll ? all : named;
   const services = highest(wanted, maxServices, hasChanged);
   const events = entries.flatMap((entry) => (entry.what === 'event' ? entry.event.what : []));
   const isAboutRaft =
     events.includes('asks') || subjects.some(({ kind }) => kind === 'vote' || kind === 'quorum');
-  const showsRaft = isAboutRaft || named.length === 0;
+  const showsRaft = isAboutRaft || showsAll;
   const table = [
     ['', ...machines.map(({ name }) => name)],
     ...machineRows(
       picture,
       showsRaft,
-      named.length === 0 || named.some(({ id }) => picture.placements.get(id)?.excluded.size),
+      showsAll || named.some(({ id }) => picture.placements.get(id)?.excluded.size),
       t,
     )
       .map(([label, cell]) => [label, ...machines.map((machine) => cell(machine) || '')])

@@ -27,13 +27,14 @@ async function pageOf(command: string, lines: readonly string[], ...flags: strin
   return { code, page: readFileSync(`${file}.html`, 'utf8') };
 }
 
-test('the tour fits 110 lines of 100 columns, and ends with its outcome and what to try', async () => {
+test('the tour fits 125 lines of 100 columns, and ends with its outcome and what to try', async () => {
   const { code, out } = await inProcess([]);
   const lines = out.trimEnd().split('\n');
-  expect([code, lines.length <= 110, lines.filter(({ length }) => length > 100)]).toEqual([0, true, []]);
+  expect([code, lines.length <= 125, lines.filter(({ length }) => length > 100)]).toEqual([0, true, []]);
   expect(out).toMatch(
-    /--constraint.*--mode global.*completed the update.*completed the rollback.*2 of 3 votes/s,
+    /--constraint.*--mode global.*completed the update.*(?:=x\.+=.*){3}.*service rollback.*= nginx:1.29-broken.*2 of 3 votes/s,
   );
+  expect(lines.findLast((line) => line.includes('| term'))).toMatch(/term +(\d+) +\1 +\1$/);
   expect(lines.slice(-4).join('\n')).toMatch(/^The tour passed.*play tour.*learn/s);
 });
 
