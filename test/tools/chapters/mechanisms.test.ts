@@ -216,6 +216,7 @@ test.each([
     'lab close-port manager1 2377; sleep 60',
     /steps down.*closed +2377\/tcp.*Quorum: 2 managers/s,
   ],
+  ['a manager at another address', 3, 'lab change-address manager3 192.168.99.200', /Quorum: 2 managers/],
   ['a forced cluster', 1, 'docker swarm init --force-new-cluster', /only manager, and keeps the state/],
   ['an update of ports', 1, 'docker service update --publish-rm 80 web', /web\.1 +-~*\.+#+/],
   ['the container of a down node', 1, 'lab isolate worker1; sleep 30', /web 1\/1 +excluded +\[web:1\]/],

@@ -75,8 +75,10 @@ export function reachableFrom(swarm: Swarm, host: string, { members }: ManagerSt
     return runs && !world.isPaused(other);
   });
   if (!able.some((member) => member.host === host)) return 0;
+  const hasMoved = (name: string): boolean =>
+    able.some((member) => member.host === name && world.addresses.reach(member) !== name);
   const reaches = (from: string, to: string): boolean =>
-    !world.isCut(from, to) && !world.isClosed(to, managersPort, from);
+    !world.isCut(from, to) && !world.isClosed(to, managersPort, from) && !hasMoved(to);
   return able.filter(({ host: other }) => other === host || (reaches(host, other) && reaches(other, host)))
     .length;
 }
