@@ -41,6 +41,9 @@ export default [
     cluster: { managers: 1, workers: 3 },
 
     script(lab) {
+      lab.say(
+        'Each task of edge holds port 80 of a worker. Updates are start-first: an old task stops only when its replacement runs.',
+      );
       const constraints = ['node.role==worker'];
       lab.service.create('edge', {
         image: 'edge:1',
@@ -50,14 +53,19 @@ export default [
         update,
       });
       lab.untilConverged('edge');
+      lab.expectEqual('the nodes of edge', new Set(lab.running('edge').map(({ node }) => node)).size, 3);
 
-      lab.say('The first new task needs port 80, which the three old tasks hold.');
+      lab.say(
+        'The first new task needs port 80, which the three old tasks hold. It waits, and nothing fails or rolls back.',
+      );
       const first = expectBlockedUpdate(
         lab,
         'no suitable node (host-mode port already in use on 3 nodes; scheduling constraints not satisfied on 1 node)',
       );
 
-      lab.say('With stop-first, the old tasks stop one by one, and the other two slots get their ports.');
+      lab.say(
+        'With stop-first, the old tasks stop, and two slots get their ports. The task that waited stays pending, although a port is free.',
+      );
       lab.service.update('edge', { update: { order: 'stop-first' } });
       lab.untilUpdate('edge', 'completed');
       lab.wait('1m');
@@ -69,7 +77,7 @@ export default [
         [first],
       );
       lab.say(
-        `After the update, ${first} failed to schedule once more, as a task of an older spec. It is not retried, but a forced update replaces it.`,
+        `The scheduler does not try ${first} again, because it belongs to an older spec. A forced update replaces it.`,
       );
       lab.explain(first);
       lab.service.update('edge', { force: true });
@@ -86,9 +94,15 @@ export default [
     cluster: { managers: 1, workers: 3 },
 
     script(lab) {
+      lab.say(
+        'edge allows one task per node, and has one on each of the three workers. Updates are start-first.',
+      );
       lab.node.update('manager1', { availability: 'drain' });
       lab.service.create('edge', { image: 'edge:1', replicas: 3, maxReplicasPerNode: 1, update });
       lab.untilConverged('edge');
+      lab.expectEqual('the nodes of edge', new Set(lab.running('edge').map(({ node }) => node)).size, 3);
+
+      lab.say('The first new task finds no node below the limit. It waits, and nothing fails or rolls back.');
       expectBlockedUpdate(
         lab,
         'no suitable node (max replicas per node limit exceed; 1 node not available for new tasks)',

@@ -18,6 +18,7 @@ export default {
   cluster: { managers: 1, workers: 3 },
 
   script(lab) {
+    lab.say('web publishes port 8080 in ingress mode. Two nodes run a task, and all four accept requests.');
     lab.service.create('web', {
       image: 'nginx:1.27',
       replicas: 2,
@@ -29,12 +30,11 @@ export default {
     const homes = () =>
       [...new Set(lab.running('web').map(({ node }) => node))].sort((a, b) => (a < b ? -1 : 1));
 
-    lab.say('Two tasks run, and all four nodes accept requests.');
     lab.expectEqual('nodes that run web', homes().length, 2);
     lab.expectEqual('nodes that accept requests', open(lab), nodes);
 
     lab.say(
-      'Of ten requests to one node, five go to each task. The container sees the address of the node that accepted the request, not the client address.',
+      'Of ten requests to one node, five go to each task. The container sees an address on the ingress network, not the client address.',
     );
     const asked = nodes.find((node) => !homes().includes(node)) ?? '';
     const replies = Array.from({ length: 10 }, () => lab.request(`${asked}:8080`));
@@ -50,27 +50,38 @@ export default {
       replies.every(({ client }) => client.startsWith('10.0.0.')),
     );
 
-    lab.say('A drained node still accepts requests. So do the workers while the manager is down.');
+    lab.say('A drained node runs no task, but still accepts requests.');
     const [home = ''] = homes();
     lab.node.update(home, { availability: 'drain' });
     lab.untilConverged('web');
     lab.wait('3s');
+    lab.expectEqual(`containers on ${home}`, lab.containers(home), []);
     lab.expectEqual('nodes that accept requests', open(lab), nodes);
-    lab.node.update(home, { availability: 'active' });
+
+    lab.say('The workers also accept requests while the manager is down.');
     lab.crash('manager1');
     lab.wait('1m');
     const workers = nodes.slice(1);
     lab.expectEqual('workers that accept requests without a manager', open(lab), workers);
-    lab.restart('manager1');
-    lab.untilLeader();
-    lab.until('all nodes to be ready', () => lab.nodes().every(({ status }) => status === 'ready'));
 
     lab.say(
-      'The port changes to host mode in two steps, because the routing mesh holds it until the last old task has stopped.',
+      'The manager returns. To change the port to host mode, it is first removed from the routing mesh. That replaces every task.',
     );
+    lab.restart('manager1');
+    lab.untilStableLeader();
+    lab.node.update(home, { availability: 'active' });
+    const inMesh = lab.running('web').map(({ id }) => id);
     lab.service.update('web', { publish: [] });
     lab.untilUpdate('web', 'completed');
-    lab.say('A running container cannot change its ports, so each step replaces every task.');
+    lab.expect(
+      'both tasks were replaced',
+      lab.running('web').every(({ id }) => !inMesh.includes(id)),
+    );
+    lab.expectEqual('nodes that accept requests', open(lab), []);
+
+    lab.say(
+      'Publishing it in host mode replaces the tasks again. Now only their nodes accept requests, and a task sees the client address.',
+    );
     const before = lab.running('web').map(({ id }) => id);
     lab.service.update('web', { publish: ['8080:80/tcp/host'] });
     lab.untilUpdate('web', 'completed');

@@ -11,13 +11,15 @@ backups=/var/backups/swarm
 lab say 'Three managers run the swarm, so one can stop without a loss of the quorum.'
 docker service create -d --name web --replicas 3 nginx >/dev/null
 lab wait converged web
+lab expect managers 3
 
 managers=$(docker node ls --filter role=manager --format '{{.ManagerStatus}}' | grep -cE 'Leader|Reachable')
 if [ "$managers" -lt 3 ]; then echo 'a swarm with fewer than three managers would lose its quorum' >&2; exit 1; fi
 leader=$(docker node ls --format '{{if eq .ManagerStatus "Leader"}}{{.Hostname}}{{end}}' | grep .)
 [ "$leader" != "$NODE" ] || { echo "$NODE is the leader: choose another manager" >&2; exit 1; }
 
-lab say "Docker stops on $NODE while its state is archived. Then it rejoins."
+lab say "Docker stops on $NODE while its state is archived. Then it reconnects. The other two managers keep the quorum."
+lab property 'has quorum'
 ssh "$NODE" bash -s -- "$backups" "$stamp" "$KEEP" <<'REMOTE'
 set -eu
 backups=$1 stamp=$2 keep=$3

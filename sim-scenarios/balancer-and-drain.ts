@@ -29,11 +29,16 @@ export default [
     cluster,
 
     script(lab) {
+      lab.say('Each worker runs a task of web, and a load balancer sends requests to their ingress ports.');
       deploy(lab, '8080:80');
       const balancer = lab.loadBalancer('lb', { backends: workers.map((node) => `${node}:8080`) });
       const traffic = lab.traffic({ to: 'lb', perSecond: 60 });
       lab.wait('5s');
-      lab.say('worker1 is drained. It runs no tasks and forwards the requests that it receives.');
+      lab.expectEqual('backends that are up', balancer.up().length, 3);
+
+      lab.say(
+        'worker1 is drained. It runs no tasks and forwards the requests that it receives, so none fails.',
+      );
       lab.node.update('worker1', { availability: 'drain' });
       lab.wait('30s');
       lab.expectEqual('containers on worker1', lab.containers('worker1'), []);
@@ -41,7 +46,9 @@ export default [
       traffic.stop();
       lab.expectEqual('failed requests', traffic.failed, 0);
 
-      lab.say('worker1 is powered off. The balancer marks it down after three failed health checks.');
+      lab.say(
+        'worker1 is powered off. The balancer marks it down after three failed health checks. Until then, a third of the requests fail.',
+      );
       const off = lab.traffic({ to: 'lb', perSecond: 60, timeout: '5s' });
       lab.wait('1s');
       lab.crash('worker1');
@@ -62,12 +69,15 @@ export default [
     cluster,
 
     script(lab) {
+      lab.say('Each worker runs a task of web, and a load balancer sends requests to their host ports.');
       deploy(lab, '8080:80/tcp/host');
       const balancer = lab.loadBalancer('lb', { backends: workers.map((node) => `${node}:8080`) });
       const traffic = lab.traffic({ to: 'lb', perSecond: 60 });
       lab.wait('5s');
       lab.expectEqual('failed requests before the drain', traffic.failed, 0);
-      lab.say('worker1 is drained. Its task stops, which closes the port.');
+      lab.say(
+        'worker1 is drained. Its task stops, which closes the port. Requests to it fail until the balancer marks it down.',
+      );
       lab.node.update('worker1', { availability: 'drain' });
       lab.until('the balancer to mark worker1 down', () => balancer.up().length === 2);
       lab.wait('10s');
@@ -77,7 +87,9 @@ export default [
         traffic.httpErrors > 60 && traffic.httpErrors < 160 && traffic.failed === traffic.httpErrors,
       );
 
-      lab.say('The safe order, for worker2: remove it from the balancer first, then drain it.');
+      lab.say(
+        'The safe order, for worker2: clients first move to lb2, a balancer without it. Then it is drained, and no request fails.',
+      );
       const shorter = lab.loadBalancer('lb2', { backends: ['worker3:8080'] });
       const calm = lab.traffic({ to: 'lb2', perSecond: 60 });
       lab.node.update('worker2', { availability: 'drain' });

@@ -28,12 +28,14 @@ export default {
   cluster: { managers: 1, workers: 3 },
 
   script(lab) {
+    lab.say('web runs on worker1 and worker2. Then worker3, whose disk is full, becomes available.');
     lab.node.update('manager1', { availability: 'drain' });
     lab.node.update('worker3', { availability: 'pause' });
     lab.service.create('web', { image: 'web:1', replicas: 4 });
     lab.untilConverged('web');
     lab.image('web:1', { pull: 'no space left on device' }, { on: 'worker3' });
     lab.node.update('worker3', { availability: 'active' });
+    for (const node of ['worker1', 'worker2']) lab.expect(`tasks web 2 ${node}`);
 
     lab.say(
       'One replica is added. worker3 has no task of web, so the scheduler ranks it first. It tries another node only after five failures.',
@@ -52,7 +54,9 @@ export default {
     const again = follow(lab, slot, () => lab.at(node).kill(`web.${slot}`));
     lab.expect('the replacement starts on the first attempt', again.length === 1 && again[0] !== 'worker3');
 
-    lab.say('Six minutes later the failures have expired, and worker3 ranks first again.');
+    lab.say(
+      'Six minutes later the failures have expired. The next replacement is tried on worker3 five times again.',
+    );
     lab.wait('6m');
     const later = follow(lab, slot, () => lab.at(again[0] ?? '').kill(`web.${slot}`));
     lab.expectEqual('the first five attempts', later.slice(0, 5), Array(5).fill('worker3'));

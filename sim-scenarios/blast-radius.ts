@@ -10,6 +10,9 @@ import type { Lab, Scenario } from 'swarmlab';
 const limits = { monitor: '20s', maxFailureRatio: 0.2 };
 
 function begin(lab: Lab, update: { readonly parallelism: number; readonly delay: string }): void {
+  lab.say(
+    `app has five tasks. An update replaces ${update.parallelism} at a time with a delay of ${update.delay}, and pauses if more than a fifth of them fail.`,
+  );
   lab.image('app:2', { pull: '1s', exits: { after: '10s', code: 1 } });
   lab.service.create('app', {
     image: 'app:1',
@@ -18,7 +21,11 @@ function begin(lab: Lab, update: { readonly parallelism: number; readonly delay:
     update: { ...limits, ...update },
   });
   lab.untilConverged('app');
-  lab.say('app:2 starts normally and exits 10 s later.');
+  lab.expect('app.running = 5');
+}
+
+function release(lab: Lab, outcome: string): void {
+  lab.say(`app:2 starts normally and exits 10 s later. ${outcome}`);
   lab.service.update('app', { image: 'app:2' });
 }
 
@@ -39,6 +46,7 @@ export default [
 
     script(lab) {
       begin(lab, { parallelism: 2, delay: '0s' });
+      release(lab, 'By the first crash, all five slots have it, so the pause comes too late.');
       lab.until('the first crash', () => lab.tasks('app').some(({ state }) => state === 'failed'));
       lab.expectEqual('slots with app:2', slotsOf(lab, 'app:2'), 5);
       lab.expectEqual(
@@ -55,6 +63,10 @@ export default [
 
     script(lab) {
       begin(lab, { parallelism: 2, delay: '15s' });
+      release(
+        lab,
+        'The first two tasks crash during the delay, so the update pauses and three slots keep app:1.',
+      );
       lab.untilUpdate('app', 'paused');
       lab.wait('1m');
       lab.expectEqual(
@@ -71,14 +83,21 @@ export default [
 
     script(lab) {
       begin(lab, { parallelism: 1, delay: '15s' });
+      release(lab, 'The first slot fails.');
       lab.until('the first crash', () => lab.tasks('app').some(({ state }) => state === 'failed'));
-      lab.say('1 of 5 is 0.20, which does not exceed the failure ratio of 0.20. The update continues.');
+      lab.expectEqual('slots with app:2', slotsOf(lab, 'app:2'), 1);
+
+      lab.say(
+        '1 of 5 is 0.20, which does not exceed the failure ratio of 0.20. The update continues, and pauses when the second slot fails.',
+      );
       lab.wait('1s');
       lab.expectEqual('the state of the update', lab.updateStatus('app')?.state, 'updating');
       lab.untilUpdate('app', 'paused');
       lab.expectEqual('slots with app:1', slotsOf(lab, 'app:1'), 3);
 
-      lab.say('Repeating the update resumes it. Three slots are left, so the next failure is 1 of 3.');
+      lab.say(
+        'Repeating the update resumes it. Three slots are left, so the next failure is 1 of 3 and pauses it again.',
+      );
       const before = lab.updateStatus('app')?.message;
       // The updater waits out its delay before it exits. Until then, the same spec does not start a new update.
       lab.wait('20s');

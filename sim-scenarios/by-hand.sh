@@ -6,6 +6,7 @@ lab cluster --managers 3 --workers 3 --fresh
 lab say 'The first machine starts a swarm, and prints the token with which others join.'
 docker swarm init --advertise-addr 192.168.99.100
 docker swarm join-token worker
+lab expect leader manager1
 
 lab say 'Two more managers and three workers join.'
 worker_token=$(docker swarm join-token -q worker)
@@ -19,13 +20,12 @@ done
 lab wait 5s
 docker node ls
 test "$(docker node ls -q | wc -l)" -eq 6
+lab expect managers 3
 
 lab say 'worker1 gets labels, by which it can be found.'
-docker node inspect self --pretty
 docker node update --label-add foo --label-add bar=baz worker1
 docker node ls --filter node.label=bar=baz
-
-docker swarm update --task-history-limit 1
+test "$(docker node ls --filter node.label=bar=baz --format '{{.Hostname}}')" = worker1
 
 lab say 'web gets six tasks, one on each node.'
 docker service create -d --name web --replicas 6 nginx

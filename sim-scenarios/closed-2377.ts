@@ -14,6 +14,7 @@
 import type { Lab, Scenario } from 'swarmlab';
 
 function deploy(lab: Lab): void {
+  lab.say('web runs on the two workers, and publishes port 8080.');
   lab.service.create('web', {
     image: 'nginx:1.27',
     replicas: 2,
@@ -22,6 +23,7 @@ function deploy(lab: Lab): void {
   });
   lab.untilConverged('web');
   lab.wait('5s');
+  lab.expect('web.running = 2');
 }
 
 export default [
@@ -42,30 +44,28 @@ export default [
       );
       const answer = lab.rejection(() => lab.service.scale('web', 3));
       lab.expect('manager1 lost leadership', answer?.includes('node lost leader status') === true);
-      lab.until('another leader', () => !['manager1', undefined].includes(lab.leader()), '2m');
-      const leader = lab.untilLeader();
-      const term = lab.term(leader);
 
-      lab.say('manager1 cannot be reached, so it does not learn of the new leader.');
-      lab.wait('30s');
+      lab.say(
+        'The other two elect a leader. The failed write had reached them, so it takes effect anyway: web gets a third task.',
+      );
+      lab.until('another leader', () => !['manager1', undefined].includes(lab.leader()), '2m');
+      const term = lab.term(lab.untilLeader());
+      lab.until('web.running = 3');
+      const wanted = lab.tasks('web').filter(({ desired }) => desired === 'running');
+      lab.expectEqual('tasks of web', wanted.length, 3);
+
+      lab.say('manager1 cannot be reached, so it does not learn of the new leader, and is marked down.');
+      lab.wait('90s');
       const lost = lab.rejection(() => lab.node.ls());
       lab.expect(
         'manager1 reports that there is no leader',
         lost?.includes('The swarm does not have a leader') === true,
       );
-      lab.untilNode('manager1', 'down');
-      for (const worker of ['worker1', 'worker2']) lab.untilNode(worker, 'ready');
-      lab.say(
-        'The failed write takes effect anyway: its entry had reached the followers, and the new leader commits it.',
-      );
-      lab.untilConverged('web');
-      const wanted = lab.tasks('web').filter(({ desired }) => desired === 'running');
-      lab.expectEqual('tasks of web', wanted.length, 3);
+      lab.expect('node manager1 down');
 
       lab.say(
-        'The port is reopened. manager1 has campaigned in higher terms, and the others now see its term.',
+        'The port is reopened. manager1 has campaigned in higher terms, and the others now see its term. That forces another election.',
       );
-      lab.wait('1m');
       lab.openPort('manager1', '2377');
       // The leader's connection recovers at its next TCP retransmission, within 53 s.
       lab.until('the leader to step down', () => lab.leader() === undefined, '1m');
@@ -85,7 +85,7 @@ export default [
       const before = ['worker1', 'worker2'].map((worker) => lab.containers(worker));
       const traffic = lab.traffic({ to: 'worker1:8080', perSecond: 10 });
       lab.say(
-        'Port 2377 is closed on the only manager. After 15 s without heartbeats, all workers are Down.',
+        'Port 2377 is closed on the only manager. After 15 s without heartbeats, all workers are Down. Their containers keep serving requests.',
       );
       lab.closePort('manager1', '2377');
       lab.untilNode('worker1', 'down');
@@ -129,17 +129,16 @@ export default [
     cluster: { managers: 1 },
 
     script(lab) {
-      lab.addMachine('second');
       lab.say('A worker needs no inbound connection to join, report status and run tasks.');
+      lab.addMachine('second');
       lab.closePort('second', '2377');
       lab.at('second').swarm.join('manager1', lab.swarm.joinToken('worker'));
       lab.untilNode('second', 'ready');
       lab.service.create('web', { image: 'nginx:1.27', constraints: ['node.hostname==second'] });
       lab.untilConverged('web');
+      lab.expect('tasks web 1 second');
 
-      lab.say(
-        'A manager must be reachable. The leader checks this before it adds the node to the Raft group.',
-      );
+      lab.say('The node is promoted. The leader cannot reach it, so it does not add it to the Raft group.');
       lab.node.promote('second');
       lab.wait('1m');
       lab.expectEqual('managers', lab.managers(), ['manager1']);
@@ -148,6 +147,7 @@ export default [
       lab.openPort('second', '2377');
       lab.until('a second manager', () => lab.managers().includes('second'), '1m');
       lab.wait('2s');
+      lab.expect('managers 2');
     },
   },
 ] satisfies Scenario[];

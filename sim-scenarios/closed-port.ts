@@ -13,6 +13,7 @@ import type { Lab, Scenario } from 'swarmlab';
 const nodes = ['manager1', 'worker1', 'worker2'];
 
 function deploy(lab: Lab): void {
+  lab.say('web has a task on each worker, and every node accepts requests on port 8080.');
   lab.service.create('web', {
     image: 'nginx:1.27',
     replicas: 2,
@@ -45,7 +46,9 @@ export default [
 
     script(lab) {
       deploy(lab);
-      lab.say('Port 4789/udp is closed on worker2.');
+      lab.say(
+        'Port 4789/udp, which carries the overlay network, is closed on worker2. Docker shows no problem, but half of the requests time out.',
+      );
       lab.closePort('worker2', '4789/udp');
       const traffic = lab.traffic({ to: 'manager1:8080', perSecond: 20 });
       lab.wait('5m');
@@ -58,7 +61,9 @@ export default [
       lab.expectEqual('refused requests', traffic.refused, 0);
       lab.expectEqual('nodes that responded', [...traffic.byNode.keys()], ['worker1']);
 
-      lab.say('Two requests to each node: the round robin sends one to the reachable task.');
+      lab.say(
+        'Two requests to each node: the round robin sends one to the task that the node can reach, and the other times out.',
+      );
       for (const node of nodes) {
         const errors = [lab.request(`${node}:8080`).error, lab.request(`${node}:8080`).error];
         lab.expectEqual(`successful requests to ${node}`, errors.filter((error) => error === '').length, 1);
@@ -81,7 +86,7 @@ export default [
     script(lab) {
       deploy(lab);
       lab.say(
-        'The gossip port, 7946 TCP and UDP, is closed on worker2. Its outgoing messages still arrive. manager1 declares it dead again and again, and sends it fewer requests.',
+        'The gossip port, 7946 TCP and UDP, is closed on worker2. Its outgoing messages still arrive. No request fails, but worker2 gets fewer than half of them.',
       );
       lab.closePort('worker2', '7946');
       const traffic = lab.traffic({ to: 'manager1:8080', perSecond: 20 });

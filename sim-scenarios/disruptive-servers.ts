@@ -24,13 +24,19 @@ function settled(lab: Lab): { readonly leader: string; readonly term: number } {
   return { leader, term };
 }
 
-/** Isolates a follower for 40 s, three times. Returns the number of elections won. */
-function badCable(lab: Lab): number {
-  let elections = 0;
+function begin(lab: Lab): { readonly leader: string; readonly term: number } {
+  lab.say('With working links, three managers keep their leader and its term.');
+  return settled(lab);
+}
+
+/** Isolates a follower for 40 s, three times. */
+function badCable(lab: Lab, hasPreVote: boolean): void {
+  let before = begin(lab);
   for (const time of ['first', 'second', 'third']) {
-    const before = settled(lab);
     const name = follower(lab);
-    lab.say(`${name} is disconnected for the ${time} time, for 40 s.`);
+    lab.say(
+      `${name} is disconnected for the ${time} time, for 40 s. ${hasPreVote ? 'It keeps its term, so its return causes no election.' : 'It returns with a higher term, which forces an election.'}`,
+    );
     lab.isolate(name);
     lab.wait('40s');
     lab.expectEqual('the leader meanwhile', lab.leader(), before.leader);
@@ -38,10 +44,10 @@ function badCable(lab: Lab): number {
     // Long enough for TCP's next retransmission, a heartbeat and its response.
     lab.wait('30s');
     const next = lab.untilLeader('5m');
-    if (lab.term(next) > before.term) elections++;
+    if (hasPreVote) lab.expectEqual('the term', lab.term(next), before.term);
+    else lab.expect('there was an election', lab.term(next) > before.term);
+    before = settled(lab);
   }
-  settled(lab);
-  return elections;
 }
 
 export default [
@@ -49,14 +55,14 @@ export default [
     title: 'Disruptive servers: a flaky link causes an election at each reconnection',
     cluster: { managers: 3 },
     script(lab) {
-      lab.expectEqual('elections', badCable(lab), 3);
+      badCable(lab, /* hasPreVote */ false);
     },
   },
   {
     title: 'Disruptive servers: with pre-vote, a flaky link causes no election',
     cluster: { managers: 3, preVote: true },
     script(lab) {
-      lab.expectEqual('elections', badCable(lab), 0);
+      badCable(lab, /* hasPreVote */ true);
     },
   },
   {
@@ -64,7 +70,7 @@ export default [
     cluster: { managers: 3 },
 
     script(lab) {
-      const { term } = settled(lab);
+      const { term } = begin(lab);
       lab.say(
         'manager3 can send but no longer receives. It campaigns in ever higher terms. TCP needs both directions, so its connections stall and the others never see those terms.',
       );
@@ -92,7 +98,7 @@ export default [
     cluster: { managers: 3 },
 
     script(lab) {
-      const { term } = settled(lab);
+      const { term } = begin(lab);
       lab.say('manager3 is isolated, then demoted and removed without its knowledge.');
       lab.isolate('manager3');
       lab.untilNode('manager3', 'down');
@@ -100,13 +106,23 @@ export default [
       lab.wait('10s');
       lab.node.remove('manager3');
       lab.until('manager3 to campaign', () => lab.term('manager3') > term);
+      lab.expectEqual(
+        'the listed nodes',
+        lab
+          .nodes()
+          .map(({ name }) => name)
+          .toSorted(),
+        ['manager1', 'manager2'],
+      );
 
-      lab.say('The link is restored. manager3 has a higher term than the leader and requests votes.');
+      lab.say(
+        'The link is restored. manager3 has a higher term than the leader, but is told that it is no longer a member. It stops its Raft node.',
+      );
       lab.heal();
       lab.until('manager3 to learn that it was removed', () => !lab.managers().includes('manager3'), '1m');
-      lab.say(
-        'manager3 learned that it is no longer a member and stopped its Raft node. There was no election.',
-      );
+      lab.expect('managers 2');
+
+      lab.say('There is no election: the other two keep their leader and their term.');
       lab.wait('2m');
       lab.expectEqual('the leader', lab.leader(), 'manager1');
       lab.expectEqual('the terms of the others', [lab.term('manager1'), lab.term('manager2')], [term, term]);

@@ -11,6 +11,7 @@ export default {
   cluster: { managers: 1, workers: 2 },
 
   script(lab) {
+    lab.say('counter has one replica, with a local volume.');
     lab.service.create('counter', {
       image: 'counter:1',
       env: ['SLOT={{.Task.Slot}}'],
@@ -21,8 +22,11 @@ export default {
     const { node: first, taskId } = lab.container('counter.1');
     const second = first === 'worker1' ? 'worker2' : 'worker1';
     lab.wait('30s');
+    lab.expect('counter.running = 1');
 
-    lab.say(`${first} is isolated. Its container keeps running.`);
+    lab.say(
+      `${first} is isolated. Its container keeps running, while the manager starts a replacement on ${second}.`,
+    );
     lab.isolate(first);
     lab.untilNode(first, 'down');
     lab.untilConverged('counter');
@@ -30,7 +34,7 @@ export default {
     lab.expectEqual(`containers on ${second}`, lab.containers(second), ['counter.1']);
     lab.expectEqual('running tasks according to docker', lab.running('counter').length, 1);
 
-    lab.say('Both containers count, each in its own local volume.');
+    lab.say('Each container writes to its own local volume. Ten minutes later, both still run.');
     lab.volume(first, 'data').write('count', '1');
     lab.volume(second, 'data').write('count', '1');
     lab.wait('10m');

@@ -19,6 +19,7 @@ export default {
     lab.service.create('web', { image: 'nginx:1.27', replicas: 6 });
     lab.untilConverged('web');
     lab.expectEqual('the tasks on worker1, worker2, worker3', spread(), [2, 2, 2]);
+    lab.expect('leader manager1');
 
     lab.say(
       'worker1 is drained. Both of its tasks stop at once, and their replacements then start elsewhere.',
@@ -51,7 +52,7 @@ export default {
     lab.expectEqual('the tasks on worker2', on('worker2'), 3);
     lab.expectEqual('the tasks on worker1 and worker3', on('worker1') + on('worker3'), 9);
 
-    lab.say('A task that fails on worker2 is replaced on another node 5 s later.');
+    lab.say('A task that fails on the paused worker2 is replaced on another node 5 s later.');
     const [victim] = lab.containers('worker2');
     lab.at('worker2').kill(victim ?? '');
     lab.until('the task to fail', () => lab.running('web').length === 11);

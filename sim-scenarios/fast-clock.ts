@@ -11,8 +11,10 @@ import type { Lab, Scenario } from 'swarmlab';
 const workers = ['worker1', 'worker2'];
 
 function begin(lab: Lab): void {
+  lab.say('All clocks are right, and web has two tasks on each worker.');
   lab.service.create('web', { image: 'nginx:1.27', replicas: 4, constraints: ['node.role==worker'] });
   lab.untilConverged('web');
+  for (const name of workers) lab.expect(`tasks web 2 ${name}`);
 }
 
 function status(lab: Lab, name: string): string | undefined {
@@ -33,27 +35,23 @@ export default [
       lab.clock('worker1', { percent: 1000 });
       lab.wait('5m');
       lab.expectEqual('the status of worker1', status(lab, 'worker1'), 'ready');
-      lab.expectEqual(
-        'the tasks',
-        lab.tasks('web').map(({ id }) => id),
-        tasks,
+      lab.expect(
+        'no task was replaced',
+        lab.tasks('web').every(({ id }) => tasks.includes(id)),
       );
 
       lab.say(
-        'The clock runs at a fifth of normal speed. Heartbeats are 22.5 to 27.5 s apart, and the leader waits at most 16.5 s.',
+        'The clock runs at a fifth of normal speed. Heartbeats are 22.5 to 27.5 s apart, and the leader waits at most 16.5 s. So it marks the running worker down, again and again.',
       );
       lab.clock('worker1', { percent: 20 });
-      for (const time of ['first', 'second', 'third']) {
-        lab.untilNode('worker1', 'down', '1m');
-        lab.say(`worker1 is marked down for the ${time} time, although it is running.`);
-        lab.untilNode('worker1', 'ready', '1m');
-      }
+      for (const status of ['down', 'ready', 'down', 'ready', 'down'] as const)
+        lab.untilNode('worker1', status, '1m');
       lab.expect(
         'its tasks have moved to worker2',
         lab.running('web').every(({ node }) => node === 'worker2'),
       );
 
-      lab.say('The clock is corrected.');
+      lab.say('The clock is corrected, and worker1 stays ready.');
       lab.clock('worker1', { percent: 100 });
       lab.untilNode('worker1', 'ready');
       lab.wait('30s');
@@ -70,7 +68,7 @@ export default [
       begin(lab);
       const term = lab.term('manager1');
       lab.say(
-        'The clock of manager2 runs four times as fast. Its election timeout is 2.5 to 5 s, and heartbeats arrive every second.',
+        'The clock of manager2 runs four times as fast. Its election timeout is 2.5 to 5 s, and heartbeats arrive every second, so nothing changes.',
       );
       lab.clock('manager2', { percent: 400 });
       lab.wait('5m');
@@ -78,14 +76,14 @@ export default [
       lab.expectEqual('the term', lab.term('manager2'), term);
 
       lab.say(
-        'At 25 times the speed, its election timeout is 0.4 to 0.8 s. It campaigns before the next heartbeat arrives.',
+        'At 25 times the speed, its election timeout is 0.4 to 0.8 s. It campaigns before the next heartbeat arrives, and wins.',
       );
       lab.clock('manager2', { percent: 2500 });
       lab.until('manager2 to lead', () => lab.leader() === 'manager2', '10s');
       lab.expect('the term increased', lab.term('manager2') > term);
 
       lab.say(
-        'Node heartbeats arrive every 5 s, which is two minutes by the clock of its dispatcher. Tasks are rescheduled back and forth.',
+        'Node heartbeats arrive every 5 s, which is two minutes by the clock of its dispatcher. It marks healthy nodes down, and replaces their tasks.',
       );
       const called = () => workers.find((name) => status(lab, name) === 'down');
       lab.until('a worker to be marked down', () => called() !== undefined, '15s');

@@ -16,22 +16,20 @@ interface Times {
 }
 
 function crash(lab: Lab): Times {
-  lab.say('worker1 loses power.');
+  lab.say(
+    'worker1 loses power. After three heartbeat periods of silence it is marked down, and its tasks are replaced.',
+  );
   lab.crash('worker1');
   const crashed = lab.seconds;
   lab.untilNode('worker1', 'down', '3m');
   const noticed = lab.seconds - crashed;
   lab.untilConverged('web');
   const replaced = lab.seconds - crashed - noticed;
-  lab.say(`Down after ${noticed.toFixed(1)} s; all tasks run again ${replaced.toFixed(1)} s later.`);
-  lab.restart('worker1');
-  lab.untilNode('worker1', 'ready');
   return { noticed, replaced };
 }
 
 /** Disconnects worker2 for 20 s. Returns whether it was marked down. */
 function pullCable(lab: Lab): boolean {
-  lab.say('worker2 is disconnected for 20 s.');
   lab.isolate('worker2');
   const end = lab.seconds + 20;
   let wasDown = false;
@@ -46,8 +44,10 @@ function pullCable(lab: Lab): boolean {
 }
 
 function begin(lab: Lab): void {
+  lab.say('web has two tasks on each worker. By default, a node sends the manager a heartbeat every 5 s.');
   lab.service.create('web', { image: 'nginx:1.27', replicas: 6, constraints: ['node.role==worker'] });
   lab.untilConverged('web');
+  for (const name of ['worker1', 'worker2', 'worker3']) lab.expect(`tasks web 2 ${name}`);
 }
 
 export default [
@@ -61,6 +61,11 @@ export default [
       lab.expect('worker1 is down 8 to 16.6 s after the crash', noticed >= 8 && noticed <= 16.6);
       lab.expect('its tasks are replaced after the restart delay of 5 s', replaced >= 5 && replaced < 8);
 
+      lab.say(
+        'worker1 returns, and worker2 is disconnected for 20 s. The manager cannot tell that from a crash, so worker2 loses its tasks.',
+      );
+      lab.restart('worker1');
+      lab.untilNode('worker1', 'ready');
       const onWorker2 = () => lab.running('web').filter(({ node }) => node === 'worker2').length;
       lab.expect('worker2 runs some tasks', onWorker2() > 0);
       lab.expect('an outage of 20 s marks a healthy node down', pullCable(lab));
@@ -74,12 +79,16 @@ export default [
 
     script(lab) {
       begin(lab);
+
+      lab.say(
+        'The heartbeat period is raised to 30 s. Now worker2 can be disconnected for 20 s and keep its tasks.',
+      );
       lab.swarm.setDispatcherHeartbeat('30s');
       lab.wait('1m');
       const before = lab.containers('worker2');
       lab.expect('an outage of 20 s is not detected', !pullCable(lab));
-      lab.expectEqual('the tasks on worker2', lab.containers('worker2'), before);
       lab.wait('1m');
+      lab.expectEqual('the tasks on worker2', lab.containers('worker2'), before);
 
       const { noticed } = crash(lab);
       lab.expect('worker1 is down 58 to 91.6 s after the crash', noticed >= 58 && noticed <= 91.6);

@@ -35,6 +35,12 @@ export default {
       ...followers.map(({ name, log }) => ({ name, log, term: 7 })),
     ]);
 
+    lab.expectEqual(
+      'the number of different logs',
+      new Set(['leader', ...followers.map(({ name }) => name)].map((name) => harness.log(name).join())).size,
+      7,
+    );
+
     lab.say('The top node campaigns in term 8. A node votes for it unless its own log is more up to date.');
     harness.campaign('leader');
     for (const { name } of followers) {
@@ -46,7 +52,9 @@ export default {
     lab.expectEqual('the log of the leader, with the first entry of its term', harness.log('leader'), made);
 
     for (const { name, log, appends } of followers) {
-      lab.say(`Follower (${name}) has ${log.join(' ')}.`);
+      lab.say(
+        `Follower (${name}) has ${log.join(' ')}. After ${appends === 1 ? 'one append' : 'two appends'}, it has the log of the leader.`,
+      );
       let needed = 0;
       while (harness.log(name).join() !== made.join()) {
         harness.exchange('leader', name);

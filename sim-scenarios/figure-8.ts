@@ -35,6 +35,8 @@ function untilC(lab: Lab): RaftHarness {
     { oneByOne: true },
   );
 
+  lab.expectEqual('the nodes that have 1/1', holders(harness, 1, 1), 5);
+
   lab.say('(a) S1 is elected in term 2. Its first entry, 2/2, reaches S2; then S1 crashes.');
   ask(harness, 'S1', 'S2', 'S3', 'S4', 'S5');
   harness.exchange('S1', 'S2');
@@ -46,6 +48,7 @@ function untilC(lab: Lab): RaftHarness {
   );
   ask(harness, 'S5', 'S2', 'S3', 'S4');
   lab.expect('S5 leads', harness.leads('S5'));
+  lab.expectEqual('the nodes that have 3/2', holders(harness, 3, 2), 1);
   harness.crash('S5');
 
   lab.say('(c) S1 restarts. S3 and S4 have already voted in term 3, so S1 campaigns again in term 4.');
@@ -56,7 +59,9 @@ function untilC(lab: Lab): RaftHarness {
   harness.drop('S1', 'S4');
   lab.expect('S1 leads in term 4', harness.leads('S1') && harness.term('S1') === 4);
 
-  lab.say('S1 resumes replication. S2 already has 2/2, and S3 receives it now.');
+  lab.say(
+    'S1 resumes replication. S2 already has 2/2, and S3 receives it now. A majority has it, but S1 does not commit an entry of an earlier term.',
+  );
   harness.exchange('S1', 'S2');
   harness.exchange('S1', 'S3');
   harness.exchange('S1', 'S3');
@@ -101,7 +106,7 @@ export default [
     script(lab) {
       const harness = untilC(lab);
       lab.say(
-        '(e) Before it crashes, S1 also replicates 4/3, an entry of its own term, to S3. S1, S2 and S3 are a majority.',
+        '(e) Before it crashes, S1 also replicates 4/3, an entry of its own term, to S3. S1, S2 and S3 are a majority, so 4/3 is committed, and with it 2/2.',
       );
       harness.exchange('S1', 'S3');
       lab.expectEqual('the nodes that have 4/3', holders(harness, 4, 3), 3);

@@ -18,7 +18,9 @@ export default {
       lab.wait('1s');
     };
 
-    lab.say('The program exits after 20 s, every time it starts.');
+    lab.say(
+      'The program exits after 20 s, every time it starts. However often it crashes, docker service ps lists at most five tasks, including the newest.',
+    );
     lab.image('web:1', { exits: { after: '20s', code: 1 } });
     lab.service.create('web', { image: 'web:1' });
     lab.untilConverged('web');
@@ -37,6 +39,7 @@ export default {
     lab.expectEqual('the rows', rows('web'), 2);
 
     lab.say('A service with three restart attempts keeps four rows, regardless of the history limit.');
+    lab.service.remove('web');
     lab.image('job:1', { exits: { after: '1s', code: 1 } });
     lab.service.create('job', { image: 'job:1', restart: { maxAttempts: 3, delay: '1s' } });
     lab.wait('2m');

@@ -2,25 +2,28 @@
 # requests fail.
 set -e
 
-lab say 'web publishes port 8080 on every node.'
+lab say 'web has a task on each worker, and publishes port 8080 on every node.'
 lab image web:1 --response-time 5ms
-docker service create -d --name web --replicas 3 -p 8080:80 web:1
+docker service create -d --name web --replicas 3 -p 8080:80 --constraint node.role==worker web:1
 lab wait converged web
+curl -s manager1:8080
+lab expect web responds
 
-curl -s worker1:8080
 lab say 'A load balancer spreads the requests over the three workers.'
 lab balancer front worker1:8080 worker2:8080 worker3:8080
 sleep 10
 curl -s front
 
 lab load front:80 --rate 50 --for 10s --max-failed 0
+lab expect web responds via front
 
 lab say 'A drained node runs no tasks, but still forwards requests, so none fails.'
 docker node update --availability drain worker1
 lab load front:80 --rate 50 --for 10s --max-failed 0
+lab expect tasks web 0 worker1
 
-lab say 'The balancer marks a dead machine down after three failed checks. Until then, every third request fails.'
+lab say 'The balancer marks a dead machine down after three failed checks. Requests fail only until the balancer and the routing mesh have noticed.'
 lab crash worker2
 lab load front:80 --rate 50 --for 30s
 lab load front:80 --rate 50 --for 10s --max-failed 0
-lab status
+lab expect web responds via front

@@ -15,8 +15,10 @@ const leaving =
 const gone = ['manager4', 'manager5'];
 
 function begin(lab: Lab): void {
+  lab.say('The swarm has five managers, so its quorum is three.');
   lab.service.create('web', { image: 'nginx:1.27', replicas: 2, constraints: ['node.role==worker'] });
   lab.untilConverged('web');
+  lab.expect('managers 5');
 }
 
 /** The manager rows of `docker node ls`. */
@@ -47,7 +49,9 @@ export default [
         lab.rejection(() => lab.at('manager4').swarm.leave()),
         leaving,
       );
-      lab.say('With --force, the managers leave without notifying the others.');
+      lab.say(
+        'With --force, two managers leave without notifying the others. They remain members of the Raft group, and cannot be removed.',
+      );
       for (const name of gone) lab.at(name).swarm.leave({ force: true });
       for (const name of gone) lab.untilNode(name, 'down');
       lab.expectEqual('the managers of the swarm', managers(lab), [
@@ -87,12 +91,13 @@ export default [
       }
       lab.expectEqual('the number of managers of the swarm', managers(lab, leader).length, 3);
 
-      lab.say('manager3 fails again. Two of three are a majority.');
+      lab.say('manager3 fails again. Now two of three are a majority, and the swarm accepts commands.');
       lab.crash('manager3');
       lab.until('a leader', () => lab.leader() !== undefined && lab.leader() !== 'manager3', '5m');
       lab.wait('1m');
       lab.service.scale('web', 4);
       lab.untilConverged('web');
+      lab.expect('web.running = 4');
     },
   },
   {
@@ -101,7 +106,7 @@ export default [
 
     script(lab) {
       begin(lab);
-      lab.say('The same two managers leave one at a time. Each is demoted first, so it no longer counts.');
+      lab.say('Two managers leave one at a time. Each is demoted first, so it no longer counts.');
       for (const name of gone) {
         lab.node.demote(name);
         lab.until(`${name} to become a worker`, () => !lab.managers().includes(name));
@@ -120,6 +125,7 @@ export default [
       lab.untilConverged('web');
       lab.wait('5m');
       lab.expectEqual('the leader', lab.leader(), 'manager1');
+      lab.expect('web.running = 4');
     },
   },
 ] satisfies Scenario[];

@@ -17,6 +17,7 @@ function containers(lab: Lab): number {
 
 /** Crashes two of the three managers, then kills a container. */
 function loseQuorum(lab: Lab): void {
+  lab.say('The swarm has three managers, and web runs six containers on the workers.');
   lab.service.create('web', { image: 'nginx:1.27', replicas: 6, constraints: ['node.role==worker'] });
   lab.untilConverged('web');
   lab.expectEqual('running containers', containers(lab), 6);
@@ -24,6 +25,7 @@ function loseQuorum(lab: Lab): void {
   lab.say('manager2 and manager3 lose power. Within 20 s, manager1 detects that it has lost the quorum.');
   lab.crash('manager2', 'manager3');
   lab.until('the leader to step down', () => lab.leader() === undefined, '20s');
+  lab.expect('there is no leader', lab.leader() === undefined);
 
   lab.say('A container dies. Without a leader it is not replaced. The others keep running.');
   const [victim] = lab.containers('worker1');
@@ -50,7 +52,7 @@ export default [
 
     script(lab) {
       loseQuorum(lab);
-      lab.say('The managers restart, and a normal election restores the swarm.');
+      lab.say('The managers restart, and elect a leader. It learns of the dead container and replaces it.');
       lab.restart('manager2', 'manager3');
       lab.untilLeader('5m');
       expectHealed(lab);
@@ -70,19 +72,24 @@ export default [
       lab.untilLeader('2s');
       lab.expectEqual('the leader', lab.leader(), 'manager1');
       lab.say(
-        'Services, tasks and workers are preserved. The other two managers lose their votes and are marked down.',
+        'The service and the nodes are preserved. The other two managers have lost their votes, and are marked down. So is a worker, for a moment, if it is slow to find manager1.',
+      );
+      lab.expectEqual('the number of nodes', lab.nodes().length, 6);
+      lab.expectEqual(
+        'the services',
+        lab.service.ls().map(({ name }) => name),
+        ['web'],
       );
       for (const name of ['manager2', 'manager3']) {
         lab.untilNode(name, 'down');
         const down = lab.seconds - forced;
         lab.expect(`a new leader waits 27 to 33 s for ${name} to report`, down >= 27 && down <= 33.2);
       }
-      lab.say('They can be removed without being demoted.');
-      for (const name of ['manager2', 'manager3']) lab.node.remove(name);
 
       lab.say(
-        'Workers also try the dead managers, so they take time to reconnect. A late worker is briefly marked down.',
+        'They can be removed without being demoted. Once the workers have reconnected, web has six containers again.',
       );
+      for (const name of ['manager2', 'manager3']) lab.node.remove(name);
       expectHealed(lab);
       lab.expectEqual(
         'the nodes',
@@ -97,9 +104,7 @@ export default [
 
     script(lab) {
       loseQuorum(lab);
-      lab.say(
-        'Nothing is done. Agents try to reach a manager every few seconds, and keep their containers running.',
-      );
+      lab.say('Nothing is done. Twelve hours later, the five containers still run.');
       lab.wait('12h');
       lab.expectEqual('running containers', containers(lab), 5);
 

@@ -40,22 +40,19 @@ export default [
       cutOff(lab);
       const asked = lab.term('manager3') - before;
       // The first campaign starts 9 to 20 s after the last heartbeat, then one every 10 to 19 s.
-      lab.expect('its term increased by 3 to 6', asked >= 3 && asked <= 6);
+      lab.expect('the term of manager3 increased by 3 to 6', asked >= 3 && asked <= 6);
 
       lab.say(
-        'The link is restored. Once TCP has retransmitted, manager3 answers a heartbeat with its higher term. The leader steps down.',
+        'The link is restored. Once TCP has retransmitted, manager3 answers a heartbeat with its higher term. The leader steps down, and there is an election.',
       );
       const term = lab.term('manager3');
       lab.heal();
       lab.until('the leader to step down', () => lab.leader() === undefined, '1m');
       const next = lab.untilLeader('5m');
       lab.expect('the new term is higher than any term of manager3', lab.term(next) > term);
-      lab.expect(
-        'the new leader has every committed entry',
-        next !== 'manager3' || lab.running('web').length === 4,
-      );
+      lab.expect('the new leader is one of the two that have the committed change', next !== 'manager3');
 
-      lab.say('After that one election the swarm is stable, and nothing is lost.');
+      lab.say('Once it has a leader again, the swarm is stable, and nothing is lost.');
       const settled = lab.term(next);
       expectNothingLost(lab);
       lab.wait('5m');
@@ -72,7 +69,9 @@ export default [
     cluster: { managers: 3, workers: 2, preVote: true },
 
     script(lab) {
-      lab.say('manager3 is isolated for a minute. Its pre-vote requests get no response.');
+      lab.say(
+        'manager3 is isolated for a minute. Its pre-vote requests get no response, so it keeps its term.',
+      );
       const term = lab.term('manager1');
       cutOff(lab);
       lab.expectEqual('the term of manager3', lab.term('manager3'), term);

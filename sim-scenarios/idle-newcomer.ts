@@ -13,6 +13,7 @@ function spread(lab: Lab): readonly number[] {
 
 /** Starts six tasks on two workers, then adds a third worker. */
 function addWorker(lab: Lab): void {
+  lab.say('Six tasks of web share two workers.');
   lab.node.update('manager1', { availability: 'drain' });
   lab.service.create('web', { image: 'nginx:1.27', replicas: 6 });
   lab.untilConverged('web');
@@ -45,7 +46,7 @@ export default [
 
     script(lab) {
       addWorker(lab);
-      lab.say('docker service update --force replaces and reschedules every task.');
+      lab.say('docker service update --force replaces every task, which gives each worker two.');
       const before = lab.running('web').map(({ id }) => id);
       lab.service.update('web', { force: true });
       lab.untilUpdate('web', 'completed');

@@ -13,6 +13,8 @@ start --name web nginx
 start --name polite --restart-condition on-failure nginx
 lab wait converged web
 lab wait converged polite
+lab expect tasks web 1
+lab expect tasks polite 1
 
 lab say 'After docker kill, both services get a new task and container within seconds.'
 for service in web polite; do
@@ -22,6 +24,7 @@ for service in web polite; do
   after="$(container $service)"
   test -n "$after" -a "$after" != "$before"
   last $service | grep '^Failed .*non-zero exit (137)'
+  lab expect tasks $service 1
 done
 
 lab say 'After docker stop, both programs exit with 0. web restarts on any exit. polite restarts only on failure, so it stays down.'
@@ -33,7 +36,7 @@ test "$(replicas polite)" = 0/1
 docker service ps polite --format '{{.CurrentState}}' | head -n 1 | grep '^Complete'
 lab expect tasks polite 0 --message 'with on-failure, a container that was stopped manually is not replaced'
 
-lab say 'A forced update starts the service again.'
+lab say 'A forced update starts polite again.'
 docker service update -d --force polite
 lab wait converged polite
 lab expect tasks polite 1

@@ -28,4 +28,5 @@ docker service create -d --name db --constraint node.labels.disk==hdd -e POSTGRE
 docker service create -d --name web --replicas 2 --placement-pref spread=node.labels.zone --constraint node.role==worker nginx >/dev/null
 lab wait converged
 lab expect tasks db 1 worker3
-test "$(docker service ps web --format '{{.Node}}' | sort -u | wc -l)" -eq 2
+lab expect tasks web 1 worker1 --message 'zone a has one of the two tasks of web'
+lab expect tasks web 2

@@ -17,8 +17,10 @@ const noLeader =
   "Error response from daemon: rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.";
 
 function begin(lab: Lab): void {
+  lab.say('The swarm has three managers, and manager1 leads. web runs on the workers.');
   lab.service.create('web', { image: 'nginx:1.27', replicas: 4, constraints: ['node.role==worker'] });
   lab.untilConverged('web');
+  lab.expect('leader manager1');
 }
 
 function containers(lab: Lab): readonly string[] {
@@ -42,7 +44,7 @@ function waitThenRefuse(lab: Lab, host: string): void {
   lab.expectEqual('docker node ls', list(lab, host), noLeader);
   lab.expect('the command took less than 0.1 s', lab.seconds - askedAgain < 0.1);
 
-  lab.say('An hour later nothing has changed, and all containers are running.');
+  lab.say('An hour later there is still no leader, and all containers are running.');
   lab.wait('1h');
   lab.expectEqual('docker node ls', list(lab, host), noLeader);
   lab.expectEqual('running containers', containers(lab), ['web.1', 'web.2', 'web.3', 'web.4']);
@@ -55,22 +57,25 @@ export default [
 
     script(lab) {
       begin(lab);
-      lab.say('Both followers lose power. manager1 has not detected this yet and remains the leader.');
+      lab.say(
+        'Both followers lose power. manager1 remains the leader for now, and still lists them as ready.',
+      );
       lab.crash('manager2', 'manager3');
       const crashed = lab.seconds;
       lab.wait('5s');
       const answer = lab.node.ls();
+      lab.expectEqual('the status of manager1', answer[0]?.manager, 'Leader');
       lab.expectEqual(
         'docker node ls, from the local state of manager1',
         answer.map(({ name, status }) => `${name} ${status}`),
         ['manager1 ready', 'manager2 ready', 'manager3 ready', 'worker1 ready', 'worker2 ready'],
       );
 
+      lab.say(
+        'Without a majority, manager1 steps down. A command now waits for a leader, and fails after 20 s.',
+      );
       lab.until('manager1 to step down', () => lab.leader() === undefined);
       const deposed = lab.seconds - crashed;
-      lab.say(
-        `After ${deposed.toFixed(1)} s without a majority manager1 steps down. Commands wait for a leader.`,
-      );
       lab.expect(
         'manager1 stepped down 10 to 20 s after the last responses',
         deposed >= 9.9 && deposed <= 20,
@@ -82,6 +87,7 @@ export default [
       lab.untilLeader('5m');
       lab.untilConverged('web');
       lab.expectEqual('running tasks', lab.running('web').length, 4);
+      lab.expect('has quorum');
     },
   },
   {
@@ -90,7 +96,9 @@ export default [
 
     script(lab) {
       begin(lab);
-      lab.say('The leader and a follower lose power. manager3 still forwards commands to the leader.');
+      lab.say(
+        'The leader and a follower lose power. manager3 still forwards a command to the dead leader, so it fails after 20 s.',
+      );
       lab.crash('manager1', 'manager2');
       waitThenRefuse(lab, 'manager3');
 
@@ -99,6 +107,7 @@ export default [
       lab.untilLeader('5m');
       lab.untilConverged('web');
       lab.expectEqual('running tasks', lab.running('web').length, 4);
+      lab.expect('has quorum');
     },
   },
 ] satisfies Scenario[];

@@ -15,11 +15,16 @@ function untilReplaced(lab: Lab, host: string): { readonly down: number; readonl
   return { down, whole: lab.seconds };
 }
 
+function expectEvenSpread(lab: Lab): void {
+  for (const name of ['worker1', 'worker2', 'worker3']) lab.expect(`tasks web 2 ${name}`);
+}
+
 export default {
   title: 'Leader and worker fail together: the outage is three times as long',
   cluster: { managers: 3, workers: 3 },
 
   script(lab) {
+    lab.say('web has two tasks on each worker.');
     lab.service.create('web', {
       image: 'nginx:1.27',
       replicas: 6,
@@ -27,8 +32,9 @@ export default {
       maxReplicasPerNode: 3,
     });
     lab.untilConverged('web');
+    expectEvenSpread(lab);
 
-    lab.say('worker1 loses power. The leader soon detects the missing heartbeats.');
+    lab.say('worker1 loses power. The leader soon detects the missing heartbeats, and replaces its tasks.');
     lab.crash('worker1');
     const alone = lab.seconds;
     const first = untilReplaced(lab, 'worker1');
@@ -42,17 +48,23 @@ export default {
     lab.say('worker1 restarts, and a forced update gives each worker two tasks again.');
     lab.restart('worker1');
     lab.untilNode('worker1', 'ready');
-    lab.service.update('web', { force: true, update: { parallelism: 6 } });
+    lab.until('all settled');
+    lab.service.update('web', { force: true });
     lab.untilUpdate('web', 'completed');
     lab.untilConverged('web');
+    expectEvenSpread(lab);
 
-    lab.say('Now the leader and worker1 lose power at the same time.');
+    lab.say(
+      'Now the leader and worker1 lose power at the same time. Nothing is replaced before the election.',
+    );
     lab.crash('manager1', 'worker1');
     const together = lab.seconds;
     const next = lab.untilLeader('5m');
     const led = lab.seconds;
+    lab.expect('web.running = 4');
+
     lab.say(
-      `${next} is elected after ${(led - together).toFixed(1)} s. It gives all nodes a grace period to reconnect.`,
+      `${next} was elected after ${(led - together).toFixed(1)} s. It gives all nodes about 30 s to reconnect, and only then replaces the tasks of worker1.`,
     );
     const second = untilReplaced(lab, 'worker1');
     lab.expect(

@@ -24,6 +24,7 @@ function loseLeader(lab: Lab): string {
     wait >= 9,
   );
   lab.expect('each election round started within 20 s', wait <= longestWait * terms + 1);
+  lab.expect('a quorum has voted for it', lab.raftState().filter(({ vote }) => vote === next).length >= 3);
   return next;
 }
 
@@ -44,6 +45,11 @@ export default {
     lab.untilConverged();
     const containers = () => [...lab.containers('worker1'), ...lab.containers('worker2')];
     lab.expectEqual('the containers on the workers', containers().toSorted(), ['web.1', 'web.2']);
+    lab.expectEqual(
+      'the roles',
+      lab.raftState().map(({ role }) => role),
+      ['leader', ...Array(4).fill('follower')],
+    );
 
     lab.say(
       'The leader loses power, so its heartbeat, a message every second, stops. The last one came up to 1 s earlier, and 10 to 19 s after it a follower asks for votes in a new term. It needs a quorum: more than half of all managers.',
@@ -55,26 +61,33 @@ export default {
     const second = loseLeader(lab);
 
     lab.say(
-      'The new leader loses power too. The quorum is still three of five, so every remaining vote is needed. The containers on the workers keep running.',
+      'The new leader loses power too. The quorum is still three of five, so every remaining vote is needed.',
       {
         subject: 'vote',
-        zh: '新领导者也断电了。法定人数仍是五个中的三个，所以剩下的每一票都必不可少。工作节点上的容器照常运行。',
+        zh: '新领导者也断电了。法定人数仍是五个中的三个，所以剩下的每一票都必不可少。',
       },
     );
     const third = loseLeader(lab);
     lab.expectEqual('the number of managers that are up', lab.managers().length, 3);
-    lab.expectEqual('the containers on the workers', containers().toSorted(), ['web.1', 'web.2']);
 
-    lab.say('With a quorum, the swarm accepts changes: web gets a third container.', {
-      subject: 'service web',
-      zh: '只要达到法定人数，集群就接受变更：web 得到第三个容器。',
-    });
+    lab.say(
+      'The containers have kept running. With a quorum, the swarm accepts changes: web gets a third one.',
+      {
+        subject: 'service web',
+        zh: '容器一直照常运行。只要达到法定人数，集群就接受变更：web 得到第三个容器。',
+      },
+    );
+    lab.expectEqual('the containers on the workers', containers().toSorted(), ['web.1', 'web.2']);
+    // A new leader assigns no task to a node until the node has reported to it.
+    lab.wait('1s');
+    for (const worker of ['worker1', 'worker2']) lab.untilNode(worker, 'ready');
     lab.at(third).service.scale('web', 3);
     lab.untilConverged('web');
+    lab.expect('web.running = 3');
 
-    lab.say('Both managers restart as followers, and catch up with the current term.', {
+    lab.say('Both managers restart, and catch up with the current term.', {
       subject: 'quorum',
-      zh: '两个管理节点重启后成为跟随者，并跟上当前任期。',
+      zh: '两个管理节点重启，并跟上当前任期。',
     });
     lab.restart('manager1', second);
     lab.untilNode('manager1', 'ready');

@@ -28,10 +28,14 @@ export default {
   cluster: { managers: 3, workers: 2 },
 
   script(lab) {
+    lab.say('The swarm has three managers, so its quorum is two.');
     lab.service.create('web', { image: 'nginx:1.27', replicas: 2, constraints: ['node.role==worker'] });
     lab.untilConverged('web');
+    lab.expect('managers 3');
 
-    lab.say('manager3 loses power and restarts with an empty disk.');
+    lab.say(
+      'manager3 loses power and restarts with an empty disk. It belongs to no swarm, and its old node is marked down.',
+    );
     lab.crash('manager3');
     lab.wipe('manager3');
     lab.restart('manager3');

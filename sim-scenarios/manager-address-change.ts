@@ -16,21 +16,28 @@ export default {
     lab.wait('1m');
     lab.expectEqual('the address of worker1', inspect('worker1', '.Status.Addr'), '192.168.99.150');
 
-    lab.say('manager3 gets a new address. The other managers keep dialling the old one.');
+    lab.say(
+      'manager3 gets a new address. The other managers keep dialling the old one, so it is unreachable.',
+    );
     lab.changeAddress('manager3', '192.168.99.151');
     lab.wait('1m');
     lab.expectEqual('manager3', inspect('manager3', '.ManagerStatus.Reachability'), 'unreachable');
 
-    lab.say('A restart does not help. One more lost manager would now end the quorum.');
+    lab.say('A restart does not help: Raft keeps the old address, and manager3 stays unreachable.');
     lab.daemonRestart('manager3');
     lab.wait('1m');
     lab.expectEqual('its address in Raft', inspect('manager3', '.ManagerStatus.Addr'), '192.168.99.102:2377');
+    lab.expectEqual('manager3', inspect('manager3', '.ManagerStatus.Reachability'), 'unreachable');
 
     lab.say('The operator demotes manager3 first, so that Raft stops counting it, and then removes it.');
     lab.atLeader().docker('node demote manager3');
     lab.wait('10s');
     lab.atLeader().docker('node rm --force manager3');
     lab.at('manager3').swarm.leave({ force: true });
+    lab.expect(
+      'manager3 is no longer listed',
+      lab.nodes().every(({ name }) => name !== 'manager3'),
+    );
 
     lab.say('manager3 joins again, as a new member with its new address.');
     const token = lab.atLeader().docker('swarm join-token -q manager').trim();

@@ -29,6 +29,8 @@ function loseWorker(lab: Lab, reserves: boolean): { readonly db: number; readonl
     ...(reserves && { reserveMemory: '2g' }),
   });
   lab.untilConverged('api');
+  for (const node of ['worker2', 'worker3']) lab.expect(`tasks api 1 ${node}`);
+
   lab.say(
     `worker3 loses power. Its task moves ${reserves ? 'to the worker that has room' : 'next to db, which the kernel then kills for lack of memory (exit 137)'}.`,
   );

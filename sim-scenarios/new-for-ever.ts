@@ -20,34 +20,38 @@ export default {
         .ps(service)
         .map(({ state }) => state)
         .toSorted();
-    lab.network.create('small', { subnet: '10.9.0.0/29' });
 
     lab.say(
-      'Of eight addresses, the first, the last and the gateway are reserved. The service old takes two: its VIP and its task.',
+      'The network small has eight addresses, of which the first, the last and the gateway are reserved. The service old needs three: for its virtual IP, its task and its node.',
     );
+    lab.network.create('small', { subnet: '10.9.0.0/29' });
     lab.service.create('old', { image: 'nginx:1.27', networks: ['small'], constraints });
     lab.untilConverged('old');
+    lab.expect('old.running = 1');
+
     lab.say(
-      'The node takes one address and the VIP of web another. Too few are left for the two tasks of web.',
+      'web needs three more addresses, but only two are left. A task stays in the state New, and shows no error.',
     );
     lab.service.create('web', { image: 'nginx:1.27', replicas: 2, networks: ['small'], constraints });
-    lab.say('Two more services: one whose image takes hours to pull, and one that matches no node.');
-    lab.image('big:1', { pull: '2h' });
-    lab.service.create('big', { image: 'big:1', constraints });
-    lab.service.create('db', { image: 'postgres:17', constraints: ['node.labels.disk==ssd'] });
     lab.wait('30m');
-
-    lab.say(`web: ${states('web').join(', ')}.`);
-    const stuck = lab.tasks('web').filter(({ state }) => state === 'new');
-    lab.expect('a task of web is new', stuck.length > 0);
-    lab.expectEqual('its message and error', [stuck[0]?.message, stuck[0]?.error], ['created', '']);
-    lab.expectEqual('db', states('db'), ['pending']);
-    lab.expectEqual('big', states('big'), ['preparing']);
-    const why = lab.explain(stuck[0]?.name ?? '');
+    lab.expect('a task of web is new', states('web').includes('new'));
+    const stuck = lab.tasks('web').find(({ state }) => state === 'new');
+    lab.expectEqual('its message and error', [stuck?.message, stuck?.error], ['created', '']);
+    const why = lab.explain(stuck?.name ?? '');
     lab.expect(
       'the explanation names the allocator',
       why.line.includes('the allocator has no address for it'),
     );
+
+    lab.say(
+      'Other causes have other states. big is Preparing while its image is pulled, and db is Pending because it matches no node.',
+    );
+    lab.image('big:1', { pull: '2h' });
+    lab.service.create('big', { image: 'big:1', constraints });
+    lab.service.create('db', { image: 'postgres:17', constraints: ['node.labels.disk==ssd'] });
+    lab.wait('10s');
+    lab.expectEqual('big', states('big'), ['preparing']);
+    lab.expectEqual('db', states('db'), ['pending']);
 
     lab.say(
       'The service old is removed and releases its addresses. After 30 minutes in New, web runs within seconds.',

@@ -35,13 +35,16 @@ export default [
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
+      lab.say('The name db resolves to one virtual IP, which spreads requests evenly over three tasks.');
       deploy(lab, 'vip');
       const kept = lab.resolve('db', { from: 'api.1' });
       lab.expectEqual('addresses of db', kept.length, 1);
       lab.expectEqual('addresses of tasks.db', lab.resolve('tasks.db', { from: 'api.1' }).length, 3);
       lab.expect('requests are spread evenly', unevenness(lab) <= 1);
 
-      lab.say('An update replaces every task while a client uses the cached address.');
+      lab.say(
+        'An update replaces every task while a client uses the cached address. The virtual IP stays, so no request fails.',
+      );
       const tasks = lab.resolve('tasks.db', { from: 'api.1' });
       const traffic = lab.traffic({ from: 'api.1', to: `${kept[0]}:5432`, perSecond: 50 });
       lab.service.update('db', { image: 'postgres:18' });
@@ -69,6 +72,9 @@ export default [
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
+      lab.say(
+        'In dnsrr mode, the name db resolves to the addresses of its three tasks. Requests are spread at random.',
+      );
       deploy(lab, 'dnsrr');
       const kept = lab.resolve('db', { from: 'api.1' });
       lab.expectEqual('addresses of db', kept.length, 3);
@@ -90,6 +96,10 @@ export default [
         const { error } = lab.request(`${address}:5432`, { from: 'api.1' });
         lab.expect(`${address} is dead: ${error}`, error.startsWith('curl: (28) Connection timed out'));
       }
+
+      lab.say(
+        'The routing mesh needs a virtual IP, so a dnsrr service cannot publish a port in ingress mode.',
+      );
       const answer = lab.rejection(() =>
         lab.service.create('front', { image: 'nginx:1.27', endpointMode: 'dnsrr', publish: ['8080:80'] }),
       );

@@ -21,6 +21,7 @@ lab say 'The first machine starts the swarm.'
 address="$(on $FIRST "hostname -I | awk '{ print \$1 }'")"
 log "init at $address"
 on $FIRST docker swarm init --advertise-addr "$address" >/dev/null
+lab expect leader $FIRST
 
 declare -A token
 for role in manager worker; do token[$role]=$(on $FIRST docker swarm join-token -q $role); done
@@ -40,3 +41,4 @@ ready() { docker node ls --format '{{.Status}}' | grep -c Ready; }
 until [ "$(ready)" -eq 6 ]; do sleep 1; done
 docker node ls
 [[ $(docker info --format '{{.Swarm.Managers}} of {{.Swarm.Nodes}}') == "3 of 6" ]]
+lab expect managers 3

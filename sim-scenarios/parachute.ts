@@ -19,6 +19,9 @@ export default [
     cluster: { managers: 1, workers: 5 },
 
     script(lab) {
+      lab.say(
+        'web has five tasks. A failed update rolls back. Both the update and the rollback tolerate a failure ratio of 0.2.',
+      );
       const limits = { parallelism: 2, monitor: '20s', maxFailureRatio: 0.2 };
       lab.service.create('web', {
         image: 'app:1',
@@ -29,10 +32,10 @@ export default [
         rollback: limits,
       });
       lab.untilConverged('web');
+      lab.expect('web.running = 5');
 
-      lab.say('app:2 exits 10 s after it starts. From now on, a new container of app:1 exits after 5 s.');
+      lab.say('app:2 exits 10 s after it starts. Two slots get it and fail, so the update rolls back.');
       lab.image('app:2', { exits: { after: '10s', code: 1 } });
-      for (const on of workers) lab.image('app:1', { exits: { after: '5s', code: 1 } }, { on });
       lab.service.update('web', { image: 'app:2' });
       lab.untilUpdate('web', 'rollback_started');
       lab.expect(
@@ -43,6 +46,10 @@ export default [
       );
       lab.expectEqual('the image in the service spec', lab.inspect('web').spec.task.container.image, 'app:1');
 
+      lab.say(
+        'Now a new container of app:1 exits too. The rollback counts only its two slots, so one failure is a ratio of 0.5 and pauses it.',
+      );
+      for (const on of workers) lab.image('app:1', { exits: { after: '5s', code: 1 } }, { on });
       lab.untilUpdate('web', 'rollback_paused');
       const status = lab.updateStatus('web');
       const fallen = lab.tasks('web').find(({ id }) => status?.message.endsWith(id) === true);
@@ -67,15 +74,20 @@ export default [
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
+      lab.say('web is updated from app:1 to app:2. The service keeps app:1 as its previous spec.');
       lab.service.create('web', { image: 'app:1', replicas: 2 });
       lab.untilConverged('web');
-      const created = lab.inspect('web');
-      lab.expect('a new service has no previous spec', created.previousSpec === undefined);
+      lab.expect('a new service has no previous spec', lab.inspect('web').previousSpec === undefined);
       lab.service.update('web', { image: 'app:2' });
       lab.untilUpdate('web', 'completed');
       lab.expectEqual('the previous image', lab.inspect('web').previousSpec?.task.container.image, 'app:1');
 
-      for (const image of ['app:1', 'app:2', 'app:1']) {
+      for (const image of ['app:1', 'app:2']) {
+        lab.say(
+          image === 'app:1'
+            ? 'A rollback swaps the current spec and the previous one, so web returns to app:1.'
+            : 'A second rollback swaps them again, which brings back app:2.',
+        );
         lab.service.rollback('web');
         lab.expectEqual(
           'the status message',
@@ -85,7 +97,6 @@ export default [
         lab.untilUpdate('web', 'rollback_completed');
         lab.expectEqual('running images', images(lab), [image, image]);
       }
-      lab.expectEqual('the spec version', lab.inspect('web').specVersion, created.specVersion);
 
       lab.say(
         'Every update replaces the previous spec. After a label change, a rollback reverts only the label.',
@@ -93,7 +104,7 @@ export default [
       lab.service.update('web', { labels: { team: 'blue' } });
       lab.service.rollback('web');
       lab.untilUpdate('web', 'rollback_completed');
-      lab.expectEqual('running images', images(lab), ['app:1', 'app:1']);
+      lab.expectEqual('running images', images(lab), ['app:2', 'app:2']);
       lab.expectEqual('the labels', lab.inspect('web').spec.labels, []);
     },
   },

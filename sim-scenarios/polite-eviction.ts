@@ -8,6 +8,7 @@ import type { Lab, Scenario } from 'swarmlab';
 
 /** Starts four tasks on worker2 and none on worker1. Each takes 4 s to stop. */
 function crowd(lab: Lab): void {
+  lab.say('All four tasks of web run on worker2, because worker1 was paused when they were placed.');
   lab.image('web:1', { stop: '4s' });
   lab.node.update('manager1', { availability: 'drain' });
   lab.node.update('worker1', { availability: 'pause' });
@@ -36,7 +37,9 @@ export default [
 
     script(lab) {
       crowd(lab);
-      lab.say('worker2 is drained. Its four tasks are stopping, and their replacements wait for them.');
+      lab.say(
+        'worker2 is drained. Its four tasks stop at once, and their replacements wait for them. For a moment, none runs.',
+      );
       lab.expectEqual('the minimum number of running containers', drain(lab), 0);
       lab.expectEqual('the containers on worker1', lab.containers('worker1').length, 4);
     },
@@ -51,6 +54,8 @@ export default [
       lab.service.scale('web', 8);
       lab.untilConverged('web');
       lab.expectEqual('the containers on worker1', lab.containers('worker1').length, 4);
+
+      lab.say('worker2 is drained. The four tasks on worker1 keep running throughout.');
       lab.expectEqual('the minimum number of running containers', drain(lab), 4);
       lab.say('The service is scaled back to four.');
       lab.service.scale('web', 4);

@@ -9,7 +9,7 @@ lab say 'The image is private, and the client logs in to its registry.'
 lab image $image --private
 echo secret | docker login --username me --password-stdin registry.example.com
 
-lab say "The credentials stay on the client. docker warns that the image could not be resolved, and every task is rejected with \"No such image\". The registry's denial appears only in the daemon logs."
+lab say "The credentials stay on the client. Every task is rejected with \"No such image\"."
 docker service create -d --name app --replicas 3 $image
 lab wait 20s
 lab expect tasks app 0 --message 'no machine can pull the image, although the client is logged in'

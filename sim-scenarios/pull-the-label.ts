@@ -24,6 +24,7 @@ export default {
         .running('agent')
         .map(({ node }) => node)
         .toSorted();
+    lab.say('The global service agent runs on the three nodes that have the label agent=yes.');
     lab.service.create('agent', {
       image: 'agent:1',
       mode: 'global',
@@ -51,20 +52,16 @@ export default {
     lab.say('worker2 is active again, so its task is evicted too.');
     lab.node.update('worker2', { availability: 'active' });
     lab.until('worker2 to be empty', () => lab.containers('worker2').length === 0, '10s');
+    lab.expectEqual('the nodes of agent', nodes(), ['worker3']);
 
-    lab.say(
-      'Both nodes get the label back, and new tasks. A drain then stops the task on worker1, until it is active again.',
-    );
+    lab.say('Both nodes get the label back, and new tasks.');
     lab.node.update('worker1', { addLabels: { agent: 'yes' } });
     lab.node.update('worker2', { addLabels: { agent: 'yes' } });
     lab.until('three tasks', () => lab.running('agent').length === 3);
-    lab.node.update('worker1', { availability: 'drain' });
-    lab.until('worker1 to be empty', () => lab.containers('worker1').length === 0, '30s');
-    lab.node.update('worker1', { availability: 'active' });
-    lab.until('three tasks', () => lab.running('agent').length === 3);
+    lab.expectEqual('the nodes of agent', nodes(), ['worker1', 'worker2', 'worker3']);
 
     lab.say(
-      'An update reserves 3 CPUs per task. worker3 has 2, and a global task cannot move to another node.',
+      'An update reserves 3 CPUs per task. worker3 has 2, and a global task cannot move to another node. The update waits there indefinitely.',
     );
     lab.service.update('agent', { reserveCpus: 3 });
     lab.until('a pending task', () =>

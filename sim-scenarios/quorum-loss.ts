@@ -36,6 +36,7 @@ export default [1, 3, 5, 7].map((managers) => {
       );
       lab.service.create('web', { image: 'nginx:1.27', replicas: 3, constraints: ['node.role==worker'] });
       lab.untilConverged('web');
+      lab.expect(`managers ${managers}`);
 
       const followers = lab.managers().slice(1);
       if (tolerated > 0) {
@@ -49,6 +50,7 @@ export default [1, 3, 5, 7].map((managers) => {
         lab.crash(...failing);
         lab.service.scale('web', 6);
         lab.untilConverged('web');
+        lab.expect('web.running = 6');
       }
       const containers = () => workers.flatMap((host) => lab.containers(host)).length;
       const running = lab.running('web').length;
@@ -83,7 +85,10 @@ export default [1, 3, 5, 7].map((managers) => {
       }
       const wanted = replicas(lab);
       const whole = () => lab.converged('web') && containers() === wanted;
+      lab.untilStableLeader();
       lab.until('the dead task to be replaced', whole, '5m');
+      lab.expect('has quorum');
+      lab.expectEqual('running containers', containers(), wanted);
       if (managers > 1) {
         lab.expect('web has 6 replicas, or the 9 of the failed change', wanted === 6 || wanted === 9);
       }
@@ -137,12 +142,15 @@ function loseOneMore(lab: Lab, failing: readonly string[]): void {
   lab.expectEqual('docker node ls', refusedList(lab, 'manager1'), deadline);
   const waited = lab.seconds - asked;
   lab.expect('the command took 20 s', waited >= 20 && waited < 20.1);
+  lab.expect('there is no leader', lab.leader() === undefined);
 
   lab.say('After more than 10 s without a leader, commands fail at once.', {
     subject: 'quorum',
     zh: '没有领导者超过 10 秒之后，命令会立即失败。',
   });
+  const askedAgain = lab.seconds;
   lab.expectEqual('docker node ls', refusedList(lab, 'manager1'), noLeader);
+  lab.expect('the command took less than 0.1 s', lab.seconds - askedAgain < 0.1);
 }
 
 function replicas(lab: Lab): number {

@@ -104,12 +104,14 @@ export default {
   limits: { time: '3h' },
 
   script(lab) {
+    lab.say('Five services run on five managers and five workers.');
     for (const name of ['web', 'api', 'cache', 'batch']) {
       const update = { parallelism: 2, delay: '1s' };
       lab.service.create(name, { image: `${name}:0`, replicas: 3, update });
     }
     lab.service.create('agent', { image: 'monitor:3', mode: 'global' });
     lab.untilConverged();
+    lab.expect('all converged');
 
     lab.say('Random faults and commands follow each other.');
     const blank = new Set<string>();
@@ -120,7 +122,7 @@ export default {
       if (lab.random('disk-loss', 40) === 0) blank.add(loseDisk(lab));
     }
 
-    lab.say('All faults are repaired.');
+    lab.say('All faults are repaired, and every service converges.');
     lab.heal();
     lab.restart(...machines);
     lab.resume(...machines);

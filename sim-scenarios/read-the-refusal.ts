@@ -24,6 +24,7 @@ export default {
       lab.until('the scheduler to retry', () => lab.tasks('api')[0]?.error === expected);
       lab.expectEqual('the error of api.1', error(), expected);
     };
+    lab.say('The manager is drained, and edge holds port 80 on worker4. worker3 has only one CPU.');
     lab.node.update('manager1', { availability: 'drain' });
     lab.service.create('edge', {
       image: 'edge:1',
@@ -31,8 +32,11 @@ export default {
       publish: ['80:80/tcp/host'],
     });
     lab.untilConverged('edge');
+    lab.expect('tasks edge 1 worker4');
 
-    lab.say('The task needs two CPUs, host port 80 and the label rack=large.');
+    lab.say(
+      'api needs two CPUs, host port 80 and the label rack=large. No node has all three, and the error counts each node under one reason.',
+    );
     lab.service.create('api', {
       image: 'api:1',
       reserveCpus: 2,
@@ -43,7 +47,7 @@ export default {
       'scheduling constraints not satisfied on 2 nodes; 1 node not available for new tasks; insufficient resources on 1 node; host-mode port already in use on 1 node',
     );
 
-    lab.say('lab.explain shows the result of every filter on every node.');
+    lab.say('lab explain names the nodes, and the reasons why each is rejected.');
     const { nodes = [] } = lab.explain('api.1');
     const reasons = (name: string) => nodes.find(({ node }) => node === name)?.rejected ?? [];
     lab.expectEqual('why worker3 is rejected', reasons('worker3'), ['1 of 2 CPU unreserved']);

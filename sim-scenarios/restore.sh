@@ -5,17 +5,20 @@
 set -euo pipefail
 
 lab cluster --managers 1 --workers 2
+lab say 'The swarm has one manager and two workers. Two more machines belong to no swarm.'
 lab node add --role none spare
 lab node add --role none second
 docker service create -q --name web --replicas 2 --constraint node.role==worker nginx >/dev/null
 address() { docker node inspect self --format '{{.ManagerStatus.Addr}}'; }
 ready_workers() { docker node ls --filter role=worker --format '{{.Status}}' | grep -c Ready || true; }
 old=$(address)
+lab expect managers 1
 
 lab say 'The only manager is backed up, and then lost.'
 ssh manager1 'systemctl stop docker; tar cf /tmp/backup.tar -C /var/lib/docker swarm'
 scp manager1:/tmp/backup.tar backup.tar
 lab crash manager1
+lab expect --not has quorum --message 'the swarm has no quorum'
 
 restore() {
   scp backup.tar "$1":/tmp/backup.tar
@@ -30,10 +33,13 @@ lab say 'The trap: the backup is restored at another address, and the workers do
 restore spare
 [ "$(address)" = "$old" ]
 [ "$(ready_workers)" = 0 ]
-lab say 'The new manager counts for the quorum at once, but sends its responses to the old address.'
+lab expect node worker1 down
+
+lab say 'The new manager, second, counts for the quorum as soon as it joins, but responds to the old address. The swarm loses its leader.'
 docker --context second swarm join --token "$(docker swarm join-token -q manager)" spare:2377 || true
 sleep 30
 if docker node ls; then exit 1; fi
+lab expect --not leader --message 'there is no leader'
 
 lab say 'The way out: the backup is restored on a machine with the old address, and the workers return.'
 lab crash spare second

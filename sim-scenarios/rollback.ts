@@ -34,6 +34,7 @@ export default {
       rollback: { parallelism: 2, monitor: '20s', maxFailureRatio: 0.2 },
     });
     lab.untilConverged('web');
+    lab.expectEqual('the number of tasks with app:1', count('app:1'), 5);
 
     lab.say(
       'app:2 exits 10 s after it starts. Two tasks are updated, and both fail. 2 of 5 is more than the ratio allows, so the update pauses.',
@@ -57,7 +58,13 @@ export default {
       subject: 'service web',
       zh: '暂停不会撤销任何改动。三个槽位保持 app:1，另外两个不断崩溃。',
     });
+    let crashes = 0;
+    const stopCounting = lab.on('task', ({ task }) => {
+      if (task.state === 'failed') crashes++;
+    });
     lab.wait('1m');
+    stopCounting();
+    lab.expect(`the other two slots kept crashing (${crashes} times)`, crashes >= 4);
     lab.expectEqual('the state of the update', lab.updateStatus('web')?.state, 'paused');
     lab.expectEqual('the number of tasks with app:1', count('app:1'), 3);
 
@@ -65,15 +72,20 @@ export default {
       'A rollback restores the previous definition of the service, its spec. It replaces only the tasks that differ.',
       { subject: 'update web', zh: '回滚恢复服务的上一份定义（spec）。它只替换与之不同的任务。' },
     );
+    const untouched = lab.running('web').filter(({ image }) => image === 'app:1');
     lab.service.rollback('web');
     lab.untilUpdate('web', 'rollback_completed');
     lab.expectEqual('the number of tasks with app:1', count('app:1'), 5);
+    lab.expect(
+      'the three tasks that had app:1 still run',
+      untouched.every(({ id }) => lab.running('web').some((task) => task.id === id)),
+    );
 
     lab.say(
-      'The failure action says what a failed update does. With rollback in place of the default, pause, the swarm goes back by itself. A slot can stay empty for a few seconds on the way.',
+      'The failure action says what a failed update does. With rollback in place of the default, pause, the swarm goes back by itself.',
       {
         subject: 'update web',
-        zh: '失败动作决定更新失败后怎么办。把默认的 pause 改成 rollback，集群就会自行回滚。其间某个槽位可能空缺几秒。',
+        zh: '失败动作决定更新失败后怎么办。把默认的 pause 改成 rollback，集群就会自行回滚。',
       },
     );
     lab.service.update('web', { update: { failureAction: 'rollback' } });

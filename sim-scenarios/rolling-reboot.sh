@@ -8,6 +8,7 @@ docker service create -d --name web --replicas 4 -p 8080:80 nginx >/dev/null
 lab wait converged web
 lab property 'web.running >= 2'
 lab property 'has quorum within 30s'
+lab expect tasks web 4
 
 state() { docker node inspect "$1" --format '{{.Status.State}} {{with .ManagerStatus}}{{.Reachability}}{{end}}'; }
 managers() { docker node ls --filter role=manager --format '{{.ManagerStatus}} {{.Hostname}}' | sed -n "s/^$1 //p" | sort; }
@@ -39,6 +40,7 @@ for node in $(docker node ls --filter role=worker --format '{{.Hostname}}' | sor
   wait_for "waiting for $node to return" is_back "$node"
   docker node update --availability active "$node" >/dev/null
   curl -fsS "$other:8080"
+  lab expect node "$node" ready
 done
 
 lab wait converged web

@@ -51,6 +51,11 @@ export default {
       update: { parallelism: 2, delay: '10s' },
     });
     lab.untilConverged('web');
+    lab.expectEqual(
+      'the tasks',
+      lab.running('web').map(({ name }) => name),
+      ['web.1', 'web.2', 'web.3', 'web.4'],
+    );
     lab.expect('a new service has no update status', lab.updateStatus('web') === undefined);
 
     lab.say(
@@ -79,10 +84,10 @@ export default {
     lab.expect(`completed 21 s after the last task was up (${wait.toFixed(2)} s)`, about(wait, 21));
 
     lab.say(
-      'With start-first, the old task stops once the new container has started. This time the parallelism is 1, with no delay. A release that crashes also counts as started, unless a health check tests it.',
+      'With start-first, the old task stops once the new container has started. This time the parallelism is 1, with no delay. At least four tasks run throughout.',
       {
         subject: 'update web',
-        zh: '使用 start-first 时，新容器启动后旧任务才停止。这次并行数是 1，没有间隔。除非有健康检查把关，会崩溃的版本同样算作已启动。',
+        zh: '使用 start-first 时，新容器启动后旧任务才停止。这次并行数是 1，没有间隔。其间始终至少有四个任务在运行。',
       },
     );
     lab.service.update('web', {

@@ -13,9 +13,11 @@ export default {
 
   script(lab) {
     const entries = () => lab.node.ls().filter(({ name }) => name === 'worker1');
+    lab.say('db needs the label disk=ssd, which only worker1 has.');
     lab.service.create('db', { image: 'postgres:17', env, constraints: ['node.labels.disk==ssd'] });
     lab.untilConverged('db');
     const [before] = entries();
+    lab.expect('tasks db 1 worker1');
 
     lab.say('worker1 leaves the swarm. It stays in the node list as down.');
     lab.at('worker1').swarm.leave();
@@ -34,7 +36,9 @@ export default {
     lab.expectEqual('the ID of the down node', ghost?.id, before?.id);
     lab.expectEqual('labels of the ready node', fresh?.labels.size, 0);
 
-    lab.say('The database is pending: the disk is there, but the label is not.');
+    lab.say(
+      'db stays pending, because only the old node has the label. The name worker1 is now ambiguous, so it cannot be used to add the label.',
+    );
     const noNode =
       'no suitable node (scheduling constraints not satisfied on 3 nodes; 1 node not available for new tasks)';
     lab.until('a scheduling error', () => lab.tasks('db')[0]?.error === noNode);
@@ -47,7 +51,7 @@ export default {
         ?.endsWith('node worker1 is ambiguous (2 matches found)') === true,
     );
 
-    lab.say('The old node is removed by ID, and the label is added to the new one.');
+    lab.say('The old node is removed by ID, and the label is added to the new one. db starts there.');
     lab.node.remove(ghost?.id ?? '');
     lab.node.update('worker1', { addLabels: { disk: 'ssd' } });
     lab.untilConverged('db');

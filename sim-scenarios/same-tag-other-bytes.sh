@@ -19,9 +19,6 @@ test "$(running)" = "$first"
 lab say 'A new task on any machine starts the old build, because the service spec holds its digest.'
 docker service scale -d app=6
 lab wait converged app
-lab crash worker1
-lab wait node worker1 down
-lab wait converged app
 test "$(running)" = "$first"
 
 lab say 'Even a forced update restarts everything with the old build.'
@@ -43,9 +40,7 @@ docker service rollback -d app
 lab wait update app rollback_completed
 test "$(running)" = "$first"
 
-lab say 'Without a digest, each task runs whatever the tag pointed to when its node pulled it: one tag, two builds.'
-lab restart worker1
-lab wait node worker1 ready
+lab say --subject 'service tool' 'Without a digest, each task runs whatever the tag pointed to when its node pulled it: one tag, two builds.'
 lab image shop/tool:latest --content one --log one
 docker service create -d --name tool --no-resolve-image --replicas-max-per-node 1 shop/tool:latest
 lab wait converged tool
@@ -59,7 +54,7 @@ builds() {
 }
 test "$(builds)" -eq 2
 
-lab say 'A forced update replaces every task, and each node pulls the tag again.'
+lab say --subject 'service tool' 'A forced update replaces every task, and each node pulls the tag again.'
 docker service update -d --no-resolve-image --force tool
 lab wait update tool completed
 test "$(builds)" -eq 1

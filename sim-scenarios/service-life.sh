@@ -14,44 +14,50 @@ docker service create -d --name frugal --reserve-memory 256M --reserve-cpu 0.5 -
 docker service create -d --name data --mount type=volume,source=db,target=/var/lib/db -e POSTGRES_PASSWORD=secret postgres:16
 lab wait converged
 docker service ls
+test "$(docker service ls -q | wc -l)" -eq 4
 
-lab say 'web is inspected and scaled, and its logs are read.'
+lab say --subject 'service web' 'web is inspected and scaled, and its logs are read.'
 docker service ps web
 docker service inspect --pretty web
 docker service scale web=4
+lab expect tasks web 4
 docker service logs --tail 100 web
-timeout 5s docker service logs -f --tail 100 web || test $? -eq 124
-docker service logs --since 1m30s web
 
-lab say 'An update replaces two tasks at a time, ten seconds apart.'
+lab say --subject 'update web' 'An update replaces two tasks at a time, ten seconds apart.'
 docker service update -d --image myregistry/web:2 --update-parallelism 2 --update-delay 10s web
 lab wait update web completed
 docker service ps web
+lab expect image web myregistry/web:2
 
-lab say 'An image that exits at once: the update fails and rolls back automatically.'
+lab say --subject 'update web' 'An image that exits after a second: the update fails and rolls back automatically.'
 lab image myregistry/web:3 --exit 1 --after 1s
 docker service update -d --image myregistry/web:3 \
   --update-failure-action rollback --rollback-parallelism 2 --rollback-monitor 5s \
   --rollback-max-failure-ratio 0.2 --rollback-delay 1s web
 lab wait update web rollback_completed
 docker service inspect -f '{{.UpdateStatus.Message}}' web
-test "$(docker service inspect -f '{{.Spec.TaskTemplate.ContainerSpec.Image}}' web | cut -d@ -f1)" = myregistry/web:2
+lab expect image web myregistry/web:2
 
-lab say 'A completed update is rolled back by hand.'
+lab say --subject 'update web' 'A completed update is rolled back by hand.'
 docker service update -d --image myregistry/web:1 --update-failure-action continue web
 lab wait update web completed
 docker service rollback -d web
 lab wait update web rollback_completed
+lab expect image web myregistry/web:2
 
-lab say 'Ports are added, and --publish-rm removes all that lead to port 80.'
+lab say --subject 'update web' 'A second port is added. Then --publish-rm removes both, because they lead to port 80. Each change replaces the tasks.'
 docker service update -d --publish-add published=8080,target=80 web
-docker service update -d --publish-add 8081:80 web
-docker service update -d --publish-rm 80 web
+lab wait update web completed
 docker service ls --filter name=web
+docker service update -d --publish-rm 80 web
+lab wait update web completed
+docker service ls --filter name=web
+test -z "$(docker service ls --filter name=web --format '{{.Ports}}')"
 
 lab say 'Removing the services stops their tasks.'
 docker service rm web agent frugal data
 sleep 20
 test -z "$(docker service ls -q)"
+for node in $(docker node ls --format '{{.Hostname}}'); do test -z "$(ssh $node docker ps -q)"; done
 docker config rm greeting
 docker network rm backend

@@ -18,9 +18,9 @@ function update(lab: Lab, image: string, order: 'stop-first' | 'start-first'): T
   return traffic.stop();
 }
 
-function deploy(lab: Lab, image: string, replicas: number): void {
+function deploy(lab: Lab, replicas: number): void {
   lab.service.create('web', {
-    image,
+    image: 'web:1',
     replicas,
     publish: ['8080:80'],
     constraints: ['node.role==worker'],
@@ -28,9 +28,11 @@ function deploy(lab: Lab, image: string, replicas: number): void {
   });
   lab.untilConverged('web');
   lab.wait('1s');
+  lab.expect(`web.running = ${replicas}`);
 }
 
 const cluster = { managers: 1, workers: 2 };
+const twoReplicas = 'web has two replicas. During the update, a client sends it 50 requests per second.';
 /** A program that starts listening after 8 s. */
 const slow = { serves: { after: '8s' } };
 const slowWithCheck = { ...slow, health: { after: '8s' } };
@@ -41,11 +43,12 @@ export default [
     cluster,
 
     script(lab) {
-      lab.image('web:2', slow);
-      deploy(lab, 'web:1', 2);
+      lab.say(twoReplicas);
+      deploy(lab, 2);
       lab.say(
-        'The new version starts at once and listens 8 s later. It has no health check. So it gets requests before it listens.',
+        'The new version starts at once and listens 8 s later. Without a health check it gets requests before it listens, and refuses them.',
       );
+      lab.image('web:2', slow);
       const traffic = update(lab, 'web:2', 'stop-first');
       lab.expectEqual('the update', lab.updateStatus('web')?.state, 'completed');
       lab.expectEqual('failed tasks', lab.tasks('web').filter(({ state }) => state === 'failed').length, 0);
@@ -60,11 +63,12 @@ export default [
     cluster,
 
     script(lab) {
-      lab.image('web:2', slowWithCheck);
-      deploy(lab, 'web:1', 2);
+      lab.say(twoReplicas);
+      deploy(lab, 2);
       lab.say(
-        'The health check passes once the program listens. Only then is the task running and added to the routing mesh. An old task is removed from the routing mesh 2 s before it is stopped, so it gets no new requests.',
+        'The health check passes once the program listens. Only then is the task running and added to the routing mesh. An old task leaves the routing mesh before it stops, so no request fails.',
       );
+      lab.image('web:2', slowWithCheck);
       const traffic = update(lab, 'web:2', 'stop-first');
       lab.expectEqual('failed requests', traffic.failed, 0);
       lab.expect(
@@ -78,17 +82,20 @@ export default [
     cluster,
 
     script(lab) {
+      lab.say('web has one replica. During each update, a client sends it 50 requests per second.');
+      deploy(lab, 1);
+      lab.say(
+        'Stop-first: the only task stops before the new one starts. Requests are refused until it is healthy.',
+      );
       lab.image('web:2', slowWithCheck);
-      lab.image('web:3', slowWithCheck);
-      deploy(lab, 'web:1', 1);
-      lab.say('Stop-first: the only task stops before the new one starts.');
       const gap = update(lab, 'web:2', 'stop-first');
       const seconds = gap.refused / 50;
       lab.expect(
         `the outage was longer than the startup time of the program (${seconds.toFixed(1)} s)`,
         seconds > 8 && seconds < 25,
       );
-      lab.say('Start-first: the old task stops once the new one is healthy.');
+      lab.say('Start-first: the old task stops once the new one is healthy, so no request fails.');
+      lab.image('web:3', slowWithCheck);
       const none = update(lab, 'web:3', 'start-first');
       lab.expectEqual('failed requests', none.failed, 0);
     },
@@ -98,22 +105,25 @@ export default [
     cluster,
 
     script(lab) {
-      lab.say('Each request takes 4 s. Like most programs by default, web:1 exits at once on SIGTERM.');
+      lab.say(
+        'Each request takes 4 s. Like most programs by default, web:1 exits at once on SIGTERM, so an update loses the requests in flight.',
+      );
       lab.image('web:1', { serves: { in: '4s' }, stop: '100ms' });
       lab.image('web:2', { serves: { in: '4s' }, stop: '4s' });
-      deploy(lab, 'web:1', 2);
+      deploy(lab, 2);
       const hasty = update(lab, 'web:2', 'start-first');
       lab.expect(
         `requests in flight were lost, although none was refused (${hasty.closed} requests)`,
         hasty.closed > 50 && hasty.failed === hasty.closed,
       );
-      lab.say('web:2 finishes its requests within the grace period of 5 s.');
+      lab.say('web:2 finishes its requests within the grace period of 5 s, so the next update loses none.');
       lab.image('web:3', { serves: { in: '4s' }, stop: '4s' });
       const patient = update(lab, 'web:3', 'start-first');
       lab.expectEqual('failed requests', patient.failed, 0);
-      lab.say('With a grace period of 1 s, SIGKILL interrupts the requests.');
+      lab.say('One update lowers the grace period to 1 s. In the next, SIGKILL interrupts the requests.');
       lab.service.update('web', { stopGracePeriod: '1s' });
       lab.untilUpdate('web', 'completed');
+      lab.untilConverged('web');
       const killed = update(lab, 'web:1', 'start-first');
       lab.expect(`requests are lost again (${killed.closed})`, killed.closed > 20);
     },

@@ -18,6 +18,8 @@ export default {
       stopGracePeriod: '2m',
     });
     lab.untilConverged('web');
+    lab.expect('web.running = 1');
+
     lab.say('The new task waits for the old one to stop, but only for a minute. Then both run.');
     lab.service.update('web', { image: 'web:2' });
     const begun = lab.seconds;

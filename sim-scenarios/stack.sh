@@ -33,25 +33,29 @@ YAML
 echo 'good morning' > greeting.txt
 
 lab say 'A stack file creates two services, a network and a config.'
-docker stack deploy -c shop.yml shop
+docker stack deploy -d -c shop.yml shop
 lab wait converged
 docker stack ls
 docker stack services shop
 docker stack ps shop
 docker network ls --filter name=shop_inside
+lab expect tasks shop_front 3
+lab expect tasks shop_db 1
 
 lab say 'The front service is reachable on every machine, whether or not it runs a task there.'
 for node in manager1 worker1 worker2 worker3; do
   curl -s $node:8080
 done
+lab expect shop_front responds
 
-lab say 'Redeploying with another image starts a rolling update. Without replicas in the file, three would become one.'
+lab say 'Redeploying with another image starts a rolling update.'
 sed 's/nginx:1.27/nginx:1.28/' shop.yml > shop2.yml
-docker stack deploy -c shop2.yml shop
+docker stack deploy -d -c shop2.yml shop
 lab wait update shop_front completed
 docker stack ps shop --filter desired-state=running --format '{{.Name}} {{.Image}}'
+lab expect image shop_front nginx:1.28
 
-lab say 'The flag --prune removes the services that are not in the file.'
+lab say 'The flag --prune removes the services that are not in the file: here db. front loses its port and its config, so its tasks are replaced.'
 cat > less.yml <<YAML
 services:
   front:
@@ -62,10 +66,11 @@ services:
 networks:
   inside:
 YAML
-docker stack deploy --prune -c less.yml shop
-test "$(docker stack services shop -q | wc -l)" -eq 1
+docker stack deploy -d --prune -c less.yml shop
+test "$(docker stack services shop --format '{{.Name}}')" = shop_front
+lab wait update shop_front completed
 
 lab say 'Removing the stack removes all its objects.'
 docker stack rm shop
 sleep 20
-test -z "$(docker service ls -q)"
+test -z "$(docker service ls -q)$(docker config ls -q)$(docker network ls -q --filter name=shop_inside)"

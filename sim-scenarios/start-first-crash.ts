@@ -21,6 +21,7 @@ export default {
     lab.image('web:2', { exits: { after: '0s', code: 1 } });
     lab.service.create('web', { image: 'web:1', update: { order: 'start-first' } });
     lab.untilConverged('web');
+    lab.expectEqual('containers of web:1', oldContainers(), 1);
 
     lab.say('web:2 exits at once. It still counts as running for a moment, so the old task stops.');
     release();
@@ -31,6 +32,7 @@ export default {
     lab.docker(
       'service create --name web --update-order start-first --health-cmd "curl -f localhost" --health-interval 2s web:1',
     );
+    lab.expectEqual('healthy containers of web:1', oldContainers(), 1);
 
     lab.say('web:2 crashes again, before its first health check. This time the old task keeps running.');
     release();

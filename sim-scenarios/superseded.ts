@@ -8,6 +8,7 @@
 import type { Lab, Scenario } from 'swarmlab';
 
 function begin(lab: Lab): void {
+  lab.say('app is being updated to app:2, which crashes after 8 s. A failed update is set to roll back.');
   lab.image('app:2', { exits: { after: '8s', code: 1 } });
   lab.service.create('app', {
     image: 'app:1',
@@ -18,6 +19,7 @@ function begin(lab: Lab): void {
   lab.untilConverged('app');
   lab.service.update('app', { image: 'app:2' });
   lab.until('the first task of app:2', () => lab.running('app').some(({ image }) => image === 'app:2'));
+  lab.expect('update app updating');
 }
 
 /** The replica count and image in the service spec. */
@@ -48,6 +50,19 @@ export default [
       lab.say('The rollback undoes only the scaling, so it completes with the bad version.');
       lab.expectEqual('the service spec', asked(lab), '3 of app:2');
       lab.untilUpdate('app', 'rollback_completed');
+      lab.expectEqual(
+        'the images of the tasks that should run',
+        [
+          ...new Set(
+            lab
+              .tasks('app')
+              .filter(({ desired }) => desired !== 'shutdown')
+              .map(({ image }) => image),
+          ),
+        ],
+        ['app:2'],
+      );
+
       lab.say('No rollback leads back to app:1, because the previous spec is used up.');
       lab.expect(
         'another rollback is rejected',
@@ -61,9 +76,8 @@ export default [
 
     script(lab) {
       begin(lab);
-      lab.expectEqual('the state of the update', lab.updateStatus('app')?.state, 'updating');
       lab.say(
-        'The same update is sent again. That clears its status, so the failure of the new task starts no rollback.',
+        'The same update is sent again. That clears its status, so the failure of the new task starts no rollback. The update stops halfway.',
       );
       lab.service.update('app', { image: 'app:2' });
       lab.expect('app has no update status', lab.updateStatus('app') === undefined);

@@ -23,22 +23,26 @@ export default {
   script(lab) {
     const tasks = (service: string) =>
       workers.map((name) => lab.running(service).filter(({ node }) => node === name).length);
-    lab.node.update('manager1', { availability: 'drain' });
 
     lab.say(
-      'Nine replicas, spread over racks. Rack a has two workers, rack b has two, and worker5 has no label.',
+      'Nine replicas, spread over racks. Rack a has two workers, rack b has two, and worker5 has no label. It counts as a third rack, and gets three tasks.',
     );
+    lab.node.update('manager1', { availability: 'drain' });
     lab.service.create('api', { image: 'api:1', replicas: 9, spread: ['node.labels.rack'] });
     lab.untilConverged('api');
     const [one = 0, two = 0, three = 0, four = 0, five] = tasks('api');
     lab.expectEqual('the tasks of rack a, rack b and worker5', [one + two, three + four, five], [3, 3, 3]);
 
-    lab.say('Without the preference, tasks are spread evenly over the workers.');
+    lab.say('Without the preference, tasks are spread evenly over the workers.', {
+      subject: 'service plain',
+    });
     lab.service.create('plain', { image: 'api:1', replicas: 10 });
     lab.untilConverged('plain');
     lab.expectEqual('the tasks of each worker', tasks('plain'), [2, 2, 2, 2, 2]);
 
-    lab.say('A constraint excludes worker5, so the two racks share the tasks.');
+    lab.say('A constraint excludes worker5, so the two racks share the tasks.', {
+      subject: 'service strict',
+    });
     lab.service.create('strict', {
       image: 'api:1',
       replicas: 8,
@@ -48,7 +52,9 @@ export default {
     lab.untilConverged('strict');
     lab.expectEqual('the tasks of each worker', tasks('strict'), [2, 2, 2, 2, 0]);
 
-    lab.say('Rack b is drained. A preference is not a requirement, so all tasks move to rack a.');
+    lab.say('Rack b is drained. A preference is not a requirement, so all tasks of strict move to rack a.', {
+      subject: 'service strict',
+    });
     lab.node.update('worker3', { availability: 'drain' });
     lab.node.update('worker4', { availability: 'drain' });
     lab.untilConverged('strict');

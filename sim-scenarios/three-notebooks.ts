@@ -31,13 +31,16 @@ export default [
 
     script(lab) {
       const rows = () => lab.volume(node(lab), 'pg').read('rows');
+      lab.say('db stores 42 rows in the local volume pg.');
       lab.service.create('db', { image: 'postgres:17', env, mounts, constraints: ['node.role==worker'] });
       lab.untilConverged('db');
       lab.volume(node(lab), 'pg').write('rows', '42');
       lab.wait('1s');
       lab.expectEqual('the rows', rows(), '42');
 
-      lab.say('Its node loses power. The database starts on another one, with a volume of the same name.');
+      lab.say(
+        'Its node loses power. The database starts on another one, with an empty volume of the same name, and stores 7 rows there.',
+      );
       const first = loseNode(lab);
       lab.expectEqual('running tasks', lab.running('db').length, 1);
       lab.expect('the rows are missing', rows() === undefined);
@@ -64,6 +67,7 @@ export default [
     cluster: { managers: 1, workers: 2 },
 
     script(lab) {
+      lab.say('db runs on worker1, and mounts its directory /srv/pg.');
       lab.volume('worker1', '/srv/pg').write('rows', '42');
       lab.wait('1s');
       lab.node.update('manager1', { availability: 'drain' });
@@ -71,8 +75,9 @@ export default [
       lab.service.create('db', { image: 'postgres:17', env, mounts: ['/srv/pg:/data'] });
       lab.untilConverged('db');
       lab.node.update('worker2', { availability: 'active' });
+      lab.expect('tasks db 1 worker1');
 
-      lab.say('worker1 is drained. worker2 has no such directory.');
+      lab.say('worker1 is drained. worker2 has no such directory, so it rejects the task.');
       lab.node.update('worker1', { availability: 'drain' });
       lab.until('a task to be rejected', () => lab.tasks('db').some(({ state }) => state === 'rejected'));
       lab.expectEqual(
@@ -87,15 +92,20 @@ export default [
     cluster: { managers: 1, workers: 3, nodes: { worker2: { labels: { pg: 'here' } } } },
 
     script(lab) {
+      lab.say('A constraint keeps db on worker2, where its volume has 42 rows.');
       lab.service.create('db', { image: 'postgres:17', env, mounts, constraints: ['node.labels.pg==here'] });
       lab.untilConverged('db');
       lab.volume('worker2', 'pg').write('rows', '42');
       lab.wait('1s');
+      lab.expect('tasks db 1 worker2');
+
+      lab.say('worker2 loses power. No other node meets the constraint, so db waits.');
       lab.crash('worker2');
       lab.untilNode('worker2', 'down');
       lab.wait('10m');
       lab.expectEqual('running tasks while the node is down', lab.running('db').length, 0);
 
+      lab.say('worker2 returns, and db finds its rows.');
       lab.restart('worker2');
       lab.untilNode('worker2', 'ready');
       lab.untilConverged('db');

@@ -35,7 +35,8 @@ export default {
     lab.expectEqual('tasks created for strict', strict, 4);
     lab.expect('lax has had more than twenty tasks', lax > 20);
 
-    lab.say('strict stays down. A failed task occupies its slot.');
+    lab.say('Twenty minutes later, strict is still down, while lax keeps restarting.');
+    const newest = lab.tasks('lax')[0]?.id;
     lab.wait('20m');
     lab.expectEqual(
       'the states of strict',
@@ -43,12 +44,22 @@ export default {
       ['failed'],
     );
     lab.expectEqual('the desired state of the newest task', lab.tasks('strict')[0]?.desired, 'shutdown');
+    lab.expect(
+      'lax has had further tasks',
+      lab.tasks('lax').every(({ id }) => id !== newest),
+    );
 
-    lab.say('Scaling does not help, because the slot counts as occupied. A forced update does.');
+    lab.say(
+      'The image is fixed, and lax recovers. strict does not, even when it is scaled to one, because its failed task occupies the slot.',
+    );
+    lab.image('app:1', {});
     lab.service.scale('strict', 1);
     lab.wait('1m');
     lab.expectEqual('tasks of strict', lab.tasks('strict').length, 4);
-    lab.image('app:1', {});
+    lab.expect('strict.running = 0');
+    lab.expect('lax.running = 1');
+
+    lab.say('A forced update gives strict a new task.');
     lab.service.update('strict', { force: true });
     lab.untilConverged('strict');
     lab.expectEqual('running tasks', lab.running('strict').length, 1);

@@ -13,10 +13,9 @@ const noLeader =
 
 /** Promotes a worker and waits until it is a member of the Raft group. */
 function promote(lab: Lab, name: string): void {
-  const { node } = lab.at(lab.leader() ?? '');
-  node.promote(name);
-  const votes = () => node.ls().some((each) => each.name === name && each.manager === 'Reachable');
-  while (!votes()) lab.wait('1s');
+  lab.atLeader().node.promote(name);
+  lab.until(`${name} to be a manager`, () => lab.managers().includes(name));
+  lab.untilStableLeader();
 }
 
 export default {
@@ -24,23 +23,28 @@ export default {
   cluster: { managers: 1, workers: 3 },
 
   script(lab) {
+    lab.say('The swarm has one manager, and web runs on worker3.');
     const constraints = ['node.hostname==worker3'];
     lab.service.create('web', { image: 'nginx:1.27', replicas: 2, constraints });
     lab.untilConverged('web');
     const containers = () => lab.containers('worker3').length;
+    lab.expectEqual('running containers', containers(), 2);
 
     lab.say('One manager: 1 of 1 is a majority. worker1 loses power, and the manager does not need it.');
     lab.crash('worker1');
     lab.service.scale('web', 3);
     lab.untilConverged('web');
+    lab.expectEqual('running containers', containers(), 3);
+
+    lab.say('worker1 returns, and is promoted to a second manager. A majority is now 2 of 2.');
     lab.restart('worker1');
     lab.untilNode('worker1', 'ready');
-
-    lab.say('worker1 is promoted to a second manager. A majority is now 2 of 2.');
     promote(lab, 'worker1');
     lab.expectEqual('the number of managers', lab.managers().length, 2);
 
-    lab.say('The same machine loses power. manager1 is healthy, and has 1 of 2 votes.');
+    lab.say(
+      'The same machine loses power. manager1 is healthy, but has only 1 of 2 votes. It steps down, and the command fails.',
+    );
     lab.crash('worker1');
     const crashed = lab.seconds;
     lab.expectEqual(
@@ -65,11 +69,13 @@ export default {
     );
     lab.expectEqual('running containers', containers(), 3);
 
-    lab.say('worker1 restarts, which restores the quorum.');
+    lab.say(
+      'worker1 restarts, which restores the quorum. The scaling that failed may take effect after all.',
+    );
     lab.restart('worker1');
-    lab.untilLeader('5m');
-    lab.untilNode('worker1', 'ready');
+    lab.untilStableLeader();
     lab.untilConverged('web');
+    lab.expect('has quorum');
 
     lab.say('With a third manager, the same failure is tolerated: 2 of 3 are a majority.');
     promote(lab, 'worker2');

@@ -10,26 +10,37 @@ function taskOn(lab: Lab, node: string) {
   return lab.service.ps('web').find((task) => task.node === node);
 }
 
+function expectStates(lab: Lab, desired: string, current: string): void {
+  const task = taskOn(lab, 'worker1');
+  lab.expectEqual(
+    'the desired and the current state on worker1',
+    [task?.desired, task?.state],
+    [desired, current],
+  );
+}
+
 /** Crashes worker1 and checks `docker service ps` at each step. */
 function loseWorker(lab: Lab): void {
+  lab.say(
+    'web has a task on each worker. A task has a desired state, and a current state that its node reports.',
+  );
   lab.image('web:1', { logs: [{ after: '0s', line: 'ready' }] });
   lab.service.create('web', { image: 'web:1', replicas: 2, constraints: ['node.role==worker'] });
   lab.untilConverged('web');
   lab.wait('1m');
+  lab.expect('tasks web 1 worker1');
 
   lab.say('worker1 loses power. Until that is detected, both the desired and the current state are running.');
   lab.crash('worker1');
   lab.expectEqual('containers on worker1', lab.containers('worker1'), []);
-  lab.expectEqual('its state', taskOn(lab, 'worker1')?.state, 'running');
-  lab.expectEqual('its desired state', taskOn(lab, 'worker1')?.desired, 'running');
+  expectStates(lab, 'running', 'running');
 
   lab.say(
     'worker1 is marked down. The desired state changes, but the current state does not: there is no new report.',
   );
   lab.untilNode('worker1', 'down');
   lab.wait('1s');
-  lab.expectEqual('its desired state', taskOn(lab, 'worker1')?.desired, 'shutdown');
-  lab.expectEqual('its state', taskOn(lab, 'worker1')?.state, 'running');
+  expectStates(lab, 'shutdown', 'running');
   lab.untilConverged('web');
   lab.expectEqual(
     'tasks shown as running, for two replicas',
@@ -52,9 +63,11 @@ export default [
 
     script(lab) {
       loseWorker(lab);
+      lab.say(
+        'Two hours later the task still shows as running. That changes when worker1 restarts and reports.',
+      );
       lab.wait('2h');
       lab.expectEqual('its state, two hours later', taskOn(lab, 'worker1')?.state, 'running');
-      lab.say('worker1 restarts and reports the state of its tasks.');
       lab.restart('worker1');
       lab.untilNode('worker1', 'ready');
       lab.until('the report', () => taskOn(lab, 'worker1')?.state !== 'running');
@@ -69,6 +82,7 @@ export default [
 
     script(lab) {
       loseWorker(lab);
+      lab.say('The task shows as running for 24 hours. Then the manager marks it as orphaned.');
       lab.wait('23h');
       lab.expectEqual('its state, 23 hours later', taskOn(lab, 'worker1')?.state, 'running');
       lab.wait('2h');

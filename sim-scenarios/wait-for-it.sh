@@ -46,15 +46,19 @@ await() {
 }
 
 lab say 'The script deploys a stack, and waits until all its tasks run.'
-docker stack deploy -c "$work/stack.yml" "$STACK"
+docker stack deploy -d -c "$work/stack.yml" "$STACK"
 await
 curl -fsS --max-time 5 localhost:8080
+lab expect converged
 
-lab say 'The next version starts.'
-TAG=1.28 docker stack deploy -c "$work/stack.yml" "$STACK" && await
+lab say 'The next version replaces the tasks one at a time, and the script waits until the update is complete.'
+TAG=1.28 docker stack deploy -d -c "$work/stack.yml" "$STACK" && await
+lab expect image "${STACK}_front" nginx:1.28
+
 lab say 'The version after it crashes, and the service rolls back to the last working version.'
 lab image nginx:broken --exit 1 --after 1s
-TAG=broken docker stack deploy -c "$work/stack.yml" "$STACK"
+TAG=broken docker stack deploy -d -c "$work/stack.yml" "$STACK"
 await
 image=$(docker service inspect "${STACK}_front" --format '{{.Spec.TaskTemplate.ContainerSpec.Image}}')
 [[ $image == nginx:1.28* ]]
+lab expect update "${STACK}_front" rollback_completed

@@ -18,6 +18,7 @@ const privateImage = {
   cluster: { managers: 1, workers: 2 },
 
   script(lab) {
+    lab.say('The image requires a login, which the nodes lack. Both workers reject their task.');
     lab.image(image, { pull: 'private' });
     lab.node.update('manager1', { availability: 'drain' });
     lab.service.create('app', { image, mode: 'global', restart: { condition: 'none' } });
@@ -39,7 +40,7 @@ const privateImage = {
     lab.untilUpdate('app', 'completed');
     lab.expectEqual('running tasks', lab.running('app').length, 2);
 
-    lab.say('A new service needs its own credentials, except on a node that already has the image.');
+    lab.say('A new service has no credentials, but starts on a node that already has the image.');
     lab.node.update('worker2', { availability: 'pause' });
     lab.service.create('copy', { image, replicas: 1 });
     lab.untilConverged('copy');
@@ -52,14 +53,22 @@ const expiredPassword = {
   cluster: { managers: 1, workers: 2 },
 
   script(lab) {
+    lab.say('Both tasks of app run on worker1, so only that node has pulled the image.');
     lab.node.update('manager1', { availability: 'drain' });
     lab.node.update('worker2', { availability: 'pause' });
     lab.service.create('app', { image, replicas: 2, restart: { delay: '1s' } });
     lab.untilConverged('app');
     lab.node.update('worker2', { availability: 'active' });
+    lab.expect('tasks app 2 worker1');
 
-    lab.say('The registry now denies every pull. worker1 has the image, and worker2 does not.');
+    lab.say(
+      'The registry now denies every pull. worker1 has the image, and worker2 does not. So worker2 rejects the replacement of a killed task.',
+    );
     lab.image(image, { pull: 'denied' });
+    let rejections = 0;
+    lab.on('task', ({ task }) => {
+      if (task.state === 'rejected') rejections++;
+    });
     lab.at('worker1').kill('app.1');
     lab.until('a task to be rejected', () => lab.tasks('app').some(({ state }) => state === 'rejected'));
     const rejected = lab.tasks('app').find(({ state }) => state === 'rejected');
@@ -68,14 +77,16 @@ const expiredPassword = {
 
     lab.say('After five failures, worker2 ranks last, and the task starts from the cached image on worker1.');
     lab.untilConverged('app');
+    lab.expectEqual('rejected tasks', rejections, 5);
     lab.expectEqual(
       'the nodes of both tasks',
       lab.running('app').map(({ node }) => node),
       ['worker1', 'worker1'],
     );
 
-    lab.say('The service looks healthy in docker service ls, until worker1 fails.');
+    lab.say('The service looks healthy in docker service ls, until worker1 fails. Then no task can start.');
     lab.wait('1m');
+    lab.expectEqual('replicas in docker service ls', lab.service.ls()[0]?.replicas, '2/2');
     lab.crash('worker1');
     lab.untilNode('worker1', 'down');
     lab.wait('1m');

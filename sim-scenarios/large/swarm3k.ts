@@ -27,6 +27,7 @@ export function workload({ workers, tasks, services, overlay = false, wait = '90
       const running = (image: string) =>
         names.flatMap((name) => lab.running(name)).filter((task) => task.image === image).length;
 
+      lab.say(`${services} services start ${tasks} tasks in all.`);
       if (overlay) lab.network.create('mesh', { subnet: '10.128.0.0/14' });
       for (const name of names) {
         lab.service.create(name, {
@@ -39,7 +40,7 @@ export function workload({ workers, tasks, services, overlay = false, wait = '90
       lab.untilConverged(undefined, '30m');
       lab.expectEqual('tasks that run nginx:1.27', running('nginx:1.27'), tasks);
 
-      lab.say('The leader crashes. Every node registers with the new one.');
+      lab.say('The leader crashes, and another manager takes over.');
       const crashed = lab.untilLeader();
       lab.crash(crashed);
       lab.wait(wait);

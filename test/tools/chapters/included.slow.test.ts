@@ -1,7 +1,7 @@
 // Records and opens each scenario that the playground lists, as its workers do. The build runs none of them, so this
 // test keeps a failing scenario out of a release.
 
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { assert, expect, onTestFinished, test, vi } from 'vitest';
 import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
 import { viewAt } from '../../../src/apps/web/worker/past-view.ts';
@@ -79,6 +79,11 @@ test.each(included)(
       const lines = [en, zh].flatMap((t) => printed(chapters, t, 80).join('\n').split('\n'));
       expect(lines.filter((line) => widthOf(line) > 80)).toEqual([]);
     }
+    expect(story).not.toContain(en.startingPoint);
+    // Scripts also check with `test`, which leaves no entry. Random faults have nothing to check until they end.
+    const unchecked = chapters.filter(({ entries }) => entries.every(({ what }) => what !== 'check'));
+    if (existsSync(`sim-scenarios/${listed.name}.ts`) && listed.name !== 'random-faults')
+      expect(unchecked.map(({ text }) => text)).toEqual([]);
     const said = say.mock.calls.map(([text]) => text);
     expect(narration.chapters.map(({ text }) => text).filter((text) => said.includes(text))).toEqual(said);
   },
