@@ -339,7 +339,10 @@ export class Lab extends LabAssertions {
   }
 
   /** The story of the run so far, as `lab story --all` prints it. The run may be replayed for this, and does not change. */
-  story(): string {
+  story(): string;
+  story(...more: readonly unknown[]): string {
+    if (more.length > 0)
+      throw new ScenarioFailure('lab.story takes no arguments: slice the lines of its text');
     return this.#masked(storyLines(storyOf(this.#session)));
   }
 

@@ -266,16 +266,15 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
       const clause = msg('programNeedsTime', first, formatDuration(obstacle.time));
       return obstacleFirst(clause, ...(cause.hasHealthCheck ? [] : [msg('readyWithoutCheck')]));
     }
-    case 'starting':
-      if (loss !== undefined && obstacle.step === 'pull')
-        return obstacleFirst(msg('pullsImage', first, shortImage(cause.tasks[0].spec.container.image)));
-      if (loss !== undefined && obstacle.step === 'container')
-        return obstacleFirst(msg('startsSlowly', first));
-      if (loss !== undefined && obstacle.step === 'old task') {
-        const grace = loss.task.spec.container.stopGracePeriod ?? defaultStopGracePeriod;
-        return lossFirst(msg('awaitsOldTask', first, formatDuration(grace)));
-      }
-      return lossFirst(msg('about', who, msg('tasksInState', n, msg('state', 'starting'))));
+    case 'starting': {
+      if (loss === undefined || obstacle.step === undefined)
+        return lossFirst(msg('about', who, msg('tasksInState', n, msg('state', 'starting'))));
+      const grace = loss.task.spec.container.stopGracePeriod ?? defaultStopGracePeriod;
+      if (obstacle.step === 'old task') return lossFirst(msg('awaitsOldTask', first, formatDuration(grace)));
+      const image = shortImage(cause.tasks[0].spec.container.image);
+      const clause = obstacle.step === 'pull' ? msg('pullsImage', first, image) : msg('startsSlowly', first);
+      return loss.kind === 'update' || loss.times > 1 ? lossFirst(clause) : obstacleFirst(clause);
+    }
   }
 }
 

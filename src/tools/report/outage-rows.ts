@@ -24,7 +24,7 @@ export function secondsText(seconds: number): string {
 
 function outageText({ length, cause }: WholeOutage): string {
   const { seconds, isOver, needsNoRepair, isEndless, repair } = length;
-  if (isOver) return secondsText(seconds) + (needsNoRepair ? ' without a repair' : '');
+  if (isOver) return secondsText(seconds) + (needsNoRepair ? ', and it needs no repair' : '');
   const soFar = `over ${timeText(Math.floor(seconds) * second)}`;
   if (repair === undefined) return isEndless ? 'it does not end by itself' : `${soFar}, and not over by then`;
   if (repair.seconds === undefined)

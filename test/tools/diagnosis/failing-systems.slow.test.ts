@@ -91,7 +91,7 @@ async function expectOutage(file: string, property: string, report: string) {
     expect(Math.abs(to - repairAt - more)).toBeLessThan(tolerance);
   } else if (row.startsWith('it does not end')) expect(to).toBe(Number.POSITIVE_INFINITY);
   else if (row.startsWith('over')) expect(to - from).toBeGreaterThan(time(/^over (\S+),/));
-  else expect(time(/^(\S+)/)).toBe(Math.ceil((to - from) / second) * second);
+  else expect(time(/^([^\s,]+)/)).toBe(Math.ceil((to - from) / second) * second);
 }
 
 // The seventh has two empty slots, one of them because of an update.

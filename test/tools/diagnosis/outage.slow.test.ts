@@ -35,7 +35,7 @@ describe('the outage', () => {
     const script = [small, `${onWorkers} --replicas 2 --restart-delay 40s nginx`];
     const within = (limit: number) => run(script, `web.running >= 2 within ${limit}s`, 'crash worker1');
     const text = await within(5);
-    const seconds = Number(/outage (\d+)s without a repair/.exec(text)?.[1]);
+    const seconds = Number(/outage (\d+)s, and it needs no repair/.exec(text)?.[1]);
     expect(text).toContain('waits for the restart delay of 40s');
     expect([await within(seconds - 1), await within(seconds)].map((each) => each.includes('FAILED'))).toEqual(
       [true, false],
@@ -55,7 +55,7 @@ describe('the outage', () => {
       "lab wait 'web.running >= 2'",
     ];
     const text = await run(script, 'web.running >= 2 within 90s', 'crash worker1 for 30s');
-    expect(text).toMatch(/outage 2m1\ds without a repair/);
+    expect(text).toMatch(/outage 2m1\ds, and it needs no repair/);
   });
 
   test('is not called endless while a program starts, which changes nothing in the swarm', async () => {
@@ -76,7 +76,9 @@ describe('the outage', () => {
     const balancer = 'lab balancer lb worker1:80 worker2:80 --health-interval 30s --fall 5 --retries none';
     const script = [small, balancer, `${onWorkers} --replicas 2 -p 80:80 nginx`, 'sleep 65'];
     const text = await run(script, 'web.success >= 95% over 30s within 10s', 'crash worker1');
-    expect(text).toMatch(/the external load balancer uses a lost machine.*outage [23]m\d+s without a repair/);
+    expect(text).toMatch(
+      /the external load balancer uses a lost machine.*outage [23]m\d+s, and it needs no repair/,
+    );
   });
 
   test('does not wait for a node that the script has drained', async () => {
@@ -129,7 +131,7 @@ describe('the outage', () => {
       'docker service create -q --name web --constraint node.hostname==manager2 nginx',
     ];
     const text = await run(script, 'web.running >= 1 within 2m', 'crash manager1; kill web at 2s');
-    expect(text).toMatch(/manager2 has stopped reporting.*outage 1[56]m\d*s? without a repair/);
+    expect(text).toMatch(/manager2 has stopped reporting.*outage 1[56]m\d*s?, and it needs no repair/);
   });
 
   test('names the election that a returning follower forces', async () => {
@@ -201,7 +203,8 @@ describe('the odds', () => {
   const create = `${onWorkers} nginx`;
   const script = [small, create];
   const property = 'web.running >= 1 within 5s';
-  const certain = /outage [12]\ds without a repair odds 5 of 5 other seeds fail if the fault is aimed at web/;
+  const certain =
+    /outage [12]\ds, and it needs no repair odds 5 of 5 other seeds fail if the fault is aimed at web/;
 
   test('stop after five failures, and follow the service', async () => {
     expect(await report(script, 'campaign', '--property', property, ...search)).toMatch(certain);
@@ -215,7 +218,7 @@ describe('the odds', () => {
       { numRuns: 1, seed: 1 },
     );
     expect(unwrapped(String(await test.catch(inspect)))).toMatch(
-      /outage [12]\ds without a repair odds 5 of 5/,
+      /outage [12]\ds, and it needs no repair odds 5 of 5/,
     );
   });
 

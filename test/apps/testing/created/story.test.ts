@@ -14,6 +14,11 @@ function play(lab: CreatedLab): CreatedLab {
   return lab;
 }
 
+test('lab.story refuses an option that it would ignore', () => {
+  const lab = createLab({ managers: 1, workers: 0 });
+  expect(() => Reflect.apply(lab.story, lab, [{ last: 3 }])).toThrow('lab.story takes no arguments');
+});
+
 test('a quiet lab has the story that `onLine` receives, also in a clone', () => {
   const heard = deployed({}, { managers: 3, onLine: () => {} });
   const quiet = deployed({}, { managers: 3 });
