@@ -149,7 +149,8 @@ export class EventStream {
     const before = this.#snapshot;
     const after = this.#wantsChanges ? snapshotOf(this.#session.swarm, before) : undefined;
     this.#snapshot = after;
-    const events = before && after ? others.concat(changesBetween(before, after)) : others;
+    const events =
+      before && after && before !== after ? others.concat(changesBetween(before, after)) : others;
     if (events.length > 0 && this.#isKeeping) this.#keep(events);
     // The copy keeps a listener that another has just added from receiving the same event.
     for (const event of events)

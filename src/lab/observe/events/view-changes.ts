@@ -9,6 +9,7 @@ import { second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Node, Service, Task } from '../../../simulation/model/objects.ts';
 import type { Identified } from '../../../simulation/store/buckets.ts';
+import type { Reader } from '../../../simulation/store/reader.ts';
 import { managerStatus } from '../node-views.ts';
 import { committedState } from '../raft/committed-state.ts';
 import { type NodeView, nodeView, taskView } from '../views.ts';
@@ -24,6 +25,9 @@ interface NodeIndex {
 export interface ViewSnapshot {
   /** Virtual time, microseconds. */
   readonly at: number;
+  readonly state: Reader | undefined;
+  /** The sum of the versions of the running managers' stores. A reader is live, so this shows whether it has changed. */
+  readonly version: number;
   readonly leader: string | undefined;
   readonly term: number;
   readonly nodes: NodeIndex;
@@ -37,24 +41,34 @@ interface ServiceRecords extends Identified {
   readonly tasks: readonly Task[];
 }
 
-/** @param previous its unchanged parts are reused */
+/** Returns `previous` if nothing has changed, at a cost that depends only on the number of managers. */
 export function snapshotOf(swarm: Swarm, previous: ViewSnapshot | undefined): ViewSnapshot {
   const state = committedState(swarm);
+  const version = swarm.managers().reduce((sum, [, { store }]) => sum + store.version, 0);
   const leader = swarm.leader();
+  const term = leader === undefined ? 0 : (swarm.managerOf(leader)?.raft.term ?? 0);
+  const hasSameRecords = previous !== undefined && previous.state === state && previous.version === version;
+  const { nodes, services } = hasSameRecords ? previous : recordsOf(state, previous);
+  const statuses = nodes.managers.map((node) => managerStatus(swarm, leader, node));
+  const isSame =
+    hasSameRecords &&
+    previous.leader === leader &&
+    previous.term === term &&
+    statuses.every((status, i) => status === previous.statuses[i]);
+  return isSame ? previous : { at: swarm.world.now, state, version, leader, term, nodes, statuses, services };
+}
+
+/** @param previous its unchanged parts are reused */
+function recordsOf(
+  state: Reader | undefined,
+  previous: ViewSnapshot | undefined,
+): Pick<ViewSnapshot, 'nodes' | 'services'> {
   const list = state?.list('node') ?? [];
-  const nodes = list === previous?.nodes.list ? previous.nodes : indexOf(list);
   const services = state?.list('service').map((record, i) => {
     const [known, tasks] = [previous?.services[i], state.tasksOfService(record.id)];
     return known?.record === record && known.tasks === tasks ? known : { id: record.id, record, tasks };
   });
-  return {
-    at: swarm.world.now,
-    leader,
-    term: leader === undefined ? 0 : (swarm.managerOf(leader)?.raft.term ?? 0),
-    nodes,
-    statuses: nodes.managers.map((node) => managerStatus(swarm, leader, node)),
-    services: services ?? [],
-  };
+  return { nodes: list === previous?.nodes.list ? previous.nodes : indexOf(list), services: services ?? [] };
 }
 
 function indexOf(list: readonly Node[]): NodeIndex {
