@@ -9,7 +9,7 @@ import { type CheckedRun, checkDefinition, type TestDefinition } from '../../too
 import type { FaultOptions } from '../../tools/search/fault-options.ts';
 import { tryHarmfulSides } from '../../tools/search/harmful-sides.ts';
 import { type Round, randomRounds } from '../../tools/search/random/rounds.ts';
-import { runUnderFaults } from '../../tools/search/random/run.ts';
+import { runUnderFaults, windowOf } from '../../tools/search/random/run.ts';
 import { fromRounds } from '../../tools/search/random/source.ts';
 import { isWrite, nameOf, placesAmong } from './places.ts';
 import { requireTestable } from './untestable.ts';
@@ -38,7 +38,7 @@ async function runRounds(
   fixedRounds?: readonly Round[],
 ): Promise<CheckedRun> {
   const random = new Streams(seed, () => {}).stream('request');
-  if (random.draw(2) === 0) return await runUnderFaults(subject, seed, options, fixedRounds);
+  if (random.draw(2) === 0) return await runUnderFaults(subject, seed, options, { rounds: fixedRounds });
   const baseline = await checkDefinition(subject, { seed, faults: fromSchedule(emptySchedule) });
   if (baseline.broken !== undefined) return baseline;
   const { chosen } = placesAmong(baseline.run.session.faults.requests.seen);
@@ -46,7 +46,8 @@ async function runRounds(
   const isAfterWrite = writes.length > 0 && random.draw(2) === 0;
   const candidates = isAfterWrite ? writes : chosen;
   const request = candidates[random.draw(candidates.length || 1)];
-  if (request === undefined) return await runUnderFaults(subject, seed, options, fixedRounds);
+  if (request === undefined)
+    return await runUnderFaults(subject, seed, options, { rounds: fixedRounds, window: windowOf(baseline) });
   const when = isAfterWrite || random.draw(2) === 0 ? 'after' : 'before';
   const place: RequestPlace = { ...nameOf(request, isPaced), when };
   const rounds = (maxPicks: number): readonly Round[] =>

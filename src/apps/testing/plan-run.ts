@@ -4,7 +4,7 @@
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { type CheckedRun, checkDefinition, type TestDefinition } from '../../tools/run/check-test.ts';
-import type { Workload } from '../../tools/run/workload.ts';
+import type { Fork } from '../../tools/search/fork.ts';
 import { runUnderFaults } from '../../tools/search/random/run.ts';
 import { type ClientTest, runClientUnderFaults } from '../client/random-run.ts';
 import type { TestPlan } from './plan-options.ts';
@@ -13,13 +13,14 @@ import { hasClient } from './plan-subject.ts';
 export function runPlanOnce(
   plan: TestPlan,
   subject: TestDefinition,
-  onDeployed?: (fork: Workload) => void,
+  onDeployed?: (fork: Fork) => void,
 ): Promise<CheckedRun> {
   const { seed, schedule, faults } = plan;
   if (schedule !== undefined)
     return checkDefinition(subject, { seed, faults: fromSchedule(parseSchedule('schedule', schedule)) });
   if (hasClient(plan)) return runClientUnderFaults(clientTestOf(plan, subject), faults?.rounds);
-  if (faults !== undefined) return runUnderFaults(subject, seed, faults.options, faults.rounds, onDeployed);
+  if (faults !== undefined)
+    return runUnderFaults(subject, seed, faults.options, { rounds: faults.rounds, onDeployed });
   return checkDefinition(subject, { seed });
 }
 

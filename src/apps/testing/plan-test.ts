@@ -9,7 +9,7 @@ import { raceLine } from '../../lab/session/races.ts';
 import { underSchedule } from '../../tools/report/rerun.ts';
 import type { CheckedRun, TestDefinition } from '../../tools/run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../../tools/run/failed-commands.ts';
-import type { Workload } from '../../tools/run/workload.ts';
+import type { Fork } from '../../tools/search/fork.ts';
 import { luckyRaces } from '../../tools/search/harmful-sides.ts';
 import { Sweep } from '../../tools/sweep/sweep.ts';
 import type { Finding } from '../client/findings.ts';
@@ -30,7 +30,7 @@ export interface PlanVerdict extends Pick<PlanSubject, 'deployments'> {
   readonly plan: TestPlan;
   readonly checked: CheckedRun;
   /** A copy of the run after its setup, from which the search of its system can start. */
-  readonly fork?: Workload | undefined;
+  readonly fork?: Fork | undefined;
   /** Builds the error of a failed plan; absent if it passed. It shrinks the faults, which takes many runs. */
   readonly describe?: () => Promise<Error>;
 }
@@ -39,7 +39,7 @@ export async function testPlan(given: TestPlan, expectations: Expectations): Pro
   const plan = planToRun(given);
   const subject = await subjectOf(plan, expectations);
   const { deployments } = subject;
-  const forks: Workload[] = [];
+  const forks: Fork[] = [];
   const checked = await runPlanOnce(plan, subject, (fork) => forks.push(fork));
   // If the setup has called `lab faults begin`, fault commands after the setup come too late. Only a run
   // reveals that call, so run the plan again with its faults as data.

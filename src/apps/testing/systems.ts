@@ -7,8 +7,8 @@
 
 import { count } from '../../lab/base/wording.ts';
 import { assert } from '../../simulation/sim/assert.ts';
-import type { Workload } from '../../tools/run/workload.ts';
 import type { Bound } from '../../tools/search/bound.ts';
+import type { Fork } from '../../tools/search/fork.ts';
 import { type CasePlan, type PlannedCase, planCases } from '../../tools/search/plan.ts';
 import { CaseRunner } from '../../tools/search/runner.ts';
 import { CaseSearch } from '../../tools/search/search.ts';
@@ -28,7 +28,7 @@ export interface System {
   /** A key that is equal for systems that differ only in their swarms. */
   readonly setup: string;
   /** Copies of those plans' runs after their setup, by seed. */
-  readonly deployed: Map<string, Workload>;
+  readonly deployed: Map<string, Fork>;
 }
 
 /** Limits the memory that the copies of deployed swarms take. */
@@ -49,7 +49,7 @@ export class Systems {
   }
 
   /** @param fork a copy of the plan's run after its setup */
-  add(plan: TestPlan, fork?: Workload): System {
+  add(plan: TestPlan, fork?: Fork): System {
     const setup = this.setups.of(plan);
     const key = JSON.stringify([setup, swarmOf(plan)]);
     const system: System = this.#byKey.get(key) ?? { plan, seeds: [], setup, deployed: new Map() };

@@ -6,31 +6,36 @@ import { verdictText } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { emptySchedule } from '../../lab/session/faults/schedule.ts';
 import { type Layout, layoutOf, zonesOf } from '../../lab/setup/layout.ts';
-import { checkTest } from '../run/check-test.ts';
+import { checkTest, type TestDefinition } from '../run/check-test.ts';
 import { failedCommandText, firstUnexplained } from '../run/failed-commands.ts';
-import type { Workload } from '../run/workload.ts';
 import type { FaultOptions } from '../search/fault-options.ts';
 import { checkTargets } from '../search/fault-targets.ts';
 import { machineClasses } from '../search/machine-classes.ts';
+import type { Windows } from '../search/plan.ts';
 import { kindsOf } from '../search/random/rounds.ts';
+import { windowOf } from '../search/random/run.ts';
 import type { Inventory } from './gaps.ts';
 
 export interface Baseline {
   /** The given properties, or the default property if none was given and the workload states none. */
   readonly properties: readonly string[];
   readonly inventory: Inventory;
+  /** The window of seed 1, if it has passed. */
+  readonly windows: Windows;
 }
 
 /** @throws ScenarioFailure if the workload fails, or the fault options do not fit its swarm */
 export async function runBaseline(
-  workload: Workload,
+  { workload, properties: added = [], invariants = false }: TestDefinition,
   { properties, faults }: { readonly properties: readonly string[]; readonly faults: FaultOptions },
 ): Promise<Baseline> {
   const test = { workload, seed: '1', faults: fromSchedule(emptySchedule) };
-  const checked = await checkTest(test, {
-    sharesSometimes: true,
-    needsProperty: properties.length === 0,
-  });
+  const options = { sharesSometimes: true, needsProperty: properties.length === 0 };
+  const judged = await checkTest({ ...test, properties: added }, { ...options, invariants });
+  const window = windowOf(judged);
+  // A failure of an added property or invariant is a finding, and may have ended the workload before its own error.
+  const isConclusive = judged.broken === undefined || (added.length === 0 && !invariants);
+  const checked = isConclusive ? judged : await checkTest(test, options);
   const { run, broken } = checked;
   const { session, failure, location, error } = run;
   if (error instanceof ScenarioFailure) throw error;
@@ -50,7 +55,8 @@ export async function runBaseline(
   // Check the fault targets only after a complete run. A stopped run may lack some machines and labels.
   if (failure === undefined && !run.wasCutShort) asUsageError(() => checkTargets(layout, faults));
   return {
-    properties: [...properties, ...run.addedProperties],
+    properties: properties.length > 0 ? properties : run.addedProperties,
+    windows: new Map(window && [[test.seed, window]]),
     inventory: {
       ...inventoryOf(layout, faults.by),
       classes: machineClasses(session.swarm),

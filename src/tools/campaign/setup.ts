@@ -7,15 +7,20 @@ import { masked } from '../io/hiding/masks.ts';
 import { withShownValues } from '../project/hide-values.ts';
 import type { StackOptions } from '../project/load/files.ts';
 import { openSource, optionsOf, readSource, type SourceSpec } from '../project/source.ts';
+import type { TestDefinition } from '../run/check-test.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
 import { areDefaults } from '../search/fault-options.ts';
+import type { Windows } from '../search/plan.ts';
 import { runBaseline } from './baseline.ts';
 import type { RunRecord } from './record.ts';
-import type { CampaignOptions, CampaignSpec } from './spec.ts';
+import { type CampaignOptions, type CampaignSpec, subjectOf } from './spec.ts';
 
 export interface PreparedCampaign {
   readonly spec: CampaignSpec;
   readonly files: WorkloadFiles;
+  /** It shares the deployments of a project with the baseline. */
+  readonly subject: TestDefinition;
+  readonly windows: Windows;
   /** The part of the summary line that all shards share. Its `campaign` is a hash of the release, files and options. */
   readonly record: Pick<RunRecord, 'campaign' | 'file' | 'test' | 'guesses' | 'addresses'>;
 }
@@ -32,9 +37,10 @@ export async function prepareCampaign(
   const name = file ?? stack.swarm ?? '';
   const { spec: source, files } = readSource(file, stack);
   // The workload of a stack states the given properties itself.
-  const { subject, deployments } = openSource(source, files, /* watchdog */ true);
-  const { workload } = subject(given.properties);
-  const baseline = await runBaseline(workload, given).catch((error: unknown) => {
+  const opened = openSource(source, files, /* watchdog */ true);
+  const { subject, deployments } = opened;
+  const test = { ...subject(given.properties), invariants: given.invariants };
+  const baseline = await runBaseline(test, given).catch((error: unknown) => {
     throw inFile(name, error);
   });
   const options = { ...given, properties: baseline.properties };
@@ -56,7 +62,8 @@ export async function prepareCampaign(
     ...(guesses && { guesses }),
     ...(addresses && { addresses }),
   };
-  return { spec: { ...options, ...source }, files, record };
+  const spec = { ...options, ...source };
+  return { spec, files, subject: subjectOf(spec, files, opened), record, windows: baseline.windows };
 }
 
 /** A hash of a source that does not depend on where its file is. */

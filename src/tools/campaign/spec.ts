@@ -3,7 +3,7 @@
 // plain data, so the `swarmlab campaign` command, its child processes and queue workers can all execute runs.
 
 import { type Job, latestOf, type QueueResults, runEach } from '../jobs/job.ts';
-import { openSource, type SourceSpec } from '../project/source.ts';
+import { openSource, type Source, type SourceSpec } from '../project/source.ts';
 import type { TestDefinition } from '../run/check-test.ts';
 import type { WorkloadFiles } from '../run/workload-files.ts';
 import { excusesOwnMachine, type FaultOptions } from '../search/fault-options.ts';
@@ -37,10 +37,11 @@ export function seedRunner(spec: CampaignSpec, files: WorkloadFiles): SeedRunner
 export function subjectOf(
   spec: SourceSpec & Omit<CampaignOptions, 'saved'>,
   files: WorkloadFiles,
+  source: Source = openSource(spec, files, /* watchdog */ true),
 ): TestDefinition {
   const { properties, invariants, faults } = spec;
   return {
-    ...openSource(spec, files, /* watchdog */ true).subject(properties),
+    ...source.subject(properties),
     invariants,
     excuses: excusesOwnMachine(faults),
     scope: faults,
@@ -56,6 +57,7 @@ export async function runJob(job: Job<CampaignSpec>): Promise<readonly SeedOutco
     runner(
       run,
       job.cases?.find(({ name }) => name === run),
+      job.windows?.find(({ seed }) => seed === run)?.window,
     ),
   );
 }

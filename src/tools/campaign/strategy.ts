@@ -8,6 +8,7 @@ import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import type { Case } from '../search/case.ts';
 import { faultEvidence } from '../search/evidence.ts';
 import type { FaultOptions } from '../search/fault-options.ts';
+import type { FaultWindow } from '../search/random/rounds.ts';
 import { runUnderFaults } from '../search/random/run.ts';
 import { CaseRunner } from '../search/runner.ts';
 import type { CaseSearch } from '../search/search.ts';
@@ -20,8 +21,9 @@ import { fromSaved, type SavedCounterexample, savedOutcome } from './saved.ts';
  * Executes one run of any of the three kinds.
  * @param run the name of a saved counterexample, the name of a case, or the seed of a random run
  * @param searchCase the definition of the case, if `run` names a case
+ * @param window for a seed that has already passed without faults
  */
-export type SeedRunner = (run: string, searchCase?: Case) => Promise<SeedOutcome>;
+export type SeedRunner = (run: string, searchCase?: Case, window?: FaultWindow) => Promise<SeedOutcome>;
 
 export function runnerOf(
   subject: TestDefinition,
@@ -29,7 +31,7 @@ export function runnerOf(
   saved: readonly SavedCounterexample[] = [],
 ): SeedRunner {
   const caseRunner = new CaseRunner(subject, options);
-  return async (run, searchCase) => {
+  return async (run, searchCase, window) => {
     const counterexample = saved.find((each) => runName(each) === run);
     if (counterexample !== undefined) {
       const faults = fromSaved(counterexample);
@@ -38,7 +40,9 @@ export function runnerOf(
         await checkDefinition(subject, { seed: counterexample.seed, faults }),
       );
     }
-    const checked = await (searchCase ? caseRunner.run(searchCase) : runUnderFaults(subject, run, options));
+    const checked = await (searchCase
+      ? caseRunner.run(searchCase)
+      : runUnderFaults(subject, run, options, { window }));
     return {
       ...seedOutcome(searchCase?.seed ?? run, checked),
       ...faultEvidence(checked, options),
@@ -61,6 +65,6 @@ export function campaignStrategy(
   return {
     runs: () => saved,
     laterRuns: [...search.phases, seeds],
-    run: (name) => runner(name, search.caseOf(name)),
+    run: (name) => runner(name, search.caseOf(name), search.windowOf(name)),
   };
 }

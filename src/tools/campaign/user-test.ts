@@ -32,7 +32,7 @@ export function campaignTest(
     repeat: async (change, onRun) => {
       const changed = change(subject);
       const all = withPlacementSeeds(seeds);
-      const plan = await planCases(changed, all, faults);
+      const plan = await planCases(changed, all, faults, { randomSeeds: seeds });
       const search = new CaseSearch(plan, wholeSweep, nearMissSeedsBeside(all));
       const runner = runnerOf(changed, faults, saved);
       const sweep = new Sweep(

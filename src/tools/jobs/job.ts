@@ -9,6 +9,7 @@ import type { Project } from '../project/project.ts';
 import { scenarioHash, type WorkloadSpec } from '../run/workload-file.ts';
 import { type FilesData, WorkloadFiles } from '../run/workload-files.ts';
 import type { Case } from '../search/case.ts';
+import type { FaultWindow } from '../search/random/rounds.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';
 
 export interface Job<Spec = { readonly workload?: WorkloadSpec; readonly project?: Project | undefined }> {
@@ -20,6 +21,8 @@ export interface Job<Spec = { readonly workload?: WorkloadSpec; readonly project
   readonly runs: readonly string[];
   /** The definitions of the runs that are cases of a fault search (search/case.ts). */
   readonly cases?: readonly Case[];
+  /** For the random runs whose seeds have already passed without faults (search/random/run.ts). */
+  readonly windows?: readonly { readonly seed: string; readonly window: FaultWindow | undefined }[];
 }
 
 /** The runs that a sweep hands to an executor: local processes or a queue. */

@@ -174,9 +174,10 @@ async function* runCampaign(
   const { file, script, seeds } = request;
   const files = new WorkloadFiles(folder);
   const workload = scriptWorkload({ file, text: script }, files.fill);
-  const { properties } = await runBaseline(workload, { properties: request.properties, faults: {} });
+  const given = { workload, properties: request.properties, faults: {} };
+  const { properties, windows } = await runBaseline(given, given);
   const subject = { workload, properties, excuses: excusesOwnMachine({}) };
-  const search = new CaseSearch(await planCases(subject, seeds, {}));
+  const search = new CaseSearch(await planCases(subject, seeds, {}, { randomSeeds: seeds, windows }));
   const sweep = new Sweep(campaignStrategy(runnerOf(subject, {}), search, () => seeds));
   for await (const _ of sweep.steps()) {
     const [{ length }, size] = [sweep.outcomes, search.size + seeds.length];

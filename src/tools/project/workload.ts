@@ -20,8 +20,13 @@ import { fullText, measuredInProject, projectProperties, userProperties } from '
 import { addressesOf, type ProjectAddress } from './routes/addresses.ts';
 import type { StackService } from './services/services.ts';
 
-/** A campaign has thousands of seeds, and returns to few. */
-const maxKept = 32;
+/**
+ * How many deployments to keep. A campaign plans with up to 100 seeds, and returns to each for its cases and its random
+ * run. A deployed service takes about 75 kB, so a large project keeps fewer.
+ */
+function maxKept(services: number): number {
+  return Math.min(100, Math.max(32, Math.floor(2_400 / services)));
+}
 
 /** Deploys once for each seed. Every run starts in a copy of that world. */
 export class Deployments {
@@ -166,7 +171,7 @@ export class Deployments {
     }
     const deployed = bySeed.get(seed) ?? deploy(project, this.services(), seed, fix);
     bySeed.set(seed, deployed);
-    for (const old of [...bySeed.keys()].slice(0, -maxKept)) bySeed.delete(old);
+    for (const old of [...bySeed.keys()].slice(0, -maxKept(deployed.services.length))) bySeed.delete(old);
     return deployed;
   }
 }

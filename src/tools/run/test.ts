@@ -44,7 +44,8 @@ export interface TestOptions
   readonly excuses?: (ownMachine: string) => boolean;
   /** Called before the workload starts. */
   readonly onSession?: (session: Session) => void;
-  readonly onWorkloadEnd?: () => void;
+  /** Called before the rest of the run. `isComplete`: the workload has run to its end without a failure. */
+  readonly onWorkloadEnd?: (session: Session, isComplete: boolean) => void;
 }
 
 export interface TestRun {
@@ -145,7 +146,6 @@ function* stepsOf(
   try {
     failure = yield execution.run();
     workloadEnd = now();
-    options.onWorkloadEnd?.();
     if (session.properties.hasOnlyDefault) recordProperty(defaultProperty, session);
     if (options.isOverdue?.(session) === true)
       failure = { exitCode: 1, message: 'it still waits long after the fault', wasStopped: true };
@@ -167,6 +167,7 @@ function* stepsOf(
       [failure, lostOwnMachine] = [undefined, ownMachine];
       session.properties.withdrawUnknown();
     }
+    options.onWorkloadEnd?.(session, failure === undefined && !wasCutShort);
     if (failure === undefined || keepsGoing) session.faults.finish();
     // End the recorded plan before the final evaluation of the properties, because a replay repeats that.
     planEnd = now();

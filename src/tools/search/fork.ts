@@ -7,12 +7,17 @@ import type { Workload } from '../run/workload.ts';
 
 const empty = { cluster: { managers: 1 }, fresh: true } as const;
 
+export interface Fork extends Workload {
+  /** Whether faults had begun with `lab faults begin`, so that the copy lacks moments at which they could come. */
+  readonly isAfterWindow: boolean;
+}
+
 /**
- * Call it from a fault source, between two events, while no fault waits for its repair.
- * @param faultFibers 0 if the faults are only about to begin
+ * Call it from a fault source or at the end of the workload, between two events, while no fault waits for its repair.
+ * @param faultFibers 0 unless a fault source is running
  * @returns undefined if a copy would behave differently
  */
-export function forkOf(session: Session, faultFibers = 1): Workload | undefined {
+export function forkOf(session: Session, faultFibers = 1): Fork | undefined {
   const { properties, faults, fibers } = session;
   // Fibers are not copied, so refuse if any runs besides the properties' fibers and the one for faults.
   const monitors = fibers.size > properties.fiberCount + faultFibers ? undefined : properties.save();
@@ -20,19 +25,23 @@ export function forkOf(session: Session, faultFibers = 1): Workload | undefined 
   const injector = faults.save();
   const original = new Session({ ...empty, seed: '1' });
   original.copy(session);
+  const { isDuringWorkload: isAfterWindow, isWorkloadOver } = faults;
   return {
+    isAfterWindow,
     setup: empty,
     start: (copy) => {
       copy.copy(original);
       copy.properties.restore(monitors);
       copy.faults.restore(injector);
+      // As in a run from scratch, the fault source is already waiting when the workload ends.
+      if (!isWorkloadOver) copy.faults.begin();
       return { run: () => undefined, location: () => undefined };
     },
   };
 }
 
 /** The forks that other runs of one system have made at the end of their workload, by seed. */
-export type Deployed = ReadonlyMap<string, Workload>;
+export type Deployed = ReadonlyMap<string, Fork>;
 
 /** The subject of a run that continues from a fork. It adds no properties, because the fork has their monitors. */
 export function fromFork(subject: TestDefinition, workload: Workload | undefined): TestDefinition {

@@ -7,7 +7,7 @@ import { type Arrangement, arrangementOf } from './arrangement.ts';
 import { recordTimeline, type Timeline } from './cases/timeline.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { luckyRaces } from './harmful-sides.ts';
-import { playStep, settle } from './steps.ts';
+import { Observed, playStep, settle } from './steps.ts';
 
 export interface FaultFreeRun {
   readonly arrangement: Arrangement;
@@ -16,15 +16,15 @@ export interface FaultFreeRun {
   readonly properties: readonly string[];
   /** How many events it took until the swarm was quiet. */
   readonly events: number;
+  /** Whether the workload has called `lab faults begin`. */
+  readonly hasWindow: boolean;
   /** Whether it took the harmless side of a race. */
   readonly isLucky: boolean;
 }
 
-/** Ends a run whose verdict is not needed. */
-class Observed extends Error {}
-
 /**
- * @param variesLeader whether cases may move the leadership. Default: the run tries it, and goes on to its verdict
+ * @param variesLeader whether cases may move the leadership. Default: the run tries it if there is another manager, and
+ * goes on to its verdict
  * @returns undefined if the run fails before the swarm is quiet
  */
 export async function observeRun(
@@ -49,11 +49,12 @@ export async function observeRun(
       timeline: timelineOf(length),
       properties,
       events: session.swarm.world.handled,
+      hasWindow: injector.isDuringWorkload,
       isLucky: luckyRaces(session.metRaces).length > 0,
     };
-    if (variesLeader !== undefined) throw new Observed();
     const [, other] = arrangement.leaders;
-    if (other !== undefined) yield* playStep(session, `lead ${other}`);
+    if (variesLeader !== undefined || other === undefined) throw new Observed();
+    yield* playStep(session, `lead ${other}`);
   };
   const { broken } = await checkDefinition(subject, { seed, faults });
   if (observed === undefined || (variesLeader ?? broken === undefined)) return observed;

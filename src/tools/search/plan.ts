@@ -37,10 +37,11 @@ import { workloadSchedules } from './cases/workload.ts';
 import { byHarmIn } from './cases/worst-loss.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { maxPicksOf } from './fault-targets.ts';
-import { type Deployed, fromFork } from './fork.ts';
+import { type Deployed, type Fork, fromFork } from './fork.ts';
 import { maxNearMissRuns, nearMissSeedsBeside } from './near-misses.ts';
 import { type FaultFreeRun, observeRun } from './observe.ts';
-import { kindsOf } from './random/rounds.ts';
+import { type FaultWindow, kindsOf } from './random/rounds.ts';
+import { runUndisturbed, windowOf } from './random/run.ts';
 
 export interface PlannedCase extends Case {
   /** The steps to use with another seed, which places the tasks elsewhere. Default: `steps`. */
@@ -58,12 +59,21 @@ export interface CasePlan {
   readonly properties: readonly string[];
   /** What the cases cover. Absent if the run without faults fails, which is then the only case. */
   readonly bound?: Bound;
+  /** For the random runs of the seeds that have already passed without faults. */
+  readonly windows?: Windows;
 }
+
+/** By seed. */
+export type Windows = ReadonlyMap<string, FaultWindow>;
 
 export const emptyPlan: CasePlan = { stages: [], furtherSeeds: [], properties: [] };
 
 export interface PlanningOptions {
   readonly deployed?: Deployed;
+  /** The seeds whose random runs follow the cases. The plan has their windows, if it needs to run them anyway. */
+  readonly randomSeeds?: readonly string[];
+  /** The windows that are known already. */
+  readonly windows?: Windows | undefined;
   /** Called before each further seed. If it resolves to false, the plan covers only the seeds so far. */
   readonly goesOn?: () => Promise<boolean>;
 }
@@ -90,22 +100,28 @@ export async function planCases(
   subject: TestDefinition,
   [seed = '1', ...others]: readonly string[],
   options: FaultOptions,
-  { deployed, goesOn }: PlanningOptions = {},
+  { deployed, randomSeeds = [], windows: known, goesOn }: PlanningOptions = {},
 ): Promise<CasePlan> {
-  const observe = (each: string, variesLeader?: boolean) =>
-    observeRun(fromFork(subject, deployed?.get(each)), each, options, variesLeader);
-  const observed = await observe(seed);
+  const start = deployed?.get(seed);
+  // The timeline of the first seed needs the whole window.
+  const observed = await observeRun(start?.isAfterWindow ? subject : fromFork(subject, start), seed, options);
   // Make the failing run the only case. The seed's random run may pass, and the campaign would otherwise pass
   // without any search.
   if (observed === undefined) return { ...emptyPlan, stages: [[caseOfSteps(seed, ['none'])]] };
-  const { arrangement, timeline, properties } = observed;
+  const { arrangement, timeline, properties, hasWindow } = observed;
+  const windows = new Map(known);
+  const observe = async (each: string): Promise<FaultFreeRun | undefined> => {
+    let fork: Fork | undefined = deployed?.get(each);
+    // The random run needs a verdict without faults. That run is made here, and observed in a fork from its end.
+    if (hasWindow && !windows.has(each) && randomSeeds.includes(each)) {
+      const window = windowOf(await runUndisturbed(subject, each, (atEnd) => (fork = atEnd)));
+      if (window !== undefined) windows.set(each, window);
+    }
+    return await observeRun(fromFork(subject, fork), each, options, arrangement.leaders.length > 1);
+  };
   // A recorded workload fits only its own seed, so it gets no further seeds.
   const furtherSeeds = subject.workload.seed === undefined ? others.slice(0, maxNearMissRuns) : [];
-  const losses = await lossCases(arrangement, seed, {
-    seeds: furtherSeeds,
-    observe: (each) => observe(each, arrangement.leaders.length > 1),
-    goesOn,
-  });
+  const losses = await lossCases(arrangement, seed, { seeds: furtherSeeds, observe, goesOn });
   const ofKinds = faultsOfOtherKinds(arrangement);
   const moments = await workloadSchedules(timeline, arrangement, { subject, seed });
   const timed = [...lossesDuringReports(timeline.followerReports, arrangement), ...moments.schedules];
@@ -124,6 +140,7 @@ export async function planCases(
     stages: stages.filter(({ length }) => length > 0),
     furtherSeeds,
     properties,
+    windows,
     bound: {
       ...losses.bound,
       ...(subject.workload.seed !== undefined && { seeds: others.length + 1 }),

@@ -9,6 +9,7 @@ import { type Shard, wholeSweep } from '../sweep/shard.ts';
 import { type Case, caseOfSteps, timedCase } from './case.ts';
 import { type Candidate, hasNearMiss, maxNearMissRuns, nearMissPasses } from './near-misses.ts';
 import type { CasePlan, PlannedCase } from './plan.ts';
+import type { FaultWindow } from './random/rounds.ts';
 
 /** Returns the names of the next runs. The list `outcomes` grows as outcomes arrive. */
 type Phase = (outcomes: readonly RunOutcome[]) => Iterable<string>;
@@ -63,6 +64,11 @@ export class CaseSearch {
   /** Undefined for a run that this search has not handed out. */
   caseOf(name: string): Case | undefined {
     return this.#handedOut.get(name);
+  }
+
+  /** Undefined unless the seed has a window, and has passed without faults while the search was planned. */
+  windowOf(seed: string): FaultWindow | undefined {
+    return this.#plan.windows?.get(seed);
   }
 
   /**

@@ -14,6 +14,9 @@ import { canHandOver } from '../../simulation/faults/actions.ts';
 import { minute, second } from '../../simulation/model/duration.ts';
 import { TaskState } from '../../simulation/model/state.ts';
 
+/** A fault source throws it to end a run that only helps to plan a search, and whose verdict is not needed. */
+export class Observed extends Error {}
+
 /** If the swarm never becomes quiet, the next step starts after this long without progress. */
 const settlingLimit = 5 * minute;
 

@@ -15,7 +15,7 @@ import { script } from './harness.ts';
 /** Only the random runs. coverage.slow.test.ts tests the cases. */
 async function campaign(text: string, count: number, faults: FaultOptions, ...given: string[]) {
   const workload = script(text);
-  const { properties, inventory } = await runBaseline(workload, { properties: given, faults });
+  const { properties, inventory } = await runBaseline({ workload }, { properties: given, faults });
   const runs = [];
   for (let seed = 51; seed <= 50 + count; seed++)
     runs.push(await runUnderFaults({ workload, properties }, String(seed), faults));

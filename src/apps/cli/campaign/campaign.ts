@@ -3,7 +3,7 @@
 
 import { Regressions } from '../../../tools/campaign/regressions.ts';
 import { prepareCampaign } from '../../../tools/campaign/setup.ts';
-import { seedRunner, subjectOf } from '../../../tools/campaign/spec.ts';
+import { runnerOf } from '../../../tools/campaign/strategy.ts';
 import { printError } from '../../../tools/io/output.ts';
 import { caveatOptionsOf } from '../caveat-flags.ts';
 import { withHtmlFile } from '../html-file.ts';
@@ -29,12 +29,11 @@ export function campaignCommand(file: string | undefined, flags: CampaignFlags):
         printError(`note: no counterexample in ${flags.regressions} is for ${name}`);
       const caveatOptions = await caveatOptionsOf(file, flags);
       const campaign = await prepareCampaign(file, { ...options, ...(saved.length > 0 && { saved }) }, flags);
-      const { spec, files } = campaign;
+      const { spec, subject } = campaign;
       const { workload } = spec;
       if (workload?.kind === 'session' || (workload?.kind === 'plan' && workload.plan.until !== undefined))
         printError(`note: ${file} is a recording, so all runs begin alike and only their faults differ`);
-      const subject = subjectOf(spec, files);
-      const result = await runSeeds({ ...campaign, subject, runner: seedRunner(spec, files) }, flags);
+      const result = await runSeeds({ ...campaign, runner: runnerOf(subject, spec.faults, saved) }, flags);
       return await printReport(result, {
         ...flags,
         ...caveatOptions,

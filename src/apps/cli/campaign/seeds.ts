@@ -14,7 +14,7 @@ import { printError, printReplayable } from '../../../tools/io/output.ts';
 import type { Job } from '../../../tools/jobs/job.ts';
 import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { nearMissSeedsBeside } from '../../../tools/search/near-misses.ts';
-import { emptyPlan, planCases } from '../../../tools/search/plan.ts';
+import { emptyPlan, planCases, type Windows } from '../../../tools/search/plan.ts';
 import { CaseSearch } from '../../../tools/search/search.ts';
 import { runName } from '../../../tools/sweep/run-name.ts';
 import { type Shard, seedSetOf, seedsOfShard, shardName, wholeSweep } from '../../../tools/sweep/shard.ts';
@@ -29,12 +29,13 @@ interface SeedSource extends Pick<PreparedCampaign, 'files' | 'record'> {
   readonly runner: SeedRunner;
   /** The workload for which the search chooses cases. Without it, only the seeds run. */
   readonly subject?: TestDefinition;
+  readonly windows?: Windows;
   /** How many coverage points the runs can reach, for the progress line. */
   readonly coveragePoints?: number;
 }
 
 export async function runSeeds(
-  { spec, files, record, runner, subject, coveragePoints }: SeedSource,
+  { spec, files, record, runner, subject, windows, coveragePoints }: SeedSource,
   flags: CampaignFlags,
 ): Promise<SeedsResult> {
   const { shard = wholeSweep, for: time, json } = flags;
@@ -44,7 +45,9 @@ export async function runSeeds(
   // A shard without seeds gets no cases either, because a merge would not notice if that shard were missing.
   const caseShards = time === undefined ? Math.min(shard.of, requested.length) : shard.of;
   const casePlan =
-    subject && shard.number <= caseShards ? await planCases(subject, requested, spec.faults) : emptyPlan;
+    subject && shard.number <= caseShards
+      ? await planCases(subject, requested, spec.faults, { randomSeeds: seeds, windows })
+      : emptyPlan;
   const search = new CaseSearch(casePlan, { ...shard, of: caseShards }, nearMissSeedsBeside(requested));
   const stop = createStopControl();
   const randomSeeds = (): Iterable<string> => {
@@ -69,7 +72,13 @@ export async function runSeeds(
     jobs: {
       ...seedResults,
       remedy: (runs) => (casesOf(runs).length > 0 ? 'run the campaign again' : seedResults.remedy(runs)),
-      jobOf: (runs) => ({ spec, files: files.data, runs, cases: casesOf(runs) }),
+      jobOf: (runs) => ({
+        spec,
+        files: files.data,
+        runs,
+        cases: casesOf(runs),
+        windows: runs.map((seed) => ({ seed, window: search.windowOf(seed) })),
+      }),
     },
     stop,
     size: time === undefined ? size : { time },

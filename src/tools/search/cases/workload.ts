@@ -22,6 +22,7 @@ import type { Arrangement } from '../arrangement.ts';
 import type { FaultOptions } from '../fault-options.ts';
 import { mayFailTogether, targetsAround } from '../fault-targets.ts';
 import { kindsOf } from '../random/rounds.ts';
+import { Observed } from '../steps.ts';
 import type { LowPoint } from './low-points.ts';
 import type { FirstCheck, PlacedContainer, Placement, Timeline } from './timeline.ts';
 
@@ -336,9 +337,10 @@ function killsInTurn(
     for (let kills = 0; kills < furtherKills; kills++) {
       yield* sleepUntil(swarm.world.now + updateWait, () => isOver() || next() !== undefined);
       const container = next();
-      if (container === undefined || isOver()) return;
+      if (container === undefined || isOver()) break;
       usedSlots.add(container.task.slot);
       yield* kill([container.machine], injector.elapsed + monitorTime);
     }
+    throw new Observed();
   };
 }
