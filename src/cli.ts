@@ -30,6 +30,7 @@ import {
   addSeedOptions,
   addStackOptions,
   addSweepOptions,
+  bailOption,
   engineOption,
   FlagAlias,
   failOnOption,
@@ -200,6 +201,7 @@ const campaign = program
   .addOption(propertyOption())
   .addOption(strictOption())
   .addOption(failOnOption())
+  .addOption(bailOption())
   .option(
     '--verbose',
     'also print the events before each failure, every property and caveat, and which faults were tried',
@@ -350,6 +352,7 @@ const tolerance = program
     wholeNumber(0, maxSeeds),
   )
   .option('--require <number>', 'exit with 1 unless this many failures are tolerated', wholeNumber(0, 100))
+  .addOption(bailOption())
   .option('--verbose', 'also print the sets, the slowest run and the evidence of each property')
   .option('--json', 'print the answer as one line of JSON')
   .addOption(new OutputOption('--html', outputKinds.html, 'write a self-contained HTML report'))

@@ -27,6 +27,7 @@ export const mayAwait: readonly string[] = [
   'src/tools/search/observe.ts',
   'src/tools/search/plan.ts',
   'src/tools/search/runner.ts',
+  'src/tools/search/search.ts',
   'src/tools/campaign/strategy.ts',
   'src/tools/tolerance/further-seeds.ts',
   'src/apps/testing/systems.ts',

@@ -62,7 +62,15 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     '--save',
   ],
   'Playground:': ['--play', '--playground', '--port', '--no-open'],
-  'Large searches:': ['--seeds', '--moment-seeds', '--max-runs', '--processes', '--shard', '--queue'],
+  'Large searches:': [
+    '--bail',
+    '--seeds',
+    '--moment-seeds',
+    '--max-runs',
+    '--processes',
+    '--shard',
+    '--queue',
+  ],
 };
 
 /** A flag that already has a group keeps it, and such groups come last. */

@@ -65,6 +65,10 @@ export function strictOption(): Option {
   return new Option('--strict', 'fail if the workload asks for something that is not simulated');
 }
 
+export function bailOption(): Option {
+  return new Option('--bail', 'stop at the first violation, and say what was not tried');
+}
+
 export function failOnOption(): Option {
   return new Option(
     '--fail-on <level>',

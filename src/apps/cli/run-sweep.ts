@@ -10,7 +10,7 @@ import { runLocally } from '../../tools/jobs/local.ts';
 import type { Verdict } from '../../tools/sweep/evidence.ts';
 import { hasFailed, type RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { Shard } from '../../tools/sweep/shard.ts';
-import { type Strategy, Sweep } from '../../tools/sweep/sweep.ts';
+import { atFirstFailure, type Bails, type Strategy, Sweep } from '../../tools/sweep/sweep.ts';
 import type { StopControl } from './stop.ts';
 
 export interface SweepFlags {
@@ -18,11 +18,15 @@ export interface SweepFlags {
   readonly shard?: Shard;
   /** The address of the Redis whose workers make the runs. */
   readonly queue?: string;
+  /** Stops at the first violation. */
+  readonly bail?: boolean;
 }
 
 export interface SweepOptions<O> extends SweepFlags {
   /** How to send runs to other processes. If absent, this process makes `workers` runs at once. */
   readonly jobs?: QueueResults<O> & { readonly jobOf: (runs: readonly string[]) => Job };
+  /** Where `bail` stops. Default: at the first run that fails. */
+  readonly bails?: Bails<O>;
   /** If absent, a signal ends the process. */
   readonly stop?: StopControl;
   /** The maximum number of runs, or the duration of the sweep in wall-clock milliseconds. */
@@ -42,7 +46,8 @@ interface Display {
 
 export interface SweepRuns<O> {
   readonly outcomes: readonly O[];
-  /** Why runs are missing. */
+  readonly hasBailed: boolean;
+  /** Why runs are missing, apart from `bail`. */
   readonly problems: readonly string[];
   /** Wall-clock time, milliseconds. */
   readonly wall: number;
@@ -53,11 +58,23 @@ const firstEstimate = 1_000;
 
 export async function runSweep<O extends RunOutcome>(
   strategy: Strategy<O>,
-  { jobs, queue, workers, stop, size, noun = 'run', onOutcome }: SweepOptions<O>,
+  {
+    jobs,
+    queue,
+    workers,
+    bail,
+    bails = atFirstFailure,
+    stop,
+    size,
+    noun = 'run',
+    onOutcome,
+  }: SweepOptions<O>,
 ): Promise<SweepRuns<O>> {
-  const sweep = new Sweep(strategy);
+  const sweep = new Sweep(strategy, bail ? bails : undefined);
   const { outcomes } = sweep;
-  const { signal } = stop ?? new AbortController();
+  // Takes the waiting runs off a queue.
+  const bailed = new AbortController();
+  const signal = AbortSignal.any([bailed.signal, ...(stop ? [stop.signal] : [])]);
   const bar = new Progress();
   const start = performance.now();
   const wall = (): number => performance.now() - start;
@@ -70,6 +87,7 @@ export async function runSweep<O extends RunOutcome>(
   };
   let failed = 0;
   sweep.onOutcome = (outcome) => {
+    if (sweep.hasBailed) bailed.abort();
     failed += Number(hasFailed(outcome));
     const { progress = `${done()}, ${failed} failed`, message } =
       onOutcome?.(outcome, outcomes.length, wall()) ?? {};
@@ -80,6 +98,7 @@ export async function runSweep<O extends RunOutcome>(
   const processes: JobProcess<O>[] = [];
   try {
     while (sweep.hasMore && !signal.aborted) {
+      await sweep.plan();
       const work = jobs && { ...jobs, runs: sweep.handOut(), onOutcome: sweep.add, stop: signal };
       if (work === undefined) await runHere(sweep, workers ?? 1, signal);
       else if (queue === undefined)
@@ -90,7 +109,8 @@ export async function runSweep<O extends RunOutcome>(
     }
   } catch (error) {
     if (jobs === undefined || !(error instanceof ScenarioFailure) || error instanceof UsageError) throw error;
-    problems.push(error.message);
+    // The lost runs came after the one at which the sweep has bailed.
+    if (!sweep.hasBailed) problems.push(error.message);
   } finally {
     for (const each of processes) each.end();
     await sweep.end();
@@ -98,7 +118,7 @@ export async function runSweep<O extends RunOutcome>(
   }
   if (stop?.received() !== undefined && !sweep.isFinished)
     problems.push(`interrupted by ${stop.received()} after ${done()}: the rest is not tested`);
-  return { outcomes, problems, wall: wall() };
+  return { outcomes, hasBailed: sweep.hasBailed, problems, wall: wall() };
 }
 
 /** Executes the runs in this process. A run that the signal has cut short gets no outcome. */

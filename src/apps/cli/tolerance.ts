@@ -7,6 +7,7 @@ import { count } from '../../lab/base/wording.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
+import type { Bails } from '../../tools/sweep/sweep.ts';
 import { answerOf, verdictOf } from '../../tools/tolerance/answer.ts';
 import { type PreparedSearch, prepareSearch } from '../../tools/tolerance/prepare.ts';
 import { diagnosed } from '../../tools/tolerance/report/diagnosis.ts';
@@ -54,7 +55,7 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
     }
     if (flags.momentSeeds !== undefined && !prepared.some(({ hasMoments }) => hasMoments))
       printError('warning: --moment-seeds applies only to a workload with `lab faults begin` and is ignored');
-    if (shard !== undefined && flags.require !== undefined)
+    if (shard !== undefined && flags.require !== undefined && !flags.bail)
       printError('warning: a shard cannot meet --require: give it to `swarmlab tolerance merge`');
     const id = searchId(prepared);
     const searches: SearchRuns[] = [];
@@ -62,13 +63,16 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
     const strategies = prepared.map((each) => [each, new EverySet(each, shard)] as const);
     for (const [{ plan }, strategy] of strategies) printError(announcement(plan, strategy));
     try {
-      for (const [each, strategy] of strategies) searches.push(await runSearch(each, strategy, flags, stop));
+      for (const [each, strategy] of strategies) {
+        const bails = searches.at(-1)?.hasBailed ? () => true : strategy.bailsUpTo(flags.require);
+        searches.push(await runSearch(each, strategy, { ...flags, bails }, stop));
+      }
     } finally {
       stop.end();
     }
     const reviewed = reviewedReport(
-      searches.map(({ plan, outcomes, problems }, i) => [
-        answerOf(plan, outcomes, problems),
+      searches.map(({ plan, outcomes, problems, hasBailed }, i) => [
+        answerOf(plan, outcomes, problems, hasBailed),
         options[i] ?? {},
       ]),
     );
@@ -85,7 +89,9 @@ export function toleranceCommand(files: readonly string[], flags: ToleranceFlags
     await printReport(report, context, { ...flags, htmlFile: html }, shard && shardJson(shard, id, searches));
     // The answer of a shard is never complete, so it is `merge` that passes or fails.
     if (shard === undefined) return exitCodeOf(reviewed, flags);
-    return searches.every(({ problems }) => problems.length === 0) ? exitCodes.passed : exitCodes.failed;
+    return searches.every(({ problems, hasBailed }) => problems.length === 0 && !hasBailed)
+      ? exitCodes.passed
+      : exitCodes.failed;
   });
 }
 
@@ -122,7 +128,7 @@ const progressInterval = 60_000;
 async function runSearch(
   { plan, spec, files }: PreparedSearch,
   strategy: EverySet,
-  flags: ToleranceFlags,
+  flags: ToleranceFlags & { readonly bails: Bails },
   stop: StopControl,
 ): Promise<SearchRuns> {
   const size = (): number => strategy.size;

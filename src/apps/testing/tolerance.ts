@@ -49,6 +49,8 @@ export interface ToleranceOptions
     AbortOptions {
   /** Strings, or conditions in TypeScript. Default: the workload's properties, or else built-in ones. */
   readonly properties?: readonly (string | LabProperty)[] | undefined;
+  /** Stops at the first violation. The report is then not `complete`. Default: false. */
+  readonly bail?: boolean | undefined;
   /** A run from a report, to repeat before the search. If it fails, the call rejects with its last events. */
   readonly replay?: Pick<Replay, 'seed' | 'faults'>;
 }
@@ -64,6 +66,7 @@ const checkOptions = options<ToleranceOptions>({
   // Each property is validated when it is parsed.
   properties: list(checkedLater),
   replay: checkReplay,
+  bail: boolean,
   upTo: wholeNumber(1),
   by: text,
   fault: parseFaultKind,
@@ -107,7 +110,8 @@ async function searchAll<Result>(
     try {
       // The target's `swarmlab.yml` may accept caveats.
       const caveatOptions = withSettings(given, given.project ?? target.file ?? given.swarm);
-      answers.push([await search(target, given, caveatOptions, progress), caveatOptions]);
+      const isSkipped = answers.at(-1)?.[0].search.hasBailed === true;
+      answers.push([await search(target, given, caveatOptions, progress, isSkipped), caveatOptions]);
     } catch (error) {
       throw inFile(target.name, error);
     }
@@ -144,11 +148,13 @@ function printCaveatsOf({ file, caveats = [] }: FileTolerance): void {
     printErrorOnce([withCaveatCount(`swarmlab: ${file}: searched`, caveats), ...lines].join('\n'));
 }
 
+/** @param isSkipped the search has bailed in an earlier target */
 async function search(
   { name, file, workload }: NamedTarget,
-  { properties = [], replay, ...rest }: ToleranceOptions,
+  { properties = [], replay, bail, ...rest }: ToleranceOptions,
   caveatOptions: CaveatOptions,
   progress: TestProgress,
+  isSkipped: boolean,
 ): Promise<FileTolerance> {
   const searchOptions = { ...rest, properties: properties.filter((each) => typeof each === 'string') };
   const customProperties = properties.flatMap((each) =>
@@ -168,11 +174,12 @@ async function search(
     ...(needsTypeScript && { needsTypeScript }),
   };
   const strategy = new EverySet({ plan, runner });
-  const outcomes = await progress.finish(
-    new Sweep(strategy),
-    (runs) => `${name}: ${runs} of up to ${strategy.size} runs`,
-  );
-  const answer = { ...answerOf(plan, outcomes), ...(needsTypeScript && { needsTypeScript }) };
+  const sweep = new Sweep(strategy, isSkipped ? () => true : bail ? strategy.bailsUpTo() : undefined);
+  const outcomes = await progress.finish(sweep, (runs) => `${name}: ${runs} of up to ${strategy.size} runs`);
+  const answer = {
+    ...answerOf(plan, outcomes, [], sweep.hasBailed),
+    ...(needsTypeScript && { needsTypeScript }),
+  };
   for (const [example, run] of await diagnosed(answer, planned, caveatOptions))
     failures.set(example, await withPage(run, `${name} with seed ${example.seed}`, runOf(runner, example)));
   return answer;

@@ -7,7 +7,7 @@ import type { SourceOptions } from '../project/load/files.ts';
 import type { ProjectAddress } from '../project/routes/addresses.ts';
 import type { Bound } from '../search/bound.ts';
 import type { FaultOptions } from '../search/fault-options.ts';
-import { isShardRecord, type ShardRecord } from '../sweep/shard.ts';
+import { isShardRecord, type SeedSet, type ShardRecord } from '../sweep/shard.ts';
 import type { Inventory } from './gaps.ts';
 import type { SeedOutcome } from './outcome.ts';
 
@@ -22,8 +22,20 @@ export interface RunRecord extends ShardRecord {
   readonly addresses?: readonly ProjectAddress[];
   /** What the fault search of all shards covers. Absent without a search, and before release 0.8.0. */
   readonly search?: Bound;
+  /** Only with `hasBailed`. */
+  readonly notTried?: NotTried;
   /** The outcomes of this shard's cases, except the failed cases that are printed in place of their seeds. */
   readonly cases?: readonly SeedOutcome[];
+}
+
+/** The runs that would have followed the one at which `--bail` has stopped a campaign. */
+export interface NotTried {
+  /** How many saved counterexamples. */
+  readonly saved: number;
+  /** Whether the search for chosen faults had not ended. Its later cases may not have been planned. */
+  readonly cases: boolean;
+  /** The seeds without a random run. Absent with `--for`, which has no last seed. */
+  readonly seeds?: SeedSet;
 }
 
 /** What was tested. */

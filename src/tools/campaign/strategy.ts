@@ -64,7 +64,9 @@ export function campaignStrategy(
 ): Strategy<SeedOutcome> {
   return {
     runs: () => saved,
-    laterRuns: [...search.phases, seeds],
+    ...(search.isPartial
+      ? { laterRuns: search.phases, planRest: async () => [...(await search.complete()), seeds] }
+      : { laterRuns: [...search.phases, seeds] }),
     run: (name) => runner(name, search.caseOf(name), search.windowOf(name)),
   };
 }

@@ -6,7 +6,7 @@
 // run of a seed passes but a case with that seed fails, the case takes its place and the seed counts as
 // failed. A shard is one part of a campaign that is split with `--shard`. A merge joins the shards' outputs.
 
-import { count } from '../../lab/base/wording.ts';
+import { count, listOf } from '../../lab/base/wording.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { boundText } from '../search/bound.ts';
 import { type Caveat, caveatsOf } from '../sweep/caveats.ts';
@@ -15,10 +15,10 @@ import { injectedText } from '../sweep/evidence-text.ts';
 import type { Gap } from '../sweep/gaps.ts';
 import { type Judgement, judge } from '../sweep/judge.ts';
 import type { RunOutcome } from '../sweep/outcome.ts';
-import { compareSeeds, seedsText } from '../sweep/shard.ts';
+import { compareSeeds, seedsIn, seedsText } from '../sweep/shard.ts';
 import { type Gaps, gapLines, gapsOf } from './gaps.ts';
 import { isSaved, type SeedOutcome, withFailedCase } from './outcome.ts';
-import type { RunRecord } from './record.ts';
+import type { NotTried, RunRecord } from './record.ts';
 
 export interface CampaignRuns {
   /** The outcomes of the saved counterexamples and of the random seeds. */
@@ -45,6 +45,10 @@ export interface CampaignSummary extends Judgement<SeedOutcome>, Pick<CampaignRu
   readonly counts: string;
   /** A sentence, without its full stop, on what the search tried. Set only if a whole campaign has passed. */
   readonly bound: string | undefined;
+  /** False if runs are missing, for any reason. */
+  readonly isComplete: boolean;
+  /** The runs that `--bail` has left out, and why. */
+  readonly notTried?: string | undefined;
   /** Lines that list the seeds and the injected faults. */
   readonly facts: readonly string[];
   /** What the faults have left out. Undefined if that is not known, as for generated swarms. */
@@ -64,9 +68,14 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
     runs: [...new Set(ordered.map((each) => each.run))],
     isUnderFaults: run?.file !== undefined,
   };
-  const judged = judge({ ...plan, isPart, problems }, ordered);
+  const notTried = run !== undefined && 'notTried' in run ? notTriedText(run.notTried) : undefined;
+  // The judge must know that runs are missing, so that no property counts as held. The report has its own row for them.
+  const bailed = notTried === undefined ? [] : [{ subject: '--bail', message: notTried }];
+  const isComplete = problems.length + bailed.length === 0;
+  const judged = judge({ ...plan, isPart, problems: [...problems, ...bailed] }, ordered);
   const judgement = {
     ...judged,
+    problems: judged.problems.filter((each) => !bailed.includes(each)),
     properties: judged.properties.map((each) => withSeedOfCase(each, judged.outcomes)),
     notes: [...judged.notes, ...(judged.failed.length > 0 ? [] : (run?.search?.gaps ?? []))],
   };
@@ -108,14 +117,31 @@ export function summaryOf(given: CampaignRuns): CampaignSummary {
       ...(lacksEvidence && !testedNothing
         ? [`${untested} of ${properties.length} properties not tested`]
         : []),
-      ...(problems.length > 0 ? ['INCOMPLETE'] : []),
+      ...(isComplete ? [] : ['INCOMPLETE']),
     ].join(', '),
     bound,
-    facts: [...(bound === undefined ? [] : [`${bound}.`]), ...faultLines(judgement, seeds)],
+    isComplete,
+    notTried,
+    facts: [
+      ...(bound === undefined ? [] : [`${bound}.`]),
+      ...(notTried === undefined ? [] : [`Not tried: ${notTried}.`]),
+      ...faultLines(judgement, seeds),
+    ],
     gaps,
     scope: inventory && gaps ? gapLines(gaps, inventory) : [],
     caveats: caveatsOf(judgement, run?.guesses),
   };
+}
+
+function notTriedText({ saved, cases, seeds }: NotTried): string {
+  const list = seeds && seedsIn(seeds);
+  const random = list ? `${list.length === 1 ? 'seed' : 'seeds'} ${seedsText(list)}` : 'further seeds';
+  const parts = [
+    ...(saved > 0 ? [count(saved, 'saved counterexample')] : []),
+    ...(cases ? ['further chosen faults'] : []),
+    ...(list?.length === 0 ? [] : [`the random faults of ${random}`]),
+  ];
+  return `${listOf(parts)}, because --bail stopped at the first failed run`;
 }
 
 /**

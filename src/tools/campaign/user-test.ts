@@ -4,7 +4,7 @@ import { replayOf, type UserTest } from '../diagnosis/user-test.ts';
 import type { TestDefinition } from '../run/check-test.ts';
 import type { FaultOptions } from '../search/fault-options.ts';
 import { nearMissSeedsBeside } from '../search/near-misses.ts';
-import { planCases, withPlacementSeeds } from '../search/plan.ts';
+import { planFirstCases, withPlacementSeeds } from '../search/plan.ts';
 import { CaseSearch } from '../search/search.ts';
 import { type CaveatOptions, reviewed } from '../sweep/review.ts';
 import { runName } from '../sweep/run-name.ts';
@@ -32,7 +32,7 @@ export function campaignTest(
     repeat: async (change, onRun) => {
       const changed = change(subject);
       const all = withPlacementSeeds(seeds);
-      const plan = await planCases(changed, all, faults, { randomSeeds: seeds });
+      const plan = await planFirstCases(changed, all, faults, { randomSeeds: seeds });
       const search = new CaseSearch(plan, wholeSweep, nearMissSeedsBeside(all));
       const runner = runnerOf(changed, faults, saved);
       const sweep = new Sweep(
@@ -52,7 +52,7 @@ export function campaignTest(
         outcomes: outcomes.filter((each) => each.case === undefined),
         cases: search.counted(outcomes),
         problems: [],
-        run: { ...record, ...(plan.bound && { search: plan.bound }) },
+        run: { ...record, ...(search.bound && { search: search.bound }) },
       });
       return reviewed(summary, summary.caveats, caveats).verdict === 'held';
     },

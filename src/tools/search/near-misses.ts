@@ -77,6 +77,10 @@ export function nearMissPasses<C extends Case>(
   });
 }
 
+export function isNearMiss(recovery: number, within: number): boolean {
+  return within > 0 && recovery / within > looks[0].limitShare;
+}
+
 /** Whether the first look would repeat one of the candidates. */
 export function hasNearMiss(candidates: readonly Candidate[], outcomes: readonly RunOutcome[]): boolean {
   const byName = new Map(outcomes.map((outcome) => [outcome.run, [outcome]]));

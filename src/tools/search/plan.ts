@@ -61,6 +61,8 @@ export interface CasePlan {
   readonly bound?: Bound;
   /** For the random runs of the seeds that have already passed without faults. */
   readonly windows?: Windows;
+  /** Set if `stages` has only the first stages. Resolves to the whole plan, which begins with the same stages. */
+  readonly complete?: () => Promise<CasePlan>;
 }
 
 /** By seed. */
@@ -96,7 +98,13 @@ export function withPlacementSeeds(seeds: readonly string[]): readonly string[] 
 }
 
 /** @param seeds most cases have the first seed. The others vary the placement and the timing */
-export async function planCases(
+export async function planCases(...args: Parameters<typeof planFirstCases>): Promise<CasePlan> {
+  const plan = await planFirstCases(...args);
+  return (await plan.complete?.()) ?? plan;
+}
+
+/** Plans only the stages that need no run of a further seed: the crashes in the placement of the first seed. */
+export async function planFirstCases(
   subject: TestDefinition,
   [seed = '1', ...others]: readonly string[],
   options: FaultOptions,
@@ -121,34 +129,47 @@ export async function planCases(
   };
   // A recorded workload fits only its own seed, so it gets no further seeds.
   const furtherSeeds = subject.workload.seed === undefined ? others.slice(0, maxNearMissRuns) : [];
-  const losses = await lossCases(arrangement, seed, { seeds: furtherSeeds, observe, goesOn });
-  const ofKinds = faultsOfOtherKinds(arrangement);
-  const moments = await workloadSchedules(timeline, arrangement, { subject, seed });
-  const timed = [...lossesDuringReports(timeline.followerReports, arrangement), ...moments.schedules];
-  const last: readonly PlannedCase[] = [
-    ...ofKinds.map(({ kind, loss, service }) => lossCase(arrangement, seed, loss, kind, service)),
-    ...killsAfterLoss(arrangement).map((steps) => caseOfSteps(seed, steps)),
-    ...obligationsInReach(arrangement).map((obligation) => caseOfSteps(seed, [{ obligation }])),
-    ...timed.map((schedule): PlannedCase => ({ ...timedCase(seed, schedule), usualLength: timeline.length })),
-  ];
+  const distinct = kindsOf(options).includes('crash') ? distinctLosses(arrangement) : undefined;
+  const crashes = distinct ? crashStages(arrangement, seed, distinct) : [];
   // A race that breaks a property without any fault is the simplest counterexample, so it is tried first.
-  const withoutFaults = observed.isLucky ? [caseOfSteps(seed, ['none'])] : [];
-  const stages = [withoutFaults, ...losses.stages, last].map((stage) =>
-    groupsOf(stage, ({ name }) => name).map(([first]) => first),
-  );
-  return {
-    stages: stages.filter(({ length }) => length > 0),
-    furtherSeeds,
-    properties,
-    windows,
-    bound: {
-      ...losses.bound,
-      ...(subject.workload.seed !== undefined && { seeds: others.length + 1 }),
-      kinds: new Set(ofKinds.map(({ kind }) => kind)).size,
-      moments: timed.length,
-      gaps: [...losses.bound.gaps, ...moments.gaps],
-    },
+  const firstStages = [observed.isLucky ? [caseOfSteps(seed, ['none'])] : [], ...crashes];
+  const complete = async (): Promise<CasePlan> => {
+    const losses = distinct
+      ? await furtherLosses(arrangement, seed, distinct, { seeds: furtherSeeds, observe, goesOn })
+      : { cases: [], bound: { size: 0, gaps: [] } };
+    const unplanned = losses.cases.filter(({ name }) => !crashes.flat().some((each) => each.name === name));
+    const ofKinds = faultsOfOtherKinds(arrangement);
+    const moments = await workloadSchedules(timeline, arrangement, { subject, seed });
+    const timed = [...lossesDuringReports(timeline.followerReports, arrangement), ...moments.schedules];
+    const last: readonly PlannedCase[] = [
+      ...ofKinds.map(({ kind, loss, service }) => lossCase(arrangement, seed, loss, kind, service)),
+      ...killsAfterLoss(arrangement).map((steps) => caseOfSteps(seed, steps)),
+      ...obligationsInReach(arrangement).map((obligation) => caseOfSteps(seed, [{ obligation }])),
+      ...timed.map(
+        (schedule): PlannedCase => ({ ...timedCase(seed, schedule), usualLength: timeline.length }),
+      ),
+    ];
+    return {
+      stages: withoutRepeats([...firstStages, unplanned, last]),
+      furtherSeeds,
+      properties,
+      windows,
+      bound: {
+        ...losses.bound,
+        ...(subject.workload.seed !== undefined && { seeds: others.length + 1 }),
+        kinds: new Set(ofKinds.map(({ kind }) => kind)).size,
+        moments: timed.length,
+        gaps: [...losses.bound.gaps, ...moments.gaps],
+      },
+    };
   };
+  return { stages: withoutRepeats(firstStages), furtherSeeds: [], properties, complete };
+}
+
+function withoutRepeats(stages: CasePlan['stages']): CasePlan['stages'] {
+  return stages
+    .map((stage) => groupsOf(stage, ({ name }) => name).map(([first]) => first))
+    .filter(({ length }) => length > 0);
 }
 
 interface FurtherSeeds {
@@ -181,21 +202,38 @@ async function placementCases(
   return { cases, covered };
 }
 
-/** The crashes of levels 1 and 2, with one stage for each number of lost machines. */
-async function lossCases(
+/** The crashes of levels 1 and 2 in the first placement, with one stage for each number of lost machines. */
+function crashStages(arrangement: Arrangement, seed: string, { bySize }: Losses): CasePlan['stages'] {
+  const named = namedCases(arrangement, seed);
+  return bySize.map((losses, i) =>
+    losses
+      .toSorted(byHarmIn(arrangement))
+      .map((loss) => lossCase(arrangement, seed, loss, 'crash'))
+      .map((each) => (i === 0 || named.some(({ name }) => name === each.name) ? required(each) : each)),
+  );
+}
+
+/** Whole zones, and the sets that an obligation names, must run even if an equivalent set has run. */
+function namedCases(arrangement: Arrangement, seed: string): readonly PlannedCase[] {
+  return namedLosses(arrangement).map((loss) => required(lossCase(arrangement, seed, loss, 'crash')));
+}
+
+/** A case without a key is never skipped as equivalent to another. */
+function required({ key: _, ...rest }: PlannedCase): PlannedCase {
+  return rest;
+}
+
+/** The rest of level 2: the named sets, and the crashes in other placements. */
+async function furtherLosses(
   arrangement: Arrangement,
   seed: string,
+  distinct: Losses,
   further: FurtherSeeds,
-): Promise<Pick<CasePlan, 'stages'> & { readonly bound: Omit<Bound, 'kinds' | 'moments'> }> {
+): Promise<{ readonly cases: readonly PlannedCase[]; readonly bound: Omit<Bound, 'kinds' | 'moments'> }> {
   const { layout, options, leaders, needs } = arrangement;
-  if (!kindsOf(options).includes('crash')) return { stages: [], bound: { size: 0, gaps: [] } };
-  const distinct = distinctLosses(arrangement);
   const { bySize, isCut: isOverBudget, isNarrowed } = distinct;
   const { cases: ofOtherSeeds, covered } = await placementCases(arrangement, distinct, further);
-  const [singles = [], ...larger] = bySize.map((losses) => losses.toSorted(byHarmIn(arrangement)));
-  const crash = (loss: Loss): PlannedCase => lossCase(arrangement, seed, loss, 'crash');
-  // A case without a key is never skipped as equivalent to another.
-  const required = ({ key: _, ...rest }: PlannedCase): PlannedCase => rest;
+  const singles = bySize[0]?.toSorted(byHarmIn(arrangement)) ?? [];
 
   // Also crash the most harmful set where a budget has left sets out, and in the placements that the crash
   // of one machine leaves behind.
@@ -205,7 +243,9 @@ async function lossCases(
   const isRepeatAsLeader = (loss: Loss): boolean =>
     hitsLeader(loss) && singles.some((other) => other.machines === loss.machines && other !== loss);
   const firstLosses = singles.filter((loss) => movesTasks(loss) && !isRepeatAsLeader(loss));
-  const afterLoss = (options.rounds === 1 ? [] : firstLosses).map((loss) => crash(loss));
+  const afterLoss = (options.rounds === 1 ? [] : firstLosses).map((loss) =>
+    lossCase(arrangement, seed, loss, 'crash'),
+  );
   const placements = [
     ...ofOtherSeeds,
     ...[seed, ...further.seeds].slice(isOverBudget ? 0 : covered + 1, harmfulSeeds + 1).map((each) => ({
@@ -218,10 +258,6 @@ async function lossCases(
     })),
   ];
 
-  const sets = larger.map((losses) => losses.map((loss) => crash(loss)));
-  // Whole zones, and the sets that an obligation names, must run even if an equivalent set has run.
-  const named = namedLosses(arrangement).map((loss) => required(crash(loss)));
-  const isNamed = ({ name }: Case): boolean => named.some((other) => other.name === name);
   const unit = options.by ?? 'machine';
   const cutShortCaveat = {
     id: 'search-cut-short',
@@ -230,11 +266,7 @@ async function lossCases(
     remedy: 'lower --concurrent, or use `swarmlab tolerance`',
   };
   return {
-    stages: [
-      singles.map((loss) => required(crash(loss))),
-      ...sets.map((stage) => stage.map((each) => (isNamed(each) ? required(each) : each))),
-      [...named.filter(({ name }) => !sets.flat().some((other) => other.name === name)), ...placements],
-    ],
+    cases: [...namedCases(arrangement, seed), ...placements],
     bound: {
       size: bySize.length,
       seeds: covered + 1,

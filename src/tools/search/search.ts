@@ -6,35 +6,57 @@
 
 import { isFailure, type RunOutcome } from '../sweep/outcome.ts';
 import { type Shard, wholeSweep } from '../sweep/shard.ts';
+import type { Phase } from '../sweep/sweep.ts';
 import { type Case, caseOfSteps, timedCase } from './case.ts';
 import { type Candidate, hasNearMiss, maxNearMissRuns, nearMissPasses } from './near-misses.ts';
 import type { CasePlan, PlannedCase } from './plan.ts';
 import type { FaultWindow } from './random/rounds.ts';
 
-/** Returns the names of the next runs. The list `outcomes` grows as outcomes arrive. */
-type Phase = (outcomes: readonly RunOutcome[]) => Iterable<string>;
-
 export class CaseSearch {
-  readonly #plan: CasePlan;
+  #plan: CasePlan;
+  readonly #shard: Shard;
+  readonly #spareSeeds: readonly string[];
   readonly #handedOut = new Map<string, Case>();
   /** The most runs for near misses. */
-  readonly budget: number;
+  budget = 0;
   /** The most runs in total, including near misses. At the end it becomes the actual number. */
-  size: number;
+  size = 0;
   /** For `Strategy.laterRuns`. */
   readonly phases: readonly Phase[];
 
   /** @param spareSeeds repeat the near miss of a crash once the plan's further seeds are used up */
-  constructor(plan: CasePlan, { number, of }: Shard = wholeSweep, spareSeeds: readonly string[] = []) {
-    let position = 0;
+  constructor(plan: CasePlan, shard: Shard = wholeSweep, spareSeeds: readonly string[] = []) {
     this.#plan = plan;
+    this.#shard = shard;
+    this.#spareSeeds = spareSeeds;
+    this.phases = this.#phasesOf(plan);
+  }
+
+  /** Whether the plan has only its first stages. */
+  get isPartial(): boolean {
+    return this.#plan.complete !== undefined;
+  }
+
+  get bound(): CasePlan['bound'] {
+    return this.#plan.bound;
+  }
+
+  /** Completes the plan, and returns its phases. They skip the cases that have been handed out. */
+  async complete(): Promise<readonly Phase[]> {
+    this.#plan = (await this.#plan.complete?.()) ?? this.#plan;
+    return this.#phasesOf(this.#plan);
+  }
+
+  #phasesOf(plan: CasePlan): readonly Phase[] {
+    const { number, of } = this.#shard;
+    let position = 0;
     const own = plan.stages.map((stage) => stage.filter(() => position++ % of === number - 1));
-    const pools = nearMissPools(plan, spareSeeds);
+    const pools = nearMissPools(plan, this.#spareSeeds);
     const repeats = pools.reduce((sum, { budget }) => sum + budget, 0);
     const shared = repeats > 0 ? plan.stages : own;
     this.budget = repeats + shared.flat().length - own.flat().length;
     this.size = own.flat().length + this.budget;
-    this.phases = [
+    return [
       ...own.map(
         (stage): Phase =>
           (outcomes) =>

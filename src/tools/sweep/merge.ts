@@ -66,7 +66,8 @@ export function problemsOf(files: readonly ShardFile[], { command, sweeps }: Sha
     ),
   ]);
   const incomplete = shards.filter(
-    ({ seeds, isOpenEnded }) => isOpenEnded || !seeds.every((seed) => confirmed.has(seed)),
+    ({ seeds, isOpenEnded, hasBailed }) =>
+      isOpenEnded || hasBailed || !seeds.every((seed) => confirmed.has(seed)),
   );
   const explained = new Set([...confirmed, ...incomplete.flatMap(({ seeds }) => seeds)]);
   return [
@@ -98,6 +99,7 @@ interface ShardState {
   /** The seeds that need a result. */
   readonly seeds: readonly string[];
   readonly hasSummary: boolean;
+  readonly hasBailed: boolean;
   /** It did not finish, and which runs it should have made is unknown, as with `--for`. */
   readonly isOpenEnded: boolean;
 }
@@ -111,7 +113,8 @@ function shardsOf(summaries: readonly Summary[], present: ReadonlySet<string>): 
   return Array.from({ length: of }, (_, i) => {
     const shard = { number: i + 1, of };
     const own = summaries.filter((summary) => summary.shard.number === shard.number);
-    const state = { shard, hasSummary: own.length > 0 };
+    const hasBailed = own.some((each) => each.hasBailed) && !own.some(({ finished }) => finished);
+    const state = { shard, hasSummary: own.length > 0, hasBailed };
     const saved = own.flatMap((summary) => summary.saved ?? []);
     if (requested !== undefined) {
       const seeds = [...saved, ...seedsOfShard(requested, shard)];
@@ -148,8 +151,16 @@ export function hasNoCampaign({ campaign }: ShardOutcome): boolean {
   return campaign === undefined;
 }
 
-function shardProblem({ shard, seeds, hasSummary }: ShardState, present: ReadonlySet<string>): Gap {
+function shardProblem(
+  { shard, seeds, hasSummary, hasBailed }: ShardState,
+  present: ReadonlySet<string>,
+): Gap {
   const subject = shardName(shard);
+  if (hasBailed)
+    return {
+      subject,
+      message: `${subject} stopped at its first violation (--bail): its other runs were not tried`,
+    };
   const missing = seeds.filter((seed) => !present.has(seed));
   const state = hasSummary || missing.length < seeds.length ? 'is unfinished' : 'is missing';
   const detail =

@@ -25,8 +25,10 @@ export interface ShardRecord {
   readonly shard: Shard;
   /** The runs that it makes besides its seeds. */
   readonly saved?: readonly string[];
-  /** False if the shard was interrupted, or has lost runs. */
+  /** False if the shard was interrupted, has lost runs, or has bailed. */
   readonly finished: boolean;
+  /** Set if `--bail` has stopped it at a failed run. */
+  readonly hasBailed?: true;
 }
 
 export function seedSetOf(seeds: readonly string[]): SeedSet {

@@ -1,7 +1,7 @@
 // A sweep is a series of runs with one overall verdict. This file hands out the runs that a strategy names,
 // and collects their outcomes in order from the processes that execute them.
 
-import type { RunOutcome } from './outcome.ts';
+import { hasFailed, type RunOutcome } from './outcome.ts';
 
 /** Says which runs to make, and makes one. It decides no verdict. */
 export interface Strategy<O extends RunOutcome> {
@@ -11,9 +11,19 @@ export interface Strategy<O extends RunOutcome> {
    */
   runs(outcomes: readonly O[]): Iterable<string>;
   /** Further lists of runs. Each is asked for once all runs before it have their outcomes. */
-  readonly laterRuns?: readonly ((outcomes: readonly O[]) => Iterable<string>)[];
+  readonly laterRuns?: readonly Phase<O>[];
+  /** Plans the lists after those, which takes runs of its own. A sweep that bails earlier saves that work. */
+  readonly planRest?: () => Promise<readonly Phase<O>[]>;
   run(name: string): Promise<O>;
 }
+
+/** Returns the names of the next runs. The list `outcomes` grows as outcomes arrive. */
+export type Phase<O = RunOutcome> = (outcomes: readonly O[]) => Iterable<string>;
+
+/** Whether a sweep ends with the last of these outcomes, as with `--bail`. Also asked before the first run. */
+export type Bails<O = RunOutcome> = (outcomes: readonly O[]) => boolean;
+
+export const atFirstFailure: Bails = (outcomes) => outcomes.slice(-1).some(hasFailed);
 
 export class Sweep<O extends RunOutcome> {
   /** In the order in which the runs were handed out, however many processes make them. */
@@ -25,28 +35,43 @@ export class Sweep<O extends RunOutcome> {
   readonly #open = new Map<string, O | undefined>();
   readonly #reruns: Promise<void>[] = [];
   /** The lists of runs that have not been handed out to their end. */
-  readonly #phases: ((outcomes: readonly O[]) => Iterable<string>)[];
+  readonly #phases: Phase<O>[];
+  #planRest: Strategy<O>['planRest'];
+  readonly #bails: Bails<O>;
   #hasLostRuns = false;
+  /** The outcomes of later runs are then dropped, so that the result does not depend on how many have started. */
+  hasBailed: boolean;
 
-  constructor(strategy: Strategy<O>) {
+  constructor(strategy: Strategy<O>, bails: Bails<O> = () => false) {
     this.strategy = strategy;
     this.#phases = [strategy.runs.bind(strategy), ...(strategy.laterRuns ?? [])];
+    this.#planRest = strategy.planRest;
+    this.#bails = bails;
+    this.hasBailed = bails([]);
   }
 
-  /** Whether every run of the strategy has an outcome. */
+  /** Whether every run of the strategy has an outcome, up to the one at which the sweep has bailed. */
   get isFinished(): boolean {
-    return this.#phases.length === 0 && this.#open.size === 0 && !this.#hasLostRuns;
+    return !this.hasMore && this.#open.size === 0 && !this.#hasLostRuns;
   }
 
   /** Whether `handOut` has more runs. Ask after `end`. */
   get hasMore(): boolean {
-    return this.#phases.length > 0 && !this.#hasLostRuns;
+    return (this.#phases.length > 0 || this.#planRest !== undefined) && !this.#hasLostRuns && !this.hasBailed;
+  }
+
+  /** Call it before `handOut`. */
+  async plan(): Promise<void> {
+    if (this.#phases.length > 0) return;
+    this.#phases.push(...((await this.#planRest?.()) ?? []));
+    this.#planRest = undefined;
   }
 
   /** Hands out the next list of runs that is not empty. Later lists wait for the outcomes of this one. */
   *handOut(): Generator<string> {
     for (let isEmpty = true; isEmpty && this.#phases.length > 0; this.#phases.shift())
       for (const name of this.#phases[0]?.(this.outcomes) ?? []) {
+        if (this.hasBailed) return;
         isEmpty = false;
         this.#open.set(name, undefined);
         yield name;
@@ -77,11 +102,13 @@ export class Sweep<O extends RunOutcome> {
 
   /** Makes the runs in this process, and yields after each. */
   async *steps(): AsyncGenerator<undefined, void, void> {
-    while (this.hasMore)
+    while (this.hasMore) {
+      await this.plan();
       for (const name of this.handOut()) {
         this.add(await this.strategy.run(name));
         yield;
       }
+    }
   }
 
   /** Makes all runs in this process. */
@@ -92,6 +119,8 @@ export class Sweep<O extends RunOutcome> {
 
   #pass(outcome: O): void {
     this.outcomes.push(outcome);
+    this.hasBailed = this.#bails(this.outcomes);
+    if (this.hasBailed) this.#open.clear();
     this.onOutcome(outcome);
   }
 }

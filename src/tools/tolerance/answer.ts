@@ -18,11 +18,16 @@ import { propertyAnswer, replayLine, sentence } from './property-answer.ts';
 import { withRaceRepeats } from './race-repeats.ts';
 import type { Answer, FileTolerance, ToleranceReport } from './result.ts';
 import { isSkipped, judgeRuns } from './set-judgement.ts';
+import { bailNote } from './text.ts';
 
 /** Whether a report shows that `required` failures are tolerated. */
-export function verdictOf({ tolerates, complete, properties }: ToleranceReport, required = 0): Verdict {
+export function verdictOf(
+  { tolerates, complete, properties, files }: ToleranceReport,
+  required = 0,
+): Verdict {
+  const hasBailed = files.some(({ search }) => search.hasBailed);
   const examples = properties.flatMap(({ counterexamples }) => counterexamples);
-  if (examples.some(({ set, verdict }) => verdict === 'violated' && set.length <= required))
+  if (examples.some(({ set, verdict }) => verdict === 'violated' && (hasBailed || set.length <= required)))
     return 'violated';
   return complete && tolerates >= required ? 'held' : 'not tested';
 }
@@ -31,12 +36,14 @@ export function reportOf(files: readonly FileTolerance[]): ToleranceReport {
   return { ...worstOf(files), properties: files.flatMap(({ properties }) => properties), files };
 }
 
-/** @param problems why runs are missing */
+/** @param problems why runs are missing, apart from `--bail` */
 export function answerOf(
   plan: SearchPlan,
   outcomes: readonly RunOutcome[],
   problems: readonly string[] = [],
+  hasBailed = false,
 ): FileTolerance {
+  const isCutShort = hasBailed || problems.length > 0;
   const { name, fault, inTurn, by, candidates, upTo, seeds, hasDefaultProperties } = plan;
   const byName = new Map(outcomes.map((outcome) => [outcome.run, outcome]));
   const withOutcome = (run: PlannedRun) => ({ ...run, outcome: byName.get(run.name) });
@@ -61,10 +68,12 @@ export function answerOf(
       .filter(({ name }) => runs.every((run) => run.name !== name));
     return { set, runs, nearMisses };
   });
-  const answers = propertiesOf(plan, outcomes).map((property) => propertyAnswer(plan, property, allSets));
+  const answers = propertiesOf(plan, outcomes).map((property) =>
+    propertyAnswer(plan, property, allSets, isCutShort),
+  );
   const uncapped = answers.map(({ answer }) => ({
     ...answer,
-    complete: answer.complete && problems.length === 0,
+    complete: answer.complete && !isCutShort,
   }));
   // A property tolerates at most 0 if it was never exposed: no fault hit a machine that it depends on.
   // Default properties are excused if the user's options put them out of reach, and another one was exposed.
@@ -76,6 +85,7 @@ export function answerOf(
   const neededSets = allSets.filter(({ set }) =>
     properties.some((each) => !isSkipped(set, each.minimalFailures)),
   );
+  const tried = neededSets.filter((each) => each.runs.every(({ outcome }) => outcome !== undefined)).length;
   const nearMissSets = answers.flatMap((each) => each.nearMisses);
   const runs = [
     ...neededSets.flatMap((each) => each.runs),
@@ -109,9 +119,10 @@ export function answerOf(
       seeds: seeds.map(({ seed }) => seed),
       sets: {
         total: countAllSets(plan),
-        tried: neededSets.filter((each) => each.runs.every(({ outcome }) => outcome !== undefined)).length,
+        tried,
         skipped: allSets.length - neededSets.length,
       },
+      ...(hasBailed && { hasBailed }),
       ...(momentSeeds.length > 0 && { moments: { count: countMoments(plan), seeds: momentSeeds } }),
       runs: made.length,
       ...(placementSeeds.length > 0 && { placementSeeds }),
@@ -127,6 +138,7 @@ export function answerOf(
     },
     properties,
     notes: [
+      ...(hasBailed ? [bailNote(plan, neededSets.length - tried)] : []),
       ...plan.notes,
       ...[...answers.flatMap(({ notes }) => notes), ...problems].map(sentence),
       ...failedCommandNotes(plan, made),

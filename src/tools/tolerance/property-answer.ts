@@ -5,6 +5,7 @@ import { count } from '../../lab/base/wording.ts';
 import { withZoneLabels, zonesMember } from '../../lab/session/faults/zones.ts';
 import type { ReplayFlags } from '../run/command-line.ts';
 import { runCommandLine } from '../run/command-line.ts';
+import { isNearMiss } from '../search/near-misses.ts';
 import type { PropertyEvidence } from '../sweep/evidence.ts';
 import type { Gap } from '../sweep/gaps.ts';
 import type { Failure, RunOutcome } from '../sweep/outcome.ts';
@@ -50,11 +51,15 @@ const unconditional: Conditions = {
   dependsOnMoment: false,
 };
 
-/** @param all smallest first */
+/**
+ * @param all smallest first
+ * @param isCutShort the search has ended early, so it may not have repeated its near misses
+ */
 export function propertyAnswer(
   plan: SearchPlan,
   property: PropertyPlan,
   all: readonly SetRuns[],
+  isCutShort: boolean,
 ): PropertyAnswer {
   const { text, within, baseline, flags } = property;
   // The option `replay` stays in a test and runs before each search, so it follows the labels. A command
@@ -62,7 +67,11 @@ export function propertyAnswer(
   const followsLabels = plan.needsTypeScript && plan.by !== undefined;
   const replay: Replay = ({ seed, faults, zones = [] }) =>
     replayLine(plan, { ...flags, seed, faults: followsLabels ? withZoneLabels(faults, zones) : faults });
-  const judgements = judgeSets(property, all);
+  const judgements = judgeSets(property, all).map((each): SetJudgement => {
+    const isOpen =
+      isCutShort && each.verdict === 'held' && each.held.some(({ recovery }) => isNearMiss(recovery, within));
+    return isOpen ? { ...each, verdict: 'not tested' } : each;
+  });
   const counterexamples = judgements.flatMap((each) => counterexampleOfSet(each, replay) ?? []);
   if (baseline !== undefined) counterexamples.unshift(counterexampleOf([], baseline, unconditional, replay));
 

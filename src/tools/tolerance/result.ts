@@ -79,6 +79,8 @@ export interface SearchScope {
   readonly seeds: readonly string[];
   /** How many sets exist, were tried, and were skipped as supersets of a failing set. The rest is missing. */
   readonly sets: { readonly total: number; readonly tried: number; readonly skipped: number };
+  /** Set if `--bail` has stopped the search at a violation, in this file or an earlier one. */
+  readonly hasBailed?: true;
   /** Only with `lab faults begin`: each candidate also fails alone at each of these moments. */
   readonly moments?: { readonly count: number; readonly seeds: readonly string[] };
   readonly runs: number;

@@ -18,7 +18,7 @@ import { type Candidate, hasNearMiss, maxNearMissRuns, nearMissPasses } from '..
 import type { RunOutcome } from '../sweep/outcome.ts';
 import type { RunIdentity } from '../sweep/run-name.ts';
 import { wholeSweep } from '../sweep/shard.ts';
-import type { Strategy } from '../sweep/sweep.ts';
+import type { Bails, Strategy } from '../sweep/sweep.ts';
 import { type Block, blocksOf, shareOf } from './blocks.ts';
 import { verdictFor } from './plan.ts';
 import type { PreparedSearch } from './prepare.ts';
@@ -81,6 +81,22 @@ export class EverySet implements Strategy<RunOutcome> {
     const chosen = this.caseOf(name);
     assert(chosen !== undefined, 'a run is handed out before it is made');
     return this.#prepared.runner.run(chosen);
+  }
+
+  /**
+   * Bails at the first violation, which may be one without any fault.
+   * @param required larger sets do not stop the search, because it must still show that the others are tolerated
+   */
+  bailsUpTo(required = Number.POSITIVE_INFINITY): Bails {
+    const { properties } = this.#prepared.plan;
+    return (outcomes) => {
+      const last = outcomes.at(-1);
+      if (last === undefined) return properties.some(({ baseline }) => baseline?.verdict === 'violated');
+      const isViolated = properties.some(
+        ({ text, baseline }) => !baseline && verdictFor(last, text).verdict === 'violated',
+      );
+      return isViolated && (this.#handedOut.get(last.run)?.set.length ?? 0) <= required;
+    };
   }
 
   *runs(outcomes: Outcomes): Generator<string> {

@@ -78,7 +78,9 @@ export function conditionsOf(judgement: SetJudgement, example: FailedRun): Condi
   const { held, violated } = judgement;
   const dependsOnMoment = example.moment !== undefined;
   const dependsOnLeader =
-    example.hitsLeader !== undefined && violated.every(({ hitsLeader }) => hitsLeader === example.hitsLeader);
+    example.hitsLeader !== undefined &&
+    violated.every(({ hitsLeader }) => hitsLeader === example.hitsLeader) &&
+    held.some(({ hitsLeader }) => hitsLeader === !example.hitsLeader);
   // Placement matters if a comparable run held with a seed that never failed.
   const heldAlike = held.filter(
     ({ moment, hitsLeader }) =>

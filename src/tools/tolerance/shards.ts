@@ -23,8 +23,9 @@ export interface ShardJson extends Shard {
   /** A hash of the release, the files and the options: the same for all shards. */
   readonly id: string;
   readonly searches: readonly { readonly plan: SearchPlan; readonly outcomes: readonly RunJson[] }[];
-  /** Set if it was interrupted, or has lost runs. */
+  /** Set if it was interrupted, has lost runs, or has bailed. */
   readonly isUnfinished?: true;
+  readonly hasBailed?: true;
   /** A hash of the keys above, by which a damaged record is recognized. */
   readonly checksum: string;
 }
@@ -52,8 +53,10 @@ export function shardJson(
     readonly plan: SearchPlan;
     readonly outcomes: readonly RunOutcome[];
     readonly problems: readonly string[];
+    readonly hasBailed: boolean;
   }[],
 ): ShardJson {
+  const hasBailed = searches.some((each) => each.hasBailed);
   const content = {
     number,
     of,
@@ -62,7 +65,10 @@ export function shardJson(
       plan,
       outcomes: outcomes.map((each) => runJson(each, plan)),
     })),
-    ...(searches.some(({ problems }) => problems.length > 0) && { isUnfinished: true as const }),
+    ...((hasBailed || searches.some(({ problems }) => problems.length > 0)) && {
+      isUnfinished: true as const,
+    }),
+    ...(hasBailed && { hasBailed }),
   };
   // The checksum covers the content as it is printed.
   return { ...content, checksum: hashOf(JSON.parse(masked(JSON.stringify(content)))) };
@@ -128,11 +134,25 @@ function isShardJson(data: unknown): data is ShardJson {
   return checksum === hashOf(content);
 }
 
-function summaryOf({ number, of, id, searches, isUnfinished }: ShardJson): SummaryLine<SearchRecord> {
+function summaryOf({
+  number,
+  of,
+  id,
+  searches,
+  isUnfinished,
+  hasBailed,
+}: ShardJson): SummaryLine<SearchRecord> {
   const plans = searches.map(({ plan }) => plan);
   return {
     seeds: searches.reduce((sum, { outcomes }) => sum + outcomes.length, 0),
-    run: { campaign: id, requested: [], shard: { number, of }, finished: !isUnfinished, plans },
+    run: {
+      campaign: id,
+      requested: [],
+      shard: { number, of },
+      finished: !isUnfinished,
+      ...(hasBailed && { hasBailed }),
+      plans,
+    },
   };
 }
 

@@ -21,6 +21,12 @@ export function announcement(plan: SearchPlan, { size, planned, budget }: EveryS
   return `${plan.name}: up to ${count(size, 'run')} (${parts.join('; ')})`;
 }
 
+/** @param untried how many sets lack some or all of their runs */
+export function bailNote(plan: SearchPlan, untried: number): string {
+  const what = untried === 0 ? 'near misses' : `runs of ${count(untried, nounOf(plan))}`;
+  return `Not tried: ${what}, because --bail stopped at the first violation.`;
+}
+
 function nounOf({ inTurn }: Pick<SearchScope, 'inTurn'>): string {
   return inTurn ? 'sequence' : 'set';
 }

@@ -132,7 +132,7 @@ function flagOf(key: string): string {
 /** The runs mostly wait for the wall clock, so `--processes` makes several at once in this process. */
 async function runAll(
   search: ClientSearch,
-  { workers = 1, json, faults }: ProgramFlags,
+  { workers = 1, json, faults, bail = false }: ProgramFlags,
   stop: StopControl,
 ): Promise<SearchResult> {
   const { length: total } = search.runs();
@@ -150,10 +150,18 @@ async function runAll(
     if (broken === undefined || done === total || !search.isNewFailure(outcome)) return {};
     return { message: `Run ${done} has failed (Ctrl-C for the report): ${broken.property}: ${broken.found}` };
   };
-  const { outcomes, problems } = await runSweep(search, { workers, stop, size: () => total, onOutcome });
+  const { outcomes, hasBailed, problems } = await runSweep(search, {
+    workers,
+    bail,
+    stop,
+    size: () => total,
+    onOutcome,
+  });
+  const left = hasBailed ? total - outcomes.length : 0;
+  const notTried = `not tried: ${count(left, 'run')}, because --bail stopped at the first failed run`;
   return search.result(
     outcomes,
-    problems.map((message) => ({ subject: 'the runs', message })),
+    problems.concat(left > 0 ? notTried : []).map((message) => ({ subject: 'the runs', message })),
   );
 }
 

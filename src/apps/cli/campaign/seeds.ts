@@ -3,18 +3,19 @@
 
 import { count } from '../../../lab/base/wording.ts';
 import { outcomeLine } from '../../../tools/campaign/json-lines.ts';
-import { type SeedOutcome, withFailedCase } from '../../../tools/campaign/outcome.ts';
+import { isSaved, type SeedOutcome, withFailedCase } from '../../../tools/campaign/outcome.ts';
 import { Tally } from '../../../tools/campaign/progress.ts';
-import type { RunRecord } from '../../../tools/campaign/record.ts';
+import type { NotTried, RunRecord } from '../../../tools/campaign/record.ts';
 import type { PreparedCampaign } from '../../../tools/campaign/setup.ts';
 import { type CampaignOptions, seedResults } from '../../../tools/campaign/spec.ts';
 import { campaignStrategy, type SeedRunner } from '../../../tools/campaign/strategy.ts';
 import { summaryOf } from '../../../tools/campaign/summary.ts';
+import { yieldToTimers } from '../../../tools/io/event-loop.ts';
 import { printError, printReplayable } from '../../../tools/io/output.ts';
 import type { Job } from '../../../tools/jobs/job.ts';
 import type { TestDefinition } from '../../../tools/run/check-test.ts';
 import { nearMissSeedsBeside } from '../../../tools/search/near-misses.ts';
-import { emptyPlan, planCases, type Windows } from '../../../tools/search/plan.ts';
+import { emptyPlan, planCases, planFirstCases, type Windows } from '../../../tools/search/plan.ts';
 import { CaseSearch } from '../../../tools/search/search.ts';
 import { runName } from '../../../tools/sweep/run-name.ts';
 import { type Shard, seedSetOf, seedsOfShard, shardName, wholeSweep } from '../../../tools/sweep/shard.ts';
@@ -38,15 +39,19 @@ export async function runSeeds(
   { spec, files, record, runner, subject, windows, coveragePoints }: SeedSource,
   flags: CampaignFlags,
 ): Promise<SeedsResult> {
-  const { shard = wholeSweep, for: time, json } = flags;
+  const { shard = wholeSweep, for: time, json, bail } = flags;
   const saved = shard.number === 1 ? (spec.saved ?? []).map(runName) : [];
   const requested = [...new Set(flags.seeds)];
   const seeds = seedsOfShard(requested, shard);
   // A shard without seeds gets no cases either, because a merge would not notice if that shard were missing.
   const caseShards = time === undefined ? Math.min(shard.of, requested.length) : shard.of;
+  // Planning runs up to 100 seeds, which a campaign that bails at one of its first cases does not need.
+  const plan = bail ? planFirstCases : planCases;
+  // The rest of such a plan is made during the sweep, which a signal must still stop.
+  const goesOn = (): Promise<boolean> => yieldToTimers().then(() => !stop.signal.aborted);
   const casePlan =
     subject && shard.number <= caseShards
-      ? await planCases(subject, requested, spec.faults, { randomSeeds: seeds, windows })
+      ? await plan(subject, requested, spec.faults, { randomSeeds: seeds, windows, ...(bail && { goesOn }) })
       : emptyPlan;
   const search = new CaseSearch(casePlan, { ...shard, of: caseShards }, nearMissSeedsBeside(requested));
   const stop = createStopControl();
@@ -62,6 +67,10 @@ export async function runSeeds(
     );
   const tally = new Tally(coveragePoints);
   const caseOutcomes: SeedOutcome[] = [];
+  const addLine = (line: SeedOutcome): void => {
+    if (json === true) printReplayable(outcomeLine({ ...line, campaign: record.campaign }));
+    tally.add(line);
+  };
   const casesOf = (runs: readonly string[]) => runs.flatMap((each) => search.caseOf(each) ?? []);
   const {
     outcomes: all,
@@ -92,24 +101,33 @@ export async function runSeeds(
         };
       }
       // The cases have run first. If one with this seed has failed, it replaces a random run that passed.
-      const line = withFailedCase(outcome, search.counted(caseOutcomes));
-      if (json === true) printReplayable(outcomeLine({ ...line, campaign: record.campaign }));
-      tally.add(line);
+      addLine(withFailedCase(outcome, search.counted(caseOutcomes)));
       return { progress: json !== true && tally.text(elapsed) };
     },
   }).finally(stop.end);
   const outcomes = all.filter((each) => each.case === undefined);
+  const notTried = sweep.hasBailed
+    ? runsAfter(all, saved.length, time === undefined ? seeds : undefined)
+    : undefined;
+  // The case at which the campaign has bailed takes the place of its seed, as it would after the random run.
+  for (const last of sweep.hasBailed ? all.slice(-1) : [])
+    if (last.case !== undefined && seeds.includes(last.seed)) {
+      const line = { ...last, run: last.seed };
+      outcomes.push(line);
+      addLine(line);
+    }
   const problems = [...sweep.problems];
   const name = shardName(shard);
   if (time === undefined && saved.length + seeds.length === 0)
     problems.push(`${name} has no seeds, so nothing was tested: use at most ${requested.length} shards`);
   const run: RunRecord = {
     ...record,
-    ...(casePlan.bound && { search: casePlan.bound }),
+    ...(search.bound && !notTried?.cases && { search: search.bound }),
     ...(saved.length > 0 && { saved }),
     ...(time === undefined && { requested: seedSetOf(requested) }),
     shard,
-    finished: problems.length === 0 && outcomes.length > 0,
+    finished: problems.length === 0 && outcomes.length > 0 && notTried === undefined,
+    ...(notTried && { hasBailed: true, notTried }),
   };
   const summary = summaryOf({
     outcomes,
@@ -121,10 +139,35 @@ export async function runSeeds(
 }
 
 /**
+ * @param seeds undefined with `--for`
+ * @returns undefined if the last of these outcomes is that of the last run
+ */
+function runsAfter(
+  outcomes: readonly SeedOutcome[],
+  saved: number,
+  seeds: readonly string[] | undefined,
+): NotTried | undefined {
+  const random = outcomes.filter((each) => each.case === undefined && !isSaved(each)).length;
+  const left = seeds?.slice(random);
+  if (random > 0 && left?.length === 0) return undefined;
+  return {
+    saved: saved - outcomes.filter(isSaved).length,
+    cases: random === 0,
+    ...(left && { seeds: seedSetOf(left) }),
+  };
+}
+
+/**
  * Says how many runs the campaign will make.
  * @param seeds undefined with `--for`, which has no fixed number
  */
-function announcement({ size, budget }: CaseSearch, saved: number, seeds: number | undefined): string {
+function announcement(
+  { size, budget, isPartial }: CaseSearch,
+  saved: number,
+  seeds: number | undefined,
+): string {
+  if (isPartial)
+    return `${count(saved + size, 'run')} first, then further faults and seeds, until a run fails`;
   const parts = [
     ...(saved > 0 ? [count(saved, 'saved counterexample')] : []),
     `${size - budget} with chosen faults`,

@@ -6,7 +6,12 @@ import type { AddressTable } from '../../report/report.ts';
 import { violationsOf } from '../outcome.ts';
 import type { CampaignSummary } from '../summary.ts';
 
-export function campaignAddresses({ run, properties, failed }: CampaignSummary): AddressTable | undefined {
+export function campaignAddresses({
+  run,
+  properties,
+  failed,
+  isComplete,
+}: CampaignSummary): AddressTable | undefined {
   const violations = failed.flatMap(violationsOf);
   const outages = properties.map(({ property, held, notJudged, exposed, recovery }): PropertyOutages => {
     const own = violations.filter((each) => each.property === property);
@@ -19,7 +24,10 @@ export function campaignAddresses({ run, properties, failed }: CampaignSummary):
           hop,
           machine: lostMachine(waitsFor),
         })),
-        ...(held > 0 && exposed !== 0 ? [{ isDown: false, seconds: (recovery?.longest ?? 0) / second }] : []),
+        // A part of the runs does not show that an address stays up, or keeps its data.
+        ...(isComplete && held > 0 && exposed !== 0
+          ? [{ isDown: false, seconds: (recovery?.longest ?? 0) / second }]
+          : []),
       ],
       wasCutShort: notJudged > 0,
       losesData: own.some(({ causeKind }) => causeKind === 'data lost'),

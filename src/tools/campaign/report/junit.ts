@@ -7,7 +7,7 @@ import type { CampaignSummary } from '../summary.ts';
 
 /** @param replayOf the command that repeats a failed seed */
 export function junitText(
-  { seeds, cases, problems }: Pick<CampaignSummary, 'seeds' | 'cases' | 'problems'>,
+  { seeds, cases, problems, notTried }: Pick<CampaignSummary, 'seeds' | 'cases' | 'problems' | 'notTried'>,
   replayOf: (outcome: SeedOutcome) => string | undefined,
 ): string {
   const failureOf = (outcome: SeedOutcome, { property, verdict, found }: PropertyFailure): string => {
@@ -22,5 +22,6 @@ export function junitText(
       ...(outcome.broken && { failure: failureOf(outcome, outcome.broken) }),
     })),
     ...problems.map(({ subject, message }) => ({ name: subject, failure: message })),
+    ...(notTried === undefined ? [] : [{ name: 'the other runs', skipped: `not tried: ${notTried}` }]),
   ]);
 }

@@ -89,6 +89,7 @@ export function campaignReport(
     notes: [
       ...(hasFailed ? otherViolations(properties, causes) : heldRows(properties)),
       ...(hasFailed ? [] : ignoredCommandRows(outcomes)),
+      ...row('not tried', summary.notTried),
       ...row('note', !hasFailed && ownMachineText(outcomes)),
       ...listRows('note', addresses?.notes ?? []),
       ...caveatRows(caveats, hasFailed),
