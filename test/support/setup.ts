@@ -7,8 +7,10 @@ import { afterEach } from 'vitest';
 import { fixSearch } from '../../src/tools/diagnosis/fix-search.ts';
 import { forgetValues } from '../../src/tools/io/hiding/masks.ts';
 import { firstSeed } from './cases.ts';
+import { measureCpuTime } from './cpu-time.ts';
 import { failOnStrayOutput } from './stray-output.ts';
 
+measureCpuTime();
 failOnStrayOutput();
 
 // Tests share a process, in which the passwords of one test would be masked in the output of the next.
