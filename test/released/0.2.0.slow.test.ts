@@ -10,8 +10,11 @@ const { folder, swarmlab, shell } = filesOf('0.2.0');
 
 const listServices = "docker service ls --format '{{.Name}} {{.Replicas}} {{.Image}}'";
 
-test('a session saved during an update completes the update', () => {
-  const lines = shell('mid-update.json', `lab status\nlab wait update shop_web completed\n${listServices}\n`);
+test('a session saved during an update completes the update', async () => {
+  const lines = await shell(
+    'mid-update.json',
+    `lab status\nlab wait update shop_web completed\n${listServices}\n`,
+  );
   expect(lines).toEqual(
     expect.arrayContaining([
       'time 00:22.277',
@@ -22,9 +25,9 @@ test('a session saved during an update completes the update', () => {
   );
 });
 
-test('a session saved with faults still has them', () => {
+test('a session saved with faults still has them', async () => {
   // The managers restart from their disks, so only their new leader knows who is unreachable.
-  expect(shell('faults.json', 'lab status\nlab wait 30s\nlab status\n')).toEqual(
+  expect(await shell('faults.json', 'lab status\nlab wait 30s\nlab status\n')).toEqual(
     expect.arrayContaining([
       'time 00:50.619',
       'seed 12',
@@ -36,39 +39,39 @@ test('a session saved with faults still has them', () => {
   );
 });
 
-test('a session saved with faults recovers when they end', () => {
+test('a session saved with faults recovers when they end', async () => {
   const listNodes = "docker node ls --format '{{.Hostname}} {{.Status}} {{.Availability}}'";
-  const lines = shell('faults.json', `lab mend; sleep 60\n${listNodes}\n${listServices}\n`);
+  const lines = await shell('faults.json', `lab mend; sleep 60\n${listNodes}\n${listServices}\n`);
   expect(lines.filter((line) => line.endsWith(' Ready Active'))).toHaveLength(6);
   expect(lines).toEqual(expect.arrayContaining(['worker4 Ready Drain', 'web 5/5 nginx:1.27']));
 });
 
-test('a plan passes, in the same virtual time', () => {
-  const { status, stdout } = swarmlab(['run', 'plan.json', '--quiet', '--json']);
-  expect(JSON.parse(stdout)).toMatchObject({
+test('a plan passes, in the same virtual time', async () => {
+  const { code, out } = await swarmlab('run', 'plan.json', '--quiet', '--json');
+  expect(JSON.parse(out)).toMatchObject({
     passed: true,
     promises: 6,
     time: 70_000_000,
   });
-  expect(status).toBe(0);
+  expect(code).toBe(0);
 });
 
-test('the results of a shard are merged, and its failure is reproduced', () => {
+test('the results of a shard are merged, and its failure is reproduced', async () => {
   const junit = join(folder, 'results.xml');
-  const { status, stdout, stderr } = swarmlab(['check', 'merge', 'shard-2-of-2.json', '--junit', junit]);
-  expect(stdout).toContain('12 seeds: 10 passed, 2 failed');
+  const { code, out, err } = await swarmlab('check', 'merge', 'shard-2-of-2.json', '--junit', junit);
+  expect(out).toContain('12 seeds: 10 passed, 2 failed');
   const failed = readFileSync(junit, 'utf8').matchAll(/<testcase [^>]*"seed (\d+)"[^>]*>\s*<failure/g);
   expect([...failed].map(([, seed]) => seed)).toEqual(['20', '24']);
-  expect(stdout).toMatch(/#!\/usr\/bin\/env bash\n.*'db keeps its data'.*docker service create --name db/s);
-  expect(stdout + stderr).toMatch(/shard.* missing/);
-  expect(status).toBe(1);
+  expect(out).toMatch(/#!\/usr\/bin\/env bash\n.*'db keeps its data'.*docker service create --name db/s);
+  expect(out + err).toMatch(/shard.* missing/);
+  expect(code).toBe(1);
 });
 
-test('a stack file is checked with the swarmlab.yml beside it', () => {
-  const { status, stdout } = swarmlab(['check', 'shop.yml', '--verbose']);
-  expect(stdout).toContain('3 managers and 2 workers');
-  expect(stdout).toMatch(/\bapi .*\(update-loses\)/);
-  expect(stdout).toContain('responds only after 12s');
-  expect(stdout).toMatch(/Accepted:\s+- ledger .*it is restored from a backup/);
-  expect(status).toBe(1);
+test('a stack file is checked with the swarmlab.yml beside it', async () => {
+  const { code, out } = await swarmlab('check', 'shop.yml', '--verbose');
+  expect(out).toContain('3 managers and 2 workers');
+  expect(out).toMatch(/\bapi .*\(update-loses\)/);
+  expect(out).toContain('responds only after 12s');
+  expect(out).toMatch(/Accepted:\s+- ledger .*it is restored from a backup/);
+  expect(code).toBe(1);
 });

@@ -10,19 +10,20 @@ import { filesOf } from './files.ts';
 
 const { released, folder, swarmlab, shell } = filesOf('0.3.0');
 
-test('a session saved with running containers has its time, seed and fault', () => {
-  const lines = shell('containers.json', 'lab status\n');
+test('a session saved with running containers has its time, seed and fault', async () => {
+  const lines = await shell('containers.json', 'lab status\n');
   expect(lines).toEqual(expect.arrayContaining(['time 00:29.492', 'seed 21', 'worker1 off ready active']));
 });
 
-test('a container that was saved in a loop writes each line once, and the others keep running', () => {
+test('a container that was saved in a loop writes each line once, and the others keep running', async () => {
   const commands = [
     'sleep 90',
     'docker exec $(docker ps -q -f name=counter) cat /data/log /run/secrets/token; echo',
     "docker ps -f name=tool --format '{{.Names}} {{.State}}'",
     "docker service ls -f name=web --format '{{.Name}} {{.Replicas}}'",
   ];
-  expect(shell('containers.json', `${commands.join('\n')}\n`).filter((line) => line !== '')).toEqual([
+  const lines = await shell('containers.json', `${commands.join('\n')}\n`);
+  expect(lines.filter((line) => line !== '')).toEqual([
     ...[1, 2, 3, 4, 5, 6].map((number) => `line ${number}`),
     's3cret',
     'tool running',
@@ -30,31 +31,31 @@ test('a container that was saved in a loop writes each line once, and the others
   ]);
 });
 
-test('the progress in the course is kept', () => {
+test('the progress in the course is kept', async () => {
   cpSync(join(released, 'progress.json'), join(folder, 'swarmlab/progress.json'));
-  const { status, stdout } = swarmlab(['learn']);
-  expect(stdout.split('\n').filter((line) => line.includes('['))).toEqual([
+  const { code, out } = await swarmlab('learn');
+  expect(out.split('\n').filter((line) => line.includes('['))).toEqual([
     expect.stringMatching(/ 1 .*\[done\]$/),
     expect.stringMatching(/ 15 .*\[step 3 of \d+\]$/),
   ]);
-  expect(status).toBe(0);
+  expect(code).toBe(0);
 });
 
-test('a lesson passes its check', () => {
-  expect(swarmlab(['learn', '--check', 'lesson.md'])).toMatchObject({
-    status: 0,
-    stdout: expect.stringContaining('lesson.md: passed'),
+test('a lesson passes its check', async () => {
+  expect(await swarmlab('learn', '--check', 'lesson.md')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('lesson.md: passed'),
   });
 });
 
-test('a shard is read, but not merged with a shard of this version', () => {
+test('a shard is read, but not merged with a shard of this version', async () => {
   const second = join(folder, 'shard-2-of-2.jsonl');
   const options = ['--seeds', '1..4', '--shard', '2/2', '--json', '--workers', '1'];
-  writeFileSync(second, swarmlab(['check', 'web.sh', ...options]).stdout);
-  const { status, stdout, stderr } = swarmlab(['check', 'merge', 'shard-1-of-2.jsonl', second]);
-  expect(stdout).toContain('4 seeds: 4 passed');
-  expect(stdout + stderr).toMatch(/from different campaigns .* version of swarmlab/);
-  expect(status).toBe(1);
+  writeFileSync(second, (await swarmlab('check', 'web.sh', ...options)).out);
+  const { code, out, err } = await swarmlab('check', 'merge', 'shard-1-of-2.jsonl', second);
+  expect(out).toContain('4 seeds: 4 passed');
+  expect(out + err).toMatch(/from different campaigns .* version of swarmlab/);
+  expect(code).toBe(1);
 });
 
 test('a link is recognised as that of another version, and opens', async () => {

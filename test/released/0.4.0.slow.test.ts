@@ -2,26 +2,22 @@
 
 import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { Project } from '../docs/project.ts';
 import { needs } from '../support/installed.ts';
+import { filesOf } from './files.ts';
 
-const folder = join(import.meta.dirname, '0.4.0');
-const project = new Project();
-cpSync(folder, project.folder, { recursive: true });
-beforeEach(() => needs('posix'));
-afterAll(() => project.remove());
+const { released, folder, shell, swarmlab } = filesOf('0.4.0');
 
-const printing = (exitCode: number, text: RegExp) => ({ exitCode, output: expect.stringMatching(text) });
-
-test('a session that was saved during a reboot and an update goes on', () => {
-  const lines = 'sleep 300; docker service ls; docker node ls | grep -c Ready';
-  expect(project.run(`echo '${lines}' | swarmlab shell --load rebooting.json.gz`)).toEqual(
-    printing(0, /web +replicated +4\/4 +nginx:1\.28.*\n6\n$/s),
+test('a session that was saved during a reboot and an update goes on', async () => {
+  const lines = await shell(
+    'rebooting.json',
+    'sleep 300; docker service ls; docker node ls | grep -c Ready\n',
   );
+  expect(lines.join('\n')).toMatch(/web +replicated +4\/4 +nginx:1\.28.*\n6\n$/s);
 });
 
-test('the shards of a campaign have the same passed and failed seeds', () => {
+test('the shards of a campaign have the same passed and failed seeds', async () => {
   const summaries = [1, 2].map((n) =>
     JSON.parse(
       readFileSync(join(folder, `campaign-${n}.json`), 'utf8')
@@ -30,35 +26,42 @@ test('the shards of a campaign have the same passed and failed seeds', () => {
         .at(-1) ?? '',
     ),
   );
-  const { output } = project.run('swarmlab check merge campaign-1.json campaign-2.json --json');
-  expect(JSON.parse(output)).toMatchObject({
+  const { out } = await swarmlab('check', 'merge', 'campaign-1.json', 'campaign-2.json', '--json');
+  expect(JSON.parse(out)).toMatchObject({
     passed: summaries[0].passed + summaries[1].passed,
     failed: summaries.flatMap(({ failed }) => failed).sort((a, b) => a - b),
   });
 });
 
-test('the shards of a search have their answer', () => {
-  const { exitCode, output } = project.run(
-    'swarmlab tolerance merge tolerance-1.json tolerance-2.json --json',
+test('the shards of a search have their answer', async () => {
+  const { code, out } = await swarmlab(
+    'tolerance',
+    'merge',
+    'tolerance-1.json',
+    'tolerance-2.json',
+    '--json',
   );
-  expect([exitCode, JSON.parse(output)]).toMatchObject([
-    0,
-    { minimalFailures: [['worker1']], complete: true },
-  ]);
+  expect([code, JSON.parse(out)]).toMatchObject([0, { minimalFailures: [['worker1']], complete: true }]);
 });
 
-test('a baseline accepts its finding', () => {
-  expect(project.run('swarmlab check shop.yml')).toEqual(printing(0, /accepted/));
+test('a baseline accepts its finding', async () => {
+  expect(await swarmlab('check', 'shop.yml')).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('accepted'),
+  });
 });
 
-test('the program works', () => {
+test('the program works', ({ onTestFinished }) => {
+  needs('posix');
+  const project = new Project();
+  onTestFinished(() => project.remove());
+  cpSync(released, project.folder, { recursive: true });
   // Its search prints a caveat to stderr.
   expect(project.run('node program.mjs 2>/dev/null')).toEqual({ exitCode: 0, output: 'ok\n' });
 });
 
-test('schedules keep their names', () => {
+test('schedules keep their names', async () => {
   const faults = 'cut worker1 at 0s for 30s; one-way worker2 at 40s for 5s; restart worker3 at 50s';
-  expect(project.run(`swarmlab run deploy.sh --faults '${faults}'`)).toEqual(
-    printing(0, /deploy\.sh: passed/),
-  );
+  const { code, out, err } = await swarmlab('run', 'deploy.sh', '--faults', faults);
+  expect([code, out + err]).toEqual([0, expect.stringContaining('deploy.sh: passed')]);
 });

@@ -1,26 +1,25 @@
 // The files that release 0.6.0 wrote. Its examples of `swarmlab/testing` run against the package in `.ci/run`.
 
 import { createHash } from 'node:crypto';
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { inProcess } from '../apps/cli/in-process.ts';
 import { filesOf, missingKeys } from './files.ts';
 
-const { released, folder, shell } = filesOf('0.6.0');
-cpSync(released, folder, { recursive: true });
+const { released, folder, shell, swarmlab } = filesOf('0.6.0');
 // That release passed this Traefik wrongly: it gets no routes from the project's Engine 29.
 const edge = join(folder, 'site/edge.yml');
 writeFileSync(edge, readFileSync(edge, 'utf8').replace('traefik:v3.3', 'traefik:v3.6'));
-const swarmlab = (...args: string[]) => inProcess(args, folder);
 
 test('the check of a project passes, and its JSON has every key that it had', async () => {
   const { code, out } = await swarmlab('check', 'site', '--json');
   expect([code, missingKeys(join(released, 'check.json'), out)]).toEqual([0, []]);
 });
 
-test('a session that was saved while the database rebooted goes on', () => {
-  expect(shell('rebooting.json', 'sleep 300; curl -sf http://wiki.example && echo back\n')).toContain('back');
+test('a session that was saved while the database rebooted goes on', async () => {
+  expect(await shell('rebooting.json', 'sleep 300; curl -sf http://wiki.example && echo back\n')).toContain(
+    'back',
+  );
 });
 
 test('a saved counterexample runs first, and fails', async () => {

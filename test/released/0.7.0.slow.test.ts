@@ -4,12 +4,9 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readLink } from '../../src/lab/session/plan/link.ts';
-import { inProcess } from '../apps/cli/in-process.ts';
 import { filesOf, missingKeys } from './files.ts';
 
-const { released, folder, shell, swarmlab: inChild } = filesOf('0.7.0');
-cpSync(released, folder, { recursive: true });
-const swarmlab = (...args: string[]) => inProcess(args, folder);
+const { released, folder, shell, swarmlab } = filesOf('0.7.0');
 const property = 'http://wiki.example responds within 2m';
 
 test('a project with a deploy script and proxy settings passes, and its JSON has every key that it had', async () => {
@@ -30,7 +27,7 @@ test('a project with a deploy script and proxy settings passes, and its JSON has
   });
 });
 
-test('a session that was saved with a crashed machine and an update continues', () => {
+test('a session that was saved with a crashed machine and an update continues', async () => {
   const commands = [
     'lab status; lab repair; sleep 300',
     'curl -fsS -o /dev/null http://wiki.example; echo wiki=$?',
@@ -39,7 +36,7 @@ test('a session that was saved with a crashed machine and an update continues', 
     'docker run --rm shop/migrate:1 2>&1; echo migrate=$?',
   ];
   const off = expect.stringMatching(/^worker1 off/);
-  expect(shell('crashed.json', `${commands.join('\n')}\n`)).toEqual(
+  expect(await shell('crashed.json', `${commands.join('\n')}\n`)).toEqual(
     expect.arrayContaining([off, 'wiki=0', 'admin=0', 'wiki_web 1/1 wiki/web:8', 'migrate=3']),
   );
 });
@@ -76,9 +73,9 @@ test('a merged shard keeps the run in which worker1 joins its overlay network sl
   expect(JSON.parse(out).minimalFailures).toEqual(shard.minimalFailures);
 });
 
-test('the progress in lessons and exercises is kept', () => {
+test('the progress in lessons and exercises is kept', async () => {
   cpSync(join(released, 'progress.json'), join(folder, 'swarmlab/progress.json'));
-  const lines = inChild(['learn', '--lang', 'en']).stdout.split('\n');
+  const lines = (await swarmlab('learn', '--lang', 'en')).out.split('\n');
   expect(lines.filter((line) => line.includes('['))).toEqual(
     [/ 1 .*\[done\]$/, / 24 .*\[step 3 of/, /e12 .*\[done/].map((line) => expect.stringMatching(line)),
   );

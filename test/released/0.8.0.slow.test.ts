@@ -9,20 +9,23 @@ import { inProcess } from '../apps/cli/in-process.ts';
 import { filesOf } from './files.ts';
 
 const { released, folder, shell, swarmlab } = filesOf('0.8.0');
-cpSync(released, folder, { recursive: true });
 
-test('a session that was saved with a crashed manager and an update continues', () => {
+test('a session that was saved with a crashed manager and an update continues', async () => {
   const input =
     "lab status; lab repair; sleep 400\ndocker service ls --format '{{.Name}} {{.Replicas}} {{.Image}}'\n";
   const lines = [/^manager1 off/, /^web 4\/4 nginx:1.28/, /^db 0\/1/].map((line) =>
     expect.stringMatching(line),
   );
-  expect(shell('mid-update.json', input)).toEqual(expect.arrayContaining(lines));
+  expect(await shell('mid-update.json', input)).toEqual(expect.arrayContaining(lines));
 });
 
-test('an exported swarm keeps the places of its tasks', () => {
-  const { stdout } = swarmlab(['shell', '--from', 'swarm.json'], 'sleep 20\ndocker service ps web\n');
-  expect(stdout).toMatch(/web\.1 .*worker2 +Running/);
+test('an exported swarm keeps the places of its tasks', async () => {
+  const { out } = await inProcess(
+    ['shell', '--from', 'swarm.json', '--speed', 'max'],
+    folder,
+    'sleep 20\ndocker service ps web\n',
+  );
+  expect(out).toMatch(/web\.1 .*worker2 +Running/);
 });
 
 test('the shards of a campaign with a search merge to a pass', async () => {
@@ -42,8 +45,8 @@ test('a counterexample that `plans` has saved runs first, and fails', async ({ o
   expect(report).toMatch(/999985.*crash worker1/s);
 });
 
-test('a solved task stays solved', () => {
+test('a solved task stays solved', async () => {
   cpSync(join(released, 'progress.json'), join(folder, 'swarmlab/progress.json'));
-  swarmlab(['learn', '--export', join(folder, 'now.json')]);
+  await swarmlab('learn', '--export', join(folder, 'now.json'));
   expect(readFileSync(join(folder, 'now.json'), 'utf8')).toContain('solved');
 });

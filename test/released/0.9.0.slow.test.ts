@@ -9,8 +9,8 @@ import { filesOf } from './files.ts';
 
 const { released, shell } = filesOf('0.9.0');
 
-test('a session that was saved with a changed address and an update continues', () => {
-  const lines = shell('mid-update.json', 'docker node ls\nlab repair\nsleep 400\ndocker service ls\n');
+test('a session that was saved with a changed address and an update continues', async () => {
+  const lines = await shell('mid-update.json', 'docker node ls\nlab repair\nsleep 400\ndocker service ls\n');
   expect(lines.join('\n')).toMatch(/manager3 .*Unreachable[\s\S]* web .*4\/4 nginx:1.28/);
 });
 

@@ -1,19 +1,18 @@
 // The files that release 1.0.0 wrote.
 
+import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { readLink } from '../../src/lab/session/plan/link.ts';
 import { captured } from '../apps/cli/captured.ts';
-import { inProcess } from '../apps/cli/in-process.ts';
+import { cli } from '../support/built.ts';
 import { filesOf, missingKeys } from './files.ts';
 
-const { released, folder, shell, swarmlab: inChild } = filesOf('1.0.0');
-cpSync(released, folder, { recursive: true });
-const swarmlab = (...args: string[]) => inProcess(args, folder);
+const { released, folder, shell, swarmlab } = filesOf('1.0.0');
 const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
 
-test('a session that was saved with a forced race and a failing update continues', () => {
+test('a session that was saved with a forced race and a failing update continues', async () => {
   const commands = [
     "lab race; docker node inspect worker1 --format 'zone={{.Spec.Labels.zone}}'",
     "docker config ls --format '{{.Name}}'; sleep 300",
@@ -23,7 +22,7 @@ test('a session that was saved with a forced race and a failing update continues
     "docker service ls --format '{{.Replicas}} {{.Image}}'",
   ];
   const race = expect.stringMatching(/^extra-slot always/);
-  expect(shell('mid-update.json', `${commands.join('\n')}\n`)).toEqual(
+  expect(await shell('mid-update.json', `${commands.join('\n')}\n`)).toEqual(
     expect.arrayContaining([race, 'zone=a', 'motd', 'update=paused', '2/4 app:2', '4/4 app:1']),
   );
 });
@@ -66,10 +65,8 @@ test('the shards of a campaign that met races merge to a pass', async () => {
   expect([code, err]).toEqual([0, '']);
 });
 
-test('the step of a lesson and a started final test are kept', async ({ onTestFinished }) => {
+test('the step of a lesson and a started final test are kept', async () => {
   cpSync(join(released, 'progress.json'), join(folder, 'swarmlab/progress.json'));
-  vi.stubEnv('XDG_STATE_HOME', folder);
-  onTestFinished(() => void vi.unstubAllEnvs());
   await swarmlab('learn', '--export', 'export.json');
   expect(JSON.parse(read('export.json'))).toMatchObject({
     lessons: { '13-rolling-updates': { step: 4 } },
@@ -86,7 +83,9 @@ test.each([[[]], [['--faults', 'race short-rollback always; race slow-joins neve
 
 // The page is packed from the build of 'vite.web.config.ts'.
 test.each(['week1.md', 'story.json'])('%s becomes a playground in one file', (name) => {
-  const { status } = inChild(['play', name, '--html', join(folder, `${name}.html`)]);
+  const { status } = spawnSync(process.execPath, [cli, 'play', name, '--html', `${name}.html`], {
+    cwd: folder,
+  });
   expect([status, read(`${name}.html`).slice(0, 14).toLowerCase()]).toEqual([0, '<!doctype html']);
 });
 

@@ -1,37 +1,32 @@
 // Runs the command on the files that users made with a release.
 
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { afterAll, expect } from 'vitest';
-import { cli } from '../support/built.ts';
-import { nodeFlags } from '../support/node-flags.ts';
+import { afterAll, beforeAll, expect, vi } from 'vitest';
+import { inProcess } from '../apps/cli/in-process.ts';
 
 export function filesOf(release: string) {
   const released = join(import.meta.dirname, release);
-  /** For everything that the command writes. */
+  /** A copy, in which the command runs and writes. */
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-released-'));
+  cpSync(released, folder, { recursive: true });
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  function swarmlab(args: readonly string[], input = '') {
-    const env = { ...process.env, TMPDIR: folder, XDG_STATE_HOME: folder };
-    return spawnSync(process.execPath, [...nodeFlags, cli, ...args], {
-      cwd: released,
-      env,
-      input,
-      encoding: 'utf8',
-    });
-  }
+  beforeAll(() => {
+    vi.stubEnv('TMPDIR', folder).stubEnv('XDG_STATE_HOME', folder);
+    return () => vi.unstubAllEnvs();
+  });
+
+  const swarmlab = (...args: readonly string[]) => inProcess(args, folder);
 
   /** Loads a session and types `input`. Returns the output lines, with one space between columns. */
-  function shell(session: string, input: string): string[] {
-    const file = join(folder, session);
-    writeFileSync(file, gunzipSync(readFileSync(join(released, `${session}.gz`))));
-    const { status, stdout, stderr } = swarmlab(['shell', '--load', file, '--speed', 'max'], input);
-    expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-    return stdout.split('\n').map((line) => line.replace(/ +/g, ' ').trim());
+  async function shell(session: string, input: string): Promise<string[]> {
+    writeFileSync(join(folder, session), gunzipSync(readFileSync(join(released, `${session}.gz`))));
+    const { code, out, err } = await inProcess(['shell', '--load', session, '--speed', 'max'], folder, input);
+    expect({ code, err }).toEqual({ code: 0, err: '' });
+    return out.split('\n').map((line) => line.replace(/ +/g, ' ').trim());
   }
 
   return { released, folder, swarmlab, shell };

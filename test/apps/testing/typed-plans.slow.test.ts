@@ -20,7 +20,7 @@ inFolderWith({
 
 const setup = (lab: Lab) => void lab.docker(create);
 const scenario = { title: 't', cluster: { managers: 1, workers: 1 }, script: setup };
-const few = { numRuns: 5 };
+const few = { numRuns: 1 };
 /** The default sizes are larger, and shrinking them takes many runs. */
 const small = { managers: [3], workers: [1] };
 

@@ -1,6 +1,6 @@
 // Plants a value through each way into a run, and searches each kind of output for it.
 
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { chmodSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
@@ -10,7 +10,6 @@ import { OutputOption } from '../../../../src/apps/cli/output-option.ts';
 import { assertScenario, holds, type Lab, plans } from '../../../../src/testing.ts';
 import { forgetValues } from '../../../../src/tools/io/hiding/masks.ts';
 import { inProcess } from '../../../apps/cli/in-process.ts';
-import { filesOf } from '../../../released/files.ts';
 import { cliDefinition } from '../../../released/names.ts';
 import { cli } from '../../../support/built.ts';
 import { needs } from '../../../support/installed.ts';
@@ -18,7 +17,8 @@ import { folderWith } from '../../project/folders.ts';
 
 const mark = 'Qz7mark';
 const property = 'web.running >= 1 within 5s';
-const { swarmlab: inChild } = filesOf('0.8.0');
+const inChild = (args: readonly string[], input = '') =>
+  spawnSync(process.execPath, [cli, ...args], { input, encoding: 'utf8' });
 
 const commands = `. ./sourced.env
 docker login -u ci -p "$REGISTRY_LOGIN" registry.example
