@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import type { BenchRow } from './budget.ts';
 import { measureCommand } from './cli-run.ts';
 import { heapOperationSeconds } from './hold.ts';
+import { sized } from './size.ts';
 
 /** A limit of one minute would fail when the leader is lost together with all tasks of web. */
 const shop = `set -e
@@ -33,11 +34,11 @@ interface Campaign {
 
 export async function benchCampaign(): Promise<BenchRow[]> {
   const what = 'on 3 managers and 4 workers';
-  return [measure({ what, script: shop, seeds: 100 }), measure({ what, script: shop, seeds: 500 })];
+  return sized([100, 500], [1]).map((seeds) => measure({ what, script: shop, seeds }));
 }
 
 export async function benchEightSites(): Promise<BenchRow[]> {
-  return [measure({ what: 'of eight sites that respond', script: eightSites, seeds: 100 })];
+  return [measure({ what: 'of eight sites that respond', script: eightSites, seeds: sized(100, 1) })];
 }
 
 function measure({ what, script, seeds }: Campaign): BenchRow {
@@ -57,11 +58,10 @@ function seedsPerSecond(script: string, seeds: number): number {
   const file = join(folder, 'workload.sh');
   writeFileSync(file, script);
   copyFileSync(join('test/bench', stackFile), join(folder, stackFile));
+  const flags = ['--seeds', `1..${seeds}`, '--processes', '1'];
+  const fewFaults = '--fault-kinds crash --targets workers --concurrent 1 --rounds 1'.split(' ');
   try {
-    return (
-      seeds /
-      measureCommand('dist/cli.js', ['campaign', file, '--seeds', `1..${seeds}`, '--processes', '1']).cpu
-    );
+    return seeds / measureCommand('dist/cli.js', ['campaign', file, ...flags, ...sized([], fewFaults)]).cpu;
   } finally {
     rmSync(folder, { recursive: true });
   }

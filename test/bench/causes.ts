@@ -7,6 +7,7 @@ import type { BenchRow } from './budget.ts';
 import { followAdvice, type Verdict } from './follow-advice.ts';
 import { type Action, basic, further, harmless, type Sample } from './mistakes.ts';
 import { brokenSystem } from './neighbours.ts';
+import { sized } from './size.ts';
 
 /** The first session of each mistake has no harmless actions. A later one has two before it, and two after it. */
 export function playSession(
@@ -104,7 +105,7 @@ function adviceRows(name: string, verdicts: readonly Verdict[]): BenchRow[] {
   ];
 }
 
-const generatedSystems = 200;
+const generatedSystems = sized(200, 2);
 
 export async function benchCauses(): Promise<BenchRow[]> {
   const verdicts: Verdict[] = [];
@@ -112,7 +113,7 @@ export async function benchCauses(): Promise<BenchRow[]> {
   const namedAgain: boolean[] = [];
   const rows = [basic, ...further].map((sample, index) => {
     const { mistakes } = sample;
-    const named = Array.from({ length: 5 * mistakes.length }, (_, i) => {
+    const named = Array.from({ length: sized(5 * mistakes.length, 1) }, (_, i) => {
       const { hasSymptom, isNamed, follow } = playSession(sample, i + 1, true);
       if (!hasSymptom || playSession(sample, i + 1, false).hasSymptom !== false) return [];
       // One session of each mistake, with harmless actions, is also used for the advice and the change of leader.

@@ -6,6 +6,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BenchRow } from './budget.ts';
+import { sized } from './size.ts';
 
 const text = `
 services:
@@ -76,8 +77,8 @@ networks:
 }
 
 export async function benchSites(): Promise<BenchRow[]> {
-  const small = timeCheck(sites(5), 'stale-addresses').cpu;
-  const large = timeCheck(sites(50), 'stale-addresses').cpu;
+  const small = timeCheck(sites(sized(5, 1)), 'stale-addresses').cpu;
+  const large = timeCheck(sites(sized(50, 2)), 'stale-addresses').cpu;
   return [
     {
       name: 'sites: CPU time to check 100 services behind Traefik, with fixes',
@@ -91,8 +92,8 @@ export async function benchSites(): Promise<BenchRow[]> {
 
 export async function benchCheck(): Promise<BenchRow[]> {
   const { wall } = timeCheck(text, 'data-left-behind');
-  const small = timeCheck(webServices(10), 'update-loses').cpu;
-  const large = timeCheck(webServices(100), 'update-loses').cpu;
+  const small = timeCheck(webServices(sized(10, 1)), 'update-loses').cpu;
+  const large = timeCheck(webServices(sized(100, 2)), 'update-loses').cpu;
   return [
     {
       name: 'check: a stack of five services on six machines, with fixes',

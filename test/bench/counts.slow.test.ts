@@ -1,11 +1,19 @@
 import { expect, test } from 'vitest';
 import { captured } from '../apps/cli/captured.ts';
-import { searches, workOf } from './counts.ts';
+import { budgetOf, readRecorded } from './budget.ts';
+import { rowsOf, searches, workOf } from './counts.ts';
 
-test.each(Object.entries(searches))('%s makes no run twice', async (_, search) => {
+const recorded = readRecorded();
+
+test.each(Object.entries(searches))('%s makes no run twice, and meets its budgets', async (name, search) => {
   await captured(async () => {
-    const { runs, repeatedRuns } = await workOf(search);
-    expect([runs > 2, repeatedRuns]).toEqual([true, 0]);
+    const work = await workOf(search);
+    expect(work.repeatedRuns).toBe(0);
+    for (const row of rowsOf(name, work)) {
+      const { text, isMet } = budgetOf(row, recorded);
+      expect(isMet, `${row.name}: ${row.value}, but the budget is ${text}`).toBe(true);
+      expect(row.value, `${row.name} have changed: run \`npm run counts\``).toBe(recorded[row.name]?.value);
+    }
     return 0;
   });
 });

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { campaignCommand } from '../../src/apps/cli/campaign/campaign.ts';
 import { assertScenario, holds, plans, tolerance } from '../../src/testing.ts';
+import type { BenchRow } from './budget.ts';
 import { countWork, type Work } from './count-work.ts';
 
 const property = 'web.running >= 1 within 1m';
@@ -49,6 +50,21 @@ export const searches: Readonly<Record<string, Search>> = {
   'a tolerance search': ['a.sh', update, toleranceSearch],
   '`assertScenario`': ['a.sh', update, (file) => assertScenario(file, { seeds })],
 };
+
+export async function benchCounts(): Promise<BenchRow[]> {
+  const rows: BenchRow[] = [];
+  for (const [name, search] of Object.entries(searches)) rows.push(...rowsOf(name, await workOf(search)));
+  return rows;
+}
+
+export function rowsOf(name: string, { runs, events }: Work): BenchRow[] {
+  return Object.entries({ runs, events }).map(([unit, value]) => ({
+    name: `counts: ${unit} of ${name}`,
+    figure: String(value),
+    value,
+    kind: 'count',
+  }));
+}
 
 export async function workOf([name, lines, search]: Search): Promise<Work> {
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-bench-'));

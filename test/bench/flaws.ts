@@ -3,6 +3,7 @@
 import type { FaultOptions } from '../../src/tools/search/fault-options.ts';
 import type { BenchRow } from './budget.ts';
 import { firstViolation } from './first-violation.ts';
+import { sized } from './size.ts';
 
 interface Flaw {
   readonly name: string;
@@ -116,8 +117,8 @@ export function runBudget({ needs }: Flaw): number {
 
 export async function benchFlaws(): Promise<BenchRow[]> {
   const rows: BenchRow[] = [];
-  for (const flaw of flaws) {
-    const run = await firstFailingRun(flaw, defaultSeeds);
+  for (const flaw of sized(flaws, flaws.slice(0, 1))) {
+    const run = await firstFailingRun(flaw, sized(defaultSeeds, 1));
     rows.push({
       name: `flaws: ${flaw.name}`,
       figure: run === undefined ? 'not found' : `found by run ${run}`,

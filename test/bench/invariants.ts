@@ -9,18 +9,19 @@ import { generatePlan } from '../../src/tools/self-test/generate.ts';
 import { runAndCheck } from '../../src/tools/self-test/run-plan.ts';
 import { selfTestProperty } from '../../src/tools/self-test/self-test.ts';
 import type { BenchRow } from './budget.ts';
+import { sized } from './size.ts';
 
 /** A campaign runs hundreds of seeds in one process, so seeds are measured after JIT warm-up. */
-const warmUp = 40;
-const seeds = 60;
+const warmUp = sized(40, 0);
+const seeds = sized(60, 1);
 
 type Play = (seed: string, invariants: boolean) => unknown;
 
-/** Milliseconds. */
+/** CPU time in milliseconds. */
 async function timed(play: Play, seed: number, invariants: boolean): Promise<number> {
-  const begun = performance.now();
+  const begun = process.cpuUsage();
   await play(String(seed), invariants);
-  return performance.now() - begun;
+  return process.cpuUsage(begun).user / 1_000;
 }
 
 async function rowOf(what: string, play: Play): Promise<BenchRow> {

@@ -8,16 +8,18 @@ import type { Size } from '../../sim-scenarios/large/swarm3k.ts';
 import type { BenchRow } from './budget.ts';
 import { measureCommand, type Usage, usageText } from './cli-run.ts';
 import { heapOperationSeconds } from './hold.ts';
+import { isSmall, sized } from './size.ts';
 
 const cli = 'dist/cli.js';
 const swarm3k = 'sim-scenarios/large/swarm3k.ts';
 /** The compiled scenario, which loads without tsx. */
 const compiled = new URL('../../sim-scenarios/large/swarm3k.js', import.meta.url);
 
-const rounds = 3;
+const rounds = sized(3, 1);
+const tiny = { workers: 2, tasks: 70 };
 
 export async function benchSwarm3k(): Promise<BenchRow[]> {
-  const { cpu, memory } = measureCommand(cli, ['run', swarm3k]);
+  const { cpu, memory } = isSmall ? measureWorkload(base) : measureCommand(cli, ['run', swarm3k]);
   const operations = Math.round(cpu / heapOperationSeconds() / 1e6);
   return [
     {
@@ -81,7 +83,7 @@ function median(size: Size): Usage {
 function measureWorkload(size: Size): Usage {
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-bench-'));
   const file = join(folder, 'workload.mjs');
-  const source = `import { workload } from ${JSON.stringify(compiled)};\nexport default workload(${JSON.stringify(size)});\n`;
+  const source = `import { workload } from ${JSON.stringify(compiled)};\nexport default workload(${JSON.stringify(sized(size, { ...size, ...tiny }))});\n`;
   writeFileSync(file, source);
   try {
     return measureCommand(cli, ['run', file]);

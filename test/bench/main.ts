@@ -1,13 +1,14 @@
-// `npm run bench [-- SUITE ... --strict --record]`: runs the named suites, or all, on the compiled code and prints the
-// results. A busy machine can miss a budget, so that fails the run only with --strict. --record makes the results the
-// base of later budgets.
+// `npm run bench [-- SUITE ... --strict --record --small]`: runs the named suites, or all, on the compiled code and prints
+// the results. A busy machine can miss a budget, so that fails the run only with --strict. --record writes the results to
+// recorded.json and to the manual.
 
-import { fork } from 'node:child_process';
+import { fork, type StdioOptions } from 'node:child_process';
 import { once } from 'node:events';
 import { type BenchRow, budgetOf, readRecorded, record } from './budget.ts';
 import { benchCampaign, benchEightSites } from './campaign.ts';
 import { benchCauses } from './causes.ts';
 import { benchCheck, benchSites } from './check.ts';
+import { benchCounts } from './counts.ts';
 import { benchFlaws } from './flaws.ts';
 import { benchInvariants } from './invariants.ts';
 import { benchOverlay, benchSwarm3k, growthSuites } from './large.ts';
@@ -18,6 +19,7 @@ import { releaseSuites } from './releases.ts';
 import { benchScale } from './scale.ts';
 import { benchScheduler } from './scheduler.ts';
 import { benchServe } from './serve.ts';
+import { isSmall } from './size.ts';
 import { benchStart } from './start.ts';
 import { benchSwarm } from './swarm.ts';
 import { benchSystems } from './systems.ts';
@@ -28,6 +30,7 @@ import { benchWorld } from './world.ts';
 
 /** The suites, in the order in which they run. */
 const suites: ReadonlyMap<string, () => Promise<BenchRow[]>> = new Map([
+  ['counts', benchCounts],
   ['start', benchStart],
   ['world', benchWorld],
   ['raft', benchRaft],
@@ -56,12 +59,17 @@ const suites: ReadonlyMap<string, () => Promise<BenchRow[]>> = new Map([
 
 const args = process.argv.slice(2);
 const strict = args.includes('--strict');
-const chosen = args.filter((arg) => arg !== '--strict' && arg !== '--record');
+const chosen = args.filter((arg) => !['--strict', '--record', '--small'].includes(arg));
 /** `growth` selects `growth/nodes`, `growth/tasks` and so on. */
 const selects = (arg: string, suite: string) => suite === arg || suite.startsWith(`${arg}/`);
 const unknown = chosen.filter((arg) => ![...suites.keys()].some((suite) => selects(arg, suite)));
 if (unknown.length > 0) {
   process.stderr.write(`no such suite: ${unknown.join(', ')}; there are: ${[...suites.keys()].join(', ')}\n`);
+  process.exit(2);
+}
+
+if (isSmall && (strict || args.includes('--record'))) {
+  process.stderr.write('the figures of --small mean nothing: remove --strict and --record\n');
   process.exit(2);
 }
 
@@ -72,9 +80,10 @@ for (const [name, run] of suites) {
     rows.push(...(await (process.send ? run() : runInProcess(name))));
 }
 if (process.send) process.send(rows);
-else process.stdout.write(table(rows));
+else if (!isSmall) process.stdout.write(table(rows));
+// A row with the name of a suite stands for its crash.
+if (args.includes('--record')) record(rows.filter(({ name }) => !suites.has(name)));
 if (strict && rows.some((row) => !budgetOf(row, recorded).isMet)) process.exitCode = 1;
-if (args.includes('--record')) record(rows);
 
 /**
  * Runs a suite in its own process, so that the heap and JIT state of other suites cannot affect it. If it crashes, the
@@ -83,7 +92,9 @@ if (args.includes('--record')) record(rows);
 async function runInProcess(name: string): Promise<BenchRow[]> {
   const start = performance.now();
   let measured: BenchRow[] | undefined;
-  const child = fork(new URL(import.meta.url), [name]).on('message', (received: BenchRow[]) => {
+  const stdio: StdioOptions = ['ignore', 'ignore', 'inherit', 'ipc'];
+  const child = fork(new URL(import.meta.url), [name, ...(isSmall ? ['--small'] : [])], { stdio });
+  child.on('message', (received: BenchRow[]) => {
     measured = received;
   });
   await once(child, 'close');

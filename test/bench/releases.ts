@@ -1,90 +1,129 @@
-// CPU times beside those of an earlier release. The two commands run side by side, so that both meet the same machine.
+// CPU times beside those of release 1.0.0. The two commands run side by side, so that both meet the same machine.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { BenchRow } from './budget.ts';
+import { isSmall, sized } from './size.ts';
 
 interface Comparison {
-  readonly commit: string;
   /** It runs in the folder of each build. */
   readonly command: () => readonly string[];
+  /** The budget, as a share of the base's time. Default: 1.15. */
+  readonly atMost?: number;
   /** Short runs vary most, so they are repeated. Default: 1. */
   readonly rounds?: number;
 }
 
-const [release030, release060, release090] = ['7aa0c83', '795f84e4', '76e8d5a5'];
+/** Release 1.0.0. A base that moved with each release would hide how the regressions add up. */
+const commit = '1e61777c';
 const swarmlab = [process.execPath, 'dist/cli.js'];
 const sites = resolve('test/bench/eight-sites.yml');
 
-function search(name: string, flags: string): Comparison {
-  return {
-    commit: release060,
-    command: () => [...swarmlab, name, sites, '--processes', '1', ...flags.split(' ')],
-  };
+function search(name: string, flags: string, file = (): string => sites): Comparison {
+  const target = sized(file, () => written('small.sh', smallScript));
+  return { command: () => [...swarmlab, name, target(), '--processes', '1', ...flags.split(' ')] };
 }
 
-function largeSwarm(): readonly string[] {
-  const file = resolve('build/large-swarm.mjs');
-  const source = `import { workload } from './sim-scenarios/large/swarm3k.js';
-export default workload({ workers: 2000, tasks: 28000, services: 7 });`;
-  writeFileSync(file, source);
-  return [...swarmlab, 'run', file];
+/** In the folder of a build, `swarmlab` names that build. */
+function program(source: string): Comparison {
+  return { command: () => [process.execPath, '--input-type=module', '-e', source] };
 }
 
-/** The first test of the testing guide. In the folder of a build, `swarmlab` names that build. */
+function written(name: string, text: string): string {
+  const file = resolve('build', name);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, text);
+  return file;
+}
+
+const largeSwarm = `import { workload } from './sim-scenarios/large/swarm3k.js';
+export default workload(${JSON.stringify(sized({ workers: 2000, tasks: 28000, services: 7 }, { workers: 2, tasks: 7, services: 7 }))});`;
+
+const smallScript = 'lab cluster --managers 1 --workers 2\ndocker service create -q --name web nginx';
+
+const maintenance = `lab cluster --managers 3 --workers 3
+lab property 'eventually web.running = 3'
+docker service create -q --name web --replicas 3 --replicas-max-per-node 1 --constraint node.role==worker nginx
+lab faults begin
+for node in worker1 worker2 worker3; do
+  docker node update --availability drain "$node"
+  sleep 15
+  ssh "$node" systemctl restart docker
+  docker node update --availability active "$node"
+  sleep 15
+done
+`;
+
 const propertyTest = `import { holds, plans } from 'swarmlab/testing';
 const setup = ['docker service create --name web --replicas 3 nginx'];
 await holds('web.running >= 1 within 2m', 'eventually web.running = 3')
-  .assert(plans({ managers: [3, 5], workers: [2, 3, 4, 5, 6], setup }), { seed: 1 });`;
+  .assert(plans({ managers: [3], workers: [2], setup }), { numRuns: ${sized(20, 1)}, seed: 1 });`;
+
+const quietDay = `import { createLab } from 'swarmlab';
+const lab = createLab({ managers: 3, workers: 3, seed: 1, limits: { time: '25h' } });
+lab.docker('service create --name web --replicas 3 --publish 80:80 nginx');
+lab.crash('worker1');
+lab.wait('${sized('24h', '1m')}');`;
 
 const comparisons: Readonly<Record<string, Comparison>> = {
-  tolerance: search('tolerance', '--up-to 1'),
+  script: {
+    ...search('campaign', '--seeds 1..20', () => written('maintenance.sh', maintenance)),
+    atMost: 0.75,
+  },
+  sites: {
+    ...search('campaign', '--seeds 1..1 --json --fault-kinds crash,isolate,reboot --concurrent 1 --rounds 1'),
+    atMost: 0.9,
+  },
+  readme: { ...program(propertyTest), atMost: 1.05, rounds: 3 },
+  day: { ...program(quietDay), atMost: 1.05, rounds: 3 },
   campaign: search('campaign', '--seeds 1..20 --json'),
   counterexample: search('campaign', '--seeds 2 --verbose'),
-  start: { commit: release060, command: () => ['npm', 'start'], rounds: 3 },
-  check: { commit: release060, command: () => [...swarmlab, 'check', sites] },
+  tolerance: search('tolerance', '--up-to 1'),
+  check: {
+    command: () => [
+      ...swarmlab,
+      'check',
+      isSmall ? written('small.yml', 'services: { web: { image: nginx } }') : sites,
+    ],
+  },
   scenario: {
-    commit: release090,
-    command: () => [...swarmlab, 'run', 'sim-scenarios/random-faults.ts', '--seeds', '1..20'],
+    command: () => [...swarmlab, 'run', 'sim-scenarios/random-faults.ts', '--seeds', sized('1..20', '1')],
     rounds: 3,
   },
-  tour: { commit: release090, command: () => ['npm', 'start'], rounds: 5 },
-  'property-test': {
-    commit: release090,
-    command: () => [process.execPath, '--input-type=module', '-e', propertyTest],
-  },
-  placements: { ...search('campaign', '--seeds 1..20 --json'), commit: release090 },
-  large: { commit: release030, command: largeSwarm },
+  tour: { command: () => ['npm', 'start'], rounds: 5 },
+  large: { command: () => [...swarmlab, 'run', written('large-swarm.mjs', largeSwarm)] },
 };
 
 export const releaseSuites = Object.entries(comparisons).map(
   ([name, comparison]) => [`releases/${name}`, () => compare(name, comparison)] as const,
 );
 
-async function compare(name: string, comparison: Comparison): Promise<BenchRow[]> {
-  const { commit } = comparison;
-  const release = buildOf(commit);
-  const words = comparison.command();
+async function compare(
+  name: string,
+  { command, atMost = 1.15, rounds = 1 }: Comparison,
+): Promise<BenchRow[]> {
+  const words = command();
+  // A shallow clone lacks the base.
   const [before, now] = await Promise.all([
-    cpuTime(release, words, comparison),
-    cpuTime('.', words, comparison),
+    isSmall ? 1 : cpuTime(buildOfBase(), words, rounds),
+    cpuTime('.', words, sized(rounds, 1)),
   ]);
   return [
     {
-      name: `${name}, beside ${commit}`,
+      name: `releases: ${name}, beside 1.0.0`,
       figure: `${now.toFixed(1)} s, was ${before.toFixed(1)} s`,
-      ratio: `${(now / before).toFixed(3)}: ${(before / now).toFixed(2)} times as fast`,
+      ratio: `${(now / before).toFixed(2)} times the CPU time`,
       value: now / before,
-      kind: 'side by side',
+      kind: { atMost },
     },
   ];
 }
 
-/** Builds a commit of this repository once, with the packages of its own lock file. */
-function buildOf(commit: string): string {
+/** Builds the base once, with the packages of its own lock file. */
+function buildOfBase(): string {
   const folder = resolve('build/releases', commit);
   const stamp = `${folder}/dist/complete`;
   if (existsSync(stamp)) return folder;
@@ -93,20 +132,14 @@ function buildOf(commit: string): string {
   const input = execFileSync('git', ['archive', commit, '.', ':!test'], { maxBuffer: 2 ** 30 });
   execFileSync('tar', ['-x'], { cwd: folder, input });
   execFileSync('npm', ['ci', '--ignore-scripts', '--silent'], { cwd: folder });
-  if (commit === release060) liftShrinkTime(`${folder}/src/apps/cli/campaign/findings.ts`);
   execFileSync('node_modules/.bin/vite', ['build', '--logLevel', 'error'], { cwd: folder });
   // A build that fails leaves a part of its output behind.
   writeFileSync(stamp, '');
   return folder;
 }
 
-/** That release stops shrinking after a minute, and would then do less work than this one. */
-function liftShrinkTime(file: string): void {
-  writeFileSync(file, readFileSync(file, 'utf8').replace('shrinkTime = 60_000', 'shrinkTime = Infinity'));
-}
-
 /** The least of all rounds, in seconds. Bash measures it, because that includes the processes that npm starts. */
-async function cpuTime(cwd: string, words: readonly string[], { rounds = 1 }: Comparison): Promise<number> {
+async function cpuTime(cwd: string, words: readonly string[], rounds: number): Promise<number> {
   const script = 'TIMEFORMAT="%U %S"; time "$@" >/dev/null';
   const env = { ...process.env, NODE_OPTIONS: '', LC_ALL: 'C' };
   let least = Number.POSITIVE_INFINITY;

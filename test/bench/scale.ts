@@ -8,11 +8,12 @@ import { Client } from '../simulation/cluster/client.ts';
 import { ordinaryCluster } from '../simulation/cluster/shape.ts';
 import { serviceSpec } from '../simulation/model/specs.ts';
 import type { BenchRow } from './budget.ts';
+import { sized } from './size.ts';
 
 const managers = 3;
-const workers = 997;
+const workers = sized(997, 7);
 const services = 10;
-const replicas = 1_000;
+const replicas = sized(1_000, 10);
 /** The update parallelism of each service. */
 const parallelism = 100;
 

@@ -19,6 +19,7 @@ import type { Transaction } from '../../src/simulation/store/transaction.ts';
 import { makeNode, makeService, makeTask } from '../simulation/manager/fixtures.ts';
 import type { BenchRow } from './budget.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
+import { sized } from './size.ts';
 
 /** How the tasks are grouped. Picky ones reserve CPU and memory, fit on half of the nodes and spread over ten zones. */
 type Load = 'one service' | 'services of 100' | 'services of 10' | 'one-off tasks' | 'services of 100, picky';
@@ -70,8 +71,8 @@ const gibibyte = 1024 ** 3;
 /** Measures every load in every size, the small ones more often. */
 export async function benchScheduler(): Promise<BenchRow[]> {
   // SwarmKit is compiled ahead of time, so warm up the JIT before measuring.
-  for (const cell of cells) if (cell.tasks <= 1_000) for (let i = 0; i < 300; i++) measure(cell);
-  return cells.flatMap((cell) => {
+  for (const cell of cells) if (cell.tasks <= 1_000) for (let i = 0; i < sized(300, 0); i++) measure(cell);
+  return sized(cells, cells.slice(0, 5)).flatMap((cell) => {
     const runs = Array.from({ length: cell.tasks <= 1_000 ? 100 : cell.tasks <= 10_000 ? 7 : 3 }, () =>
       measure(cell),
     );

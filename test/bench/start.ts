@@ -5,8 +5,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BenchRow } from './budget.ts';
+import { sized } from './size.ts';
 
-const rounds = 15;
+const rounds = sized(15, 1);
 
 const scenario = `export default {
   title: 'Small',

@@ -3,11 +3,12 @@
 import type { BenchRow } from './budget.ts';
 import { firstViolation } from './first-violation.ts';
 import { ordinarySystem } from './ordinary-system.ts';
+import { sized } from './size.ts';
 
 /** The sample of docs/fidelity.md. To draw a fresh one, set FIRST_SYSTEM to a number that was not used before. */
 const firstSystem = Number(process.env.FIRST_SYSTEM ?? 1001);
-const sampleSize = 60;
-const seedCount = 20;
+const sampleSize = sized(60, 1);
+const seedCount = sized(20, 1);
 
 export async function benchSystems(): Promise<BenchRow[]> {
   const violated: number[] = [];

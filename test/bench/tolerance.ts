@@ -10,6 +10,7 @@ import { EverySet } from '../../src/tools/tolerance/search.ts';
 import type { SearchOptions } from '../../src/tools/tolerance/search-options.ts';
 import { fromScratch } from '../tools/tolerance/naive.ts';
 import type { BenchRow } from './budget.ts';
+import { sized } from './size.ts';
 
 const script = (workers: number): string => `lab cluster --managers 3 --workers ${workers}
 docker service create --name web --replicas 3 --publish 80:80 nginx
@@ -42,7 +43,8 @@ export async function benchTolerance(): Promise<BenchRow[]> {
   const file = join(folder, 'shop.sh');
   const rows: BenchRow[] = [];
   try {
-    for (const [name, workers, options] of searches) {
+    for (const [name, workers, full] of searches) {
+      const options = sized(full, { ...full, upTo: 1, seeds: [1], spare: ['managers'] });
       writeFileSync(file, script(workers));
       let outcomes: readonly RunOutcome[] = [];
       // The search goes first, so it is the one that pays for JIT compilation.

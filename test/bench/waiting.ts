@@ -4,15 +4,16 @@
 import type { Lab } from '../../src/lab/api/lab.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
 import type { BenchRow } from './budget.ts';
+import { sized } from './size.ts';
 
-const few = 1_000;
-const many = 10_000;
-const services = 100;
-const manyWorkers = 300;
-const warmUp = 2;
-const rounds = 9;
+const few = sized(1_000, 10);
+const many = 10 * few;
+const services = sized(100, 2);
+const manyWorkers = sized(300, 3);
+const warmUp = sized(2, 0);
+const rounds = sized(9, 1);
 /** Waits are stopped after this time. */
-const hours = '2h';
+const hours = sized('2h', '15m');
 
 export async function benchWaiting(): Promise<BenchRow[]> {
   const deploy = (replicas: number) =>
@@ -59,7 +60,24 @@ export async function benchWaiting(): Promise<BenchRow[]> {
     large((lab) => lab.untilConverged()),
     large((lab) => lab.wait('2m')),
   );
+  const pulling = (flag: string, wait: string) => () =>
+    timed(3, (lab, begin) => {
+      for (let i = 0; i < services; i++) lab.service.create(`app${i}`, { image: 'nginx' });
+      lab.untilConverged();
+      lab.image('big', { pull: '10m' });
+      begin();
+      lab.docker(`service create ${flag} --name late big`);
+      lab.wait(wait);
+    });
+  const blocking = compare(pulling('', '0s'), pulling('--detach', '10m'));
   return [
+    {
+      ...row(
+        `waiting: a blocking command beside ${services} services, compared with the same wait`,
+        blocking,
+      ),
+      kind: { atMost: 3 },
+    },
     row(`waiting: for ${services} services on ${manyWorkers} workers, beside letting the time pass`, looking),
     row(`waiting: until ${many} tasks run, compared with ${few}`, growth),
     row('waiting: a docker command stuck for two hours, compared with an idle swarm', stuck),

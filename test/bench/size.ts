@@ -1,0 +1,7 @@
+// With `--small`, a benchmark only shows that it still runs, and its figures mean nothing.
+
+export const isSmall: boolean = process.argv.includes('--small');
+
+export function sized<T>(full: T, small: T): T {
+  return isSmall ? small : full;
+}
