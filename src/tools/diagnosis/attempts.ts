@@ -23,7 +23,7 @@ export interface Attempt {
 }
 
 /** The property still fails. */
-export interface FailedAttempt {
+interface FailedAttempt {
   readonly kind: 'failed';
   readonly checked: CheckedRun;
   readonly failure: PropertyFailure;
