@@ -30,6 +30,7 @@ import {
   addSeedOptions,
   addStackOptions,
   addSweepOptions,
+  bailOption,
   engineOption,
   FlagAlias,
   failOnOption,
@@ -125,7 +126,7 @@ const run = program
   .addOption(
     new Option('--seeds <range>', 'run many seeds, such as 1..200 or 3,7,11, and report those that fail')
       .argParser(seedList)
-      .conflicts(['seed', 'trace', 'explain', 'plan', 'export', 'html', 'chapters', 'step', 'lang']),
+      .conflicts(['seed', 'trace', 'explain', 'plan', 'export', 'chapters', 'step', 'lang']),
   )
   .addOption(
     new Option('--chapters', 'print the run as chapters, each with a picture of the machines').conflicts([
@@ -148,7 +149,7 @@ const run = program
     new OutputOption(
       '--html',
       outputKinds.html,
-      'write a self-contained page with the chapters and the timeline',
+      'write a self-contained page with the chapters and the timeline, or with --seeds the measurements',
     ),
   )
   .addOption(new OutputOption('--trace', outputKinds.trace, 'write every event as a line of JSON'))
@@ -180,6 +181,8 @@ addReplayOptions(run)
         "error: too many arguments for 'run'. Name one file, and put --arg before each argument of a script.",
       );
     if ((file ?? flags.swarm) === undefined) command.error("error: missing required argument 'file'");
+    if (flags.seeds !== undefined && flags.html !== undefined && flags.measure === undefined)
+      command.error('error: with --seeds, --html draws only measurements: add --measure, or run one seed');
     const seed = command.getOptionValueSource('seed') === 'cli' ? flags.seed : undefined;
     const { runCommand } = await import('./apps/cli/run/run.ts');
     exitCode = await runCommand(file, { ...flags, seed });
@@ -198,6 +201,7 @@ const campaign = program
   .addOption(propertyOption())
   .addOption(strictOption())
   .addOption(failOnOption())
+  .addOption(bailOption())
   .option(
     '--verbose',
     'also print the events before each failure, every property and caveat, and which faults were tried',
@@ -348,6 +352,7 @@ const tolerance = program
     wholeNumber(0, maxSeeds),
   )
   .option('--require <number>', 'exit with 1 unless this many failures are tolerated', wholeNumber(0, 100))
+  .addOption(bailOption())
   .option('--verbose', 'also print the sets, the slowest run and the evidence of each property')
   .option('--json', 'print the answer as one line of JSON')
   .addOption(new OutputOption('--html', outputKinds.html, 'write a self-contained HTML report'))

@@ -65,6 +65,10 @@ export function strictOption(): Option {
   return new Option('--strict', 'fail if the workload asks for something that is not simulated');
 }
 
+export function bailOption(): Option {
+  return new Option('--bail', 'stop at the first violation, and say what was not tried');
+}
+
 export function failOnOption(): Option {
   return new Option(
     '--fail-on <level>',
@@ -115,6 +119,11 @@ export function addReplayOptions(command: Command): Command {
       'inject faults as a campaign does, such as "crash worker1 at 10s for 2m; pause leader for 30s", or none',
     )
     .addOption(propertyOption())
+    .option(
+      '--measure <condition>',
+      'print the outages of a condition, such as "web responds"; repeatable',
+      collect,
+    )
     .option(
       '--cluster <json>',
       'the swarm of a script without `lab cluster`, such as {"managers":5,"workers":2}',

@@ -4,6 +4,7 @@
 import { shortImage } from '../../simulation/docker/output/tasks.ts';
 import {
   defaultRestartDelay,
+  defaultStopGracePeriod,
   defaultUpdateConfig,
   defaultUpdateMonitor,
 } from '../../simulation/model/defaults.ts';
@@ -12,9 +13,11 @@ import { formatBytes } from '../../simulation/model/encoding/size.ts';
 import { isJob } from '../../simulation/model/job.ts';
 import type { Service } from '../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../simulation/model/spec.ts';
+import { taskName } from '../../simulation/model/task-name.ts';
 import { groupsOf } from '../base/groups.ts';
 import type {
   Cause,
+  Crowding,
   Loss,
   NoNode,
   Outage,
@@ -28,6 +31,7 @@ import type {
 import type { NoRollback } from '../observe/cause/no-rollback.ts';
 import { senderLine } from '../observe/cause/sender.ts';
 import type { AbsentMember } from '../observe/cause/votes.ts';
+import { rolloutOf } from '../observe/quiescence.ts';
 import { type Message, msg } from './catalogue/message.ts';
 import { fitLine, list, quantity, quote } from './phrases.ts';
 
@@ -103,9 +107,11 @@ export function waitText(
     : msg('because', waits, causeText(cause).clause);
 }
 
-function quorumParts({ votes, locked, absent }: QuorumCause): Parts {
+function quorumParts({ votes, locked, absent, hasNoManager }: QuorumCause): Parts {
   const clause =
-    votes === undefined ? msg('hasNoLeader') : msg('tooFewVotes', votes.has, votes.of, votes.leader ?? '');
+    votes === undefined
+      ? msg('hasNoLeader', hasNoManager === true)
+      : msg('tooFewVotes', votes.has, votes.of, votes.leader ?? '');
   return [
     clause,
     ...absenceTexts(absent.filter(({ why }) => why !== 'locked')).map(([, text]) => text),
@@ -118,7 +124,11 @@ function serviceParts(cause: ServiceCause): Parts {
   const { spec, updateStatus } = cause.service;
   switch (cause.kind) {
     case 'shortfall':
-      return [...shortfallParts(cause), ...crowdingDetails(cause)];
+      return [
+        ...shortfallParts(cause),
+        ...otherLossDetails(cause),
+        ...(cause.crowding ? [crowdingText(cause.crowding)] : []),
+      ];
     case 'replaced':
       return [
         msg('wasReplaced', cause.task, lossClause(cause.loss, msg('itsPredecessor'))),
@@ -150,7 +160,7 @@ function serviceParts(cause: ServiceCause): Parts {
           msg('updateAwaitsLost', cause.lost.task, outagesClause(cause.lost.outages)),
           msg('updaterKeepsWaiting'),
         ];
-      const { delay = 0, parallelism = 0 } = spec.update ?? {};
+      const { delay = 0, parallelism = 0 } = spec[rolloutOf(cause.service)] ?? {};
       const pace =
         delay > 0 && parallelism > 0
           ? [msg('updatePace', quantity(parallelism, 'task'), formatDuration(delay))]
@@ -256,18 +266,34 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
       const clause = msg('programNeedsTime', first, formatDuration(obstacle.time));
       return obstacleFirst(clause, ...(cause.hasHealthCheck ? [] : [msg('readyWithoutCheck')]));
     }
-    case 'starting':
-      return lossFirst(msg('about', who, msg('tasksInState', n, msg('state', 'starting'))));
+    case 'starting': {
+      if (loss === undefined || obstacle.step === undefined)
+        return lossFirst(msg('about', who, msg('tasksInState', n, msg('state', 'starting'))));
+      const grace = loss.task.spec.container.stopGracePeriod ?? defaultStopGracePeriod;
+      if (obstacle.step === 'old task') return lossFirst(msg('awaitsOldTask', first, formatDuration(grace)));
+      const image = shortImage(cause.tasks[0].spec.container.image);
+      const clause = obstacle.step === 'pull' ? msg('pullsImage', first, image) : msg('startsSlowly', first);
+      return loss.kind === 'update' || loss.times > 1 ? lossFirst(clause) : obstacleFirst(clause);
+    }
   }
 }
 
-/** Adds a sentence if the service has several replicas and all of them were lost with one machine. */
-function crowdingDetails({ tasks, loss, obstacle, wanted }: Shortfall & ServiceCount): readonly Message[] {
-  const [machine, other] =
-    loss?.kind === 'machine' && obstacle.kind === 'not noticed'
-      ? loss.outages.flatMap(({ machines }) => machines)
-      : [];
-  return wanted > 1 && tasks.length === wanted && machine && !other ? [msg('allRanOn', machine)] : [];
+function otherLossDetails(cause: Shortfall & ServiceCount): readonly Message[] {
+  const { otherLoss: loss } = cause;
+  if (loss === undefined) return [];
+  return [msg('inAnotherSlot', lossClause(loss, taskName(loss.task))), ...lossDetails(loss, cause)];
+}
+
+/** Says where the replicas ran, and why there. */
+export function crowdingText({ places, descriptor = '', why }: Crowding): Message {
+  const isZone = descriptor !== '';
+  const [fullest, next] = places;
+  const shares = places.map(({ name, tasks }) => msg('replicasIn', tasks, name, isZone));
+  const where =
+    fullest !== undefined && next?.tasks === 0
+      ? msg('allRanIn', fullest.name, isZone)
+      : msg('ranUnevenly', list(shares, 4));
+  return msg('because', where, msg('whyCrowded', why, descriptor));
 }
 
 function noNodeParts(
@@ -353,9 +379,9 @@ function lossDetails(loss: Loss, cause: ServiceCount): readonly Message[] {
 }
 
 function updateDetails({ service, hasHealthCheck, wanted }: ServiceCount): readonly Message[] {
-  const { parallelism = 1 } = service.spec.update ?? {};
+  const { parallelism = 1, order } = service.spec[rolloutOf(service)] ?? {};
   const batch = Math.min(parallelism || wanted, wanted);
-  if (service.spec.update?.order !== 'start-first')
+  if (order !== 'start-first')
     return [msg('stopsBeforeStart'), ...(batch > 1 ? [msg('stopsAtOnce', parallelism, batch)] : [])];
   return hasHealthCheck ? [] : [msg('readyWithoutCheck')];
 }

@@ -50,6 +50,15 @@ export class Quiescence {
     this.#busySince = swarm.world.now;
   }
 
+  /** Continues in a copy of the swarm. */
+  copyTo(swarm: Swarm): Quiescence {
+    const copy = new Quiescence(swarm, this.#awaitsExitsFrom);
+    [copy.#checkedAt, copy.#isReached, copy.#versions] = [this.#checkedAt, this.#isReached, this.#versions];
+    [copy.#quietSince, copy.#busySince] = [this.#quietSince, this.#busySince];
+    [copy.#wakeAt, copy.#updatedTasks] = [this.#wakeAt, this.#updatedTasks];
+    return copy;
+  }
+
   /** Whether nothing has changed or been pending for the quiet period. Ask at least once per virtual second. */
   isReached(): boolean {
     const { now } = this.#swarm.world;
@@ -134,6 +143,11 @@ function catchUpTime(proxy: ProxyState): number {
 
 export function isUpdating({ updateStatus }: Service): boolean {
   return updateStatus?.state === 'updating' || updateStatus?.state === 'rollback_started';
+}
+
+/** Which settings of a service govern the replacement of its tasks now (R-O73). */
+export function rolloutOf({ updateStatus }: Service): 'update' | 'rollback' {
+  return updateStatus?.state.startsWith('rollback') ? 'rollback' : 'update';
 }
 
 /** After its last delay, an update monitors the new tasks for at least as long as that delay. */

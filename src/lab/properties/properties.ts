@@ -38,6 +38,7 @@ import { type FailedVerdict, type PropertyFailure, verdictText } from './failure
 import { hiddenCauses } from './hidden-causes.ts';
 import type { PropertyHost } from './host.ts';
 import { propertyLine } from './lines.ts';
+import { Meter } from './meter.ts';
 import { Monitor, type MonitorState } from './monitor.ts';
 import { noteOpenOutage, type PropertyResult } from './result.ts';
 import { ServiceHistory } from './service-history.ts';
@@ -70,13 +71,14 @@ export interface StatedProperty {
 export interface SavedProperties {
   readonly results: readonly PropertyResult[];
   readonly stated: readonly SavedMonitor[];
+  readonly measured: readonly SavedMonitor[];
   readonly held: readonly string[];
   readonly clients: SavedClients;
   readonly subjects: SubjectsState;
   readonly assertions: AssertionLogState;
 }
 
-interface SavedMonitor extends Pick<StatedProperty, 'statedAt' | 'isPersistent'> {
+export interface SavedMonitor extends Pick<StatedProperty, 'statedAt' | 'isPersistent'> {
   readonly property: Property;
   /** The same object as its entry in `SavedProperties.results`. */
   readonly result: PropertyResult;
@@ -98,10 +100,13 @@ const defaultWithin: Partial<Record<Condition['kind'], number>> = {
 };
 const defaultEventually = 5 * minute;
 
+const metProbe: Probe = { holds: () => true, found: () => 'it has been true' };
+
 export class Properties {
   /** The session, not a machine. */
   readonly #host: PropertyHost;
   #stated: StatedProperty[] = [];
+  readonly #meters: Meter[] = [];
   /** The texts of the closed properties that held. */
   readonly #held: string[] = [];
   /** For each closed `sometimes` property that was never true, a function that fails it. */
@@ -117,28 +122,36 @@ export class Properties {
   /** Tracks which properties are exposed: a fault has hit a machine that they depend on. */
   readonly exposures: Exposures;
   readonly assertions: AssertionLog;
+  readonly #startups: Startups;
   /** Whether a run goes on after a violation, so that each of the other properties gets its verdict too. */
   keepsGoing = false;
   /**
-   * For how long an outage may exceed its limit, in microseconds. Only for a run that measures outages and
-   * gives no verdict.
+   * For how long an outage of a property may exceed its limit, in microseconds. Only for a run that follows outages
+   * and gives no verdict.
    */
-  grace = 0;
+  graceOf: (text: string) => number = () => 0;
   /** Chooses properties by their text, for a run that asks only about some of them. Default: all. */
   isMonitored: ((text: string) => boolean) | undefined;
   /** Whether the workload listens to events. Its listeners cannot be saved, and a condition may depend on them. */
   hasListeners = false;
   /** The first error that an invariant or a listener has thrown. */
   thrown: unknown;
+  /** Returns the line of the user's script that is running, if one is. */
+  currentLine: () => string | undefined = () => undefined;
+  /** The line during which each violation happened. It is no part of the failure, whose replay may have no script. */
+  readonly lines = new Map<PropertyFailure, string | undefined>();
   /** Called at the moment of each failure. */
   onFailure: (failure: PropertyFailure, probed: ProbedCondition | undefined) => void = () => {};
   /** Called for each property of each world, before it is first evaluated. */
   onStated: (stated: StatedProperty) => void = () => {};
+  /** Called once for each virtual second, between events. */
+  onTick: (stated: readonly StatedProperty[]) => void = () => {};
 
   constructor(host: PropertyHost) {
     this.#host = host;
     this.exposures = new Exposures(host);
     this.assertions = new AssertionLog(host);
+    this.#startups = new Startups(host);
     host.onWorldReplaced(() => this.#enterWorld());
   }
 
@@ -167,7 +180,18 @@ export class Properties {
 
   /** Whether the violations so far end the run. */
   get endsRun(): boolean {
-    return this.hasFailed && (!this.keepsGoing || this.#stated.every(({ monitor }) => monitor.hasFailed));
+    if (!this.hasFailed || !this.keepsGoing) return this.hasFailed;
+    return this.#meters.length === 0 && this.#stated.every(({ monitor }) => monitor.hasFailed);
+  }
+
+  /** The measurements, in the order of their start. No other member of this class counts them as properties. */
+  get meters(): readonly Meter[] {
+    return this.#meters;
+  }
+
+  /** The monitors of the measurements. */
+  get measured(): readonly StatedProperty[] {
+    return this.#meters.map(({ stated }) => stated);
   }
 
   /** The properties that are still to get their verdicts. */
@@ -239,31 +263,62 @@ export class Properties {
     this.#monitor(property, isPersistent, result);
   }
 
-  /** @returns undefined after a failure, and for a property whose state is not plain data */
+  /** Starts to record the outages of an `always` property, without its limit. */
+  measure(property: Property | CustomProperty, saved?: SavedMonitor): Meter {
+    const meter = new Meter(this.#host, property, saved);
+    this.#meters.push(meter);
+    return meter;
+  }
+
+  /**
+   * Leaves out the measurements of functions.
+   * @returns undefined after a failure, and for a property whose state is not plain data
+   */
   save(): SavedProperties | undefined {
+    const isPlain = ({ property }: StatedProperty): boolean =>
+      'condition' in property && property.condition.kind !== 'all settled';
+    if (!this.#stated.every(isPlain) || this.hasFailed || this.#abandoned.size > 0) return undefined;
+    return this.hasListeners ? undefined : copyPlain(this.#state);
+  }
+
+  /** It is no copy, and leaves out the properties whose condition is a function. */
+  get #state(): SavedProperties {
     const { swarm, subjects } = this.#host;
-    const stated = this.#stated.flatMap(
-      ({ property, monitor: { result, state, probe }, statedAt, isPersistent }) =>
-        'condition' in property && property.condition.kind !== 'all settled'
-          ? { property, statedAt, isPersistent, result, monitor: state, probe: probe.state }
-          : [],
-    );
-    if (stated.length < this.#stated.length || this.hasFailed || this.#abandoned.size > 0) return undefined;
-    if (this.hasListeners) return undefined;
-    const results = [...this.#results];
-    return copyPlain({
-      results,
-      stated,
+    return {
+      results: [...this.#results],
+      stated: this.#stated.flatMap(savedMonitor),
+      measured: this.measured.flatMap(savedMonitor),
       held: this.#held,
       clients: clientStates(swarm),
       subjects: subjects.state,
       assertions: this.assertions.save(),
-    });
+    };
+  }
+
+  /**
+   * Continues the properties of a run without injected faults. The session must hold a copy of its world.
+   * @throws ScenarioFailure if a verdict would be lost
+   */
+  continueFrom(original: Properties): void {
+    const custom = original.#stated.find(({ property }) => !('condition' in property))?.property.text;
+    if (custom !== undefined)
+      throw new ScenarioFailure(
+        `a clone cannot check ${JSON.stringify(custom)}, because its function would read the original lab: state it in each clone instead`,
+      );
+    if (original.hasFailed || original.#abandoned.size + original.#unmetSometimes.length > 0)
+      throw new ScenarioFailure('a lab cannot be cloned after a property has failed: clone it earlier');
+    const { state, exposures } = copyPlain({ state: original.#state, exposures: original.exposures.state });
+    this.#resume(state);
+    this.exposures.state = exposures;
+    this.#startups.continueFrom(original.#startups);
   }
 
   /** Resumes saved properties. The session must hold a copy of the world in which they were saved. */
   restore(saved: SavedProperties): void {
-    const { results, stated, held, clients, subjects, assertions } = copyPlain(saved);
+    this.#resume(copyPlain(saved));
+  }
+
+  #resume({ results, stated, measured, held, clients, subjects, assertions }: SavedProperties): void {
     this.assertions.state = assertions;
     this.#host.subjects.state = subjects;
     restoreClients(this.#host.swarm, clients);
@@ -272,6 +327,7 @@ export class Properties {
     for (const result of results) if (isMonitored(result.text)) this.#results.add(result);
     for (const each of stated)
       if (isMonitored(each.result.text)) this.#monitor(each.property, each.isPersistent, each.result, each);
+    for (const each of measured) this.measure(each.property, each);
   }
 
   /** Withdraws the properties about something that the workload has not created, because it ended early. */
@@ -295,8 +351,12 @@ export class Properties {
     const host = this.#host;
     const { swarm, subjects } = host;
     const condition = conditionOf(property);
-    const probe =
-      'condition' in property
+    // A `sometimes` property that was met has stopped its probe. A new one would send requests again.
+    const isOver =
+      saved !== undefined && property.operator === 'sometimes' && saved.monitor.startedAt === undefined;
+    const probe = isOver
+      ? metProbe
+      : 'condition' in property
         ? createProbe(property.condition, host, property.operator, saved?.probe, result.within)
         : property.createProbe(host);
     const monitor = new Monitor(
@@ -314,7 +374,7 @@ export class Properties {
         );
       },
       saved?.monitor,
-      this.grace,
+      this.graceOf(result.text),
       new ServiceHistory(swarm, result),
     );
     this.#abandoned.delete(property.text);
@@ -324,6 +384,11 @@ export class Properties {
     this.#stated.push(stated);
     this.onStated(stated);
     if (saved === undefined && property.operator !== 'eventually') monitor.start();
+    this.wake(monitor);
+  }
+
+  /** Evaluates a monitor from now on, whenever its condition may have changed. */
+  wake(monitor: Monitor): void {
     this.#wakeups ??= this.#watch();
     this.#wakeups.add(monitor);
   }
@@ -384,9 +449,9 @@ export class Properties {
     else this.#held.push(text);
   }
 
-  /** Ends the properties of the services that the workload has removed as its last act. */
+  /** Ends the properties and measurements of the services that the workload has removed as its last act. */
   endTornDown(): void {
-    for (const { monitor } of this.#stated) endIfTornDown(monitor, this.#host);
+    for (const { monitor } of [...this.#stated, ...this.measured]) endIfTornDown(monitor, this.#host);
   }
 
   /** Records a property that could not be parsed. Nothing monitors it, so the run must not pass. */
@@ -400,9 +465,19 @@ export class Properties {
     this.#fail({ property, verdict, at: this.#host.swarm.world.now, found, subject: 'last' });
   }
 
-  /** Gives every property its verdict after the last command. Lets virtual time pass as needed. */
+  /**
+   * Gives every property its verdict after the last command, and then completes the measurements. Lets virtual time
+   * pass as needed.
+   */
   finish(options: FinishOptions = {}): void {
-    for (const _ of this.#conclude(options)) this.#host.fibers.step(Number.POSITIVE_INFINITY);
+    const { fibers, swarm } = this.#host;
+    const endOfRun = new EndOfRun(this.#stated, this.#host);
+    for (const _ of this.#conclude(endOfRun, options)) fibers.step(Number.POSITIVE_INFINITY);
+    if (this.#meters.length === 0) return;
+    // The outcome of the run leaves out the time that only the measurements need.
+    this.#end ??= positionOf(swarm.world);
+    const measurable = this.#meters.flatMap(({ problem, stated }) => (problem === undefined ? stated : []));
+    for (const _ of endOfRun.follow(measurable)) fibers.step(Number.POSITIVE_INFINITY);
   }
 
   /**
@@ -411,7 +486,7 @@ export class Properties {
    */
   *finishNow(options: FinishOptions, isInterrupted: () => boolean): Fiber<void> {
     const { world } = this.#host.swarm;
-    for (const _ of this.#conclude(options)) {
+    for (const _ of this.#conclude(new EndOfRun(this.#stated, this.#host), options)) {
       yield* sleepUntil(world.now + second, isInterrupted);
       if (isInterrupted()) return;
     }
@@ -421,13 +496,13 @@ export class Properties {
     this.#end = undefined;
   }
 
-  *#conclude({ sharesSometimes = false, skipsRepair = false }: FinishOptions): Steps {
+  *#conclude(endOfRun: EndOfRun, { sharesSometimes = false, skipsRepair = false }: FinishOptions): Steps {
     this.#wakeups?.sample();
     if (this.endsRun) return;
     this.exposures.finish();
     for (const failure of this.#abandoned.values()) this.#fail(failure);
     for (const each of this.#stated) if (each.unknownSubject() !== undefined) this.#close(each);
-    const end = this.isEmpty ? undefined : yield* new EndOfRun(this.#stated, this.#host).run(skipsRepair);
+    const end = this.isEmpty ? undefined : yield* endOfRun.run(skipsRepair);
     if (this.endsRun) return;
     for (const each of this.#stated) {
       const { probe, hasEvidence } = each.monitor;
@@ -459,7 +534,7 @@ export class Properties {
   clear(): void {
     for (const { monitor } of this.#stated) if (monitor.isActive) monitor.stop();
     this.#stated = [];
-    for (const list of [this.#held, this.#unmetSometimes, this.#failures]) list.length = 0;
+    for (const list of [this.#meters, this.#held, this.#unmetSometimes, this.#failures]) list.length = 0;
     this.#results.clear();
     this.#abandoned.clear();
     this.#end = undefined;
@@ -468,7 +543,6 @@ export class Properties {
   /** Evaluates the properties between events: once per virtual second, and right after each deadline. */
   *#timer(wakeups: Wakeups): Fiber<void> {
     const { world } = this.#host.swarm;
-    const startups = new Startups(this.#host);
     const wait = new TickWait(wakeups);
     for (;;) {
       wait.tick = world.now - (world.now % second) + second;
@@ -476,13 +550,15 @@ export class Properties {
       wakeups.sample();
       if (world.now < wait.tick) continue;
       this.exposures.recheck();
-      startups.check(this.#stated);
+      this.#startups.check([...this.#stated, ...this.measured]);
+      this.onTick(this.#stated);
     }
   }
 
   #fail(failure: PropertyFailure, probed?: ProbedCondition): void {
     this.#failures.push(failure);
     this.#failures.sort((a, b) => a.at - b.at || (a.property < b.property ? -1 : 1));
+    if (failure.verdict !== 'not tested') this.lines.set(failure, this.currentLine());
     this.onFailure(failure, probed);
     this.#host.addStoryLine('trouble', '', verdictText(failure));
   }
@@ -503,6 +579,7 @@ export class Properties {
       } else if (property.operator === 'sometimes') this.#close(each);
       else this.#abandon(each, unknownSubject() ?? whyUndecided(monitor));
     }
+    for (const meter of this.#meters) meter.carryOver();
   }
 
   #carryOver({ property, monitor, isPersistent }: StatedProperty): void {
@@ -530,6 +607,19 @@ export class Properties {
       subject,
     });
   }
+}
+
+/** Empty for a condition in TypeScript. */
+function savedMonitor({
+  property,
+  monitor,
+  statedAt,
+  isPersistent,
+}: StatedProperty): readonly SavedMonitor[] {
+  const { result, state, probe } = monitor;
+  return 'condition' in property
+    ? [{ property, statedAt, isPersistent, result, monitor: state, probe: probe.state }]
+    : [];
 }
 
 /** A property's time limit in microseconds: its `within`, or the default for its operator and condition. */

@@ -40,6 +40,13 @@ function drawElectionTimeout<D, S>(raft: RaftState<D, S>, env: Environment<D>): 
   return bound + draw;
 }
 
+/** Replaces an election timeout that has not expired with another such timeout. etcd has no such function. */
+export function redrawElectionTimeout<D, S>(raft: RaftState<D, S>, env: Environment<D>): void {
+  let timeout = 0;
+  while (timeout <= raft.electionElapsed) timeout = drawElectionTimeout(raft, env);
+  raft.randomizedElectionTimeout = timeout;
+}
+
 /**
  * §5.2: another node leads, a higher term was seen, an election was lost, or the quorum is gone. etcd:
  * `raft.becomeFollower`.

@@ -16,12 +16,17 @@ import type { SettledSwarm } from './deploy/settle.ts';
 import { guessesOf } from './guesses.ts';
 import { readSettings } from './load/settings.ts';
 import { type OpenProject, openProject, type Project, requireWhole, stackFilesOf } from './project.ts';
-import { fullText, projectProperties, userProperties } from './properties.ts';
+import { fullText, measuredInProject, projectProperties, userProperties } from './properties.ts';
 import { addressesOf, type ProjectAddress } from './routes/addresses.ts';
 import type { StackService } from './services/services.ts';
 
-/** A campaign has thousands of seeds, and returns to few. */
-const maxKept = 32;
+/**
+ * How many deployments to keep. A campaign plans with up to 100 seeds, and returns to each for its cases and its random
+ * run. A deployed service takes about 75 kB, so a large project keeps fewer.
+ */
+function maxKept(services: number): number {
+  return Math.min(100, Math.max(32, Math.floor(2_400 / services)));
+}
 
 /** Deploys once for each seed. Every run starts in a copy of that world. */
 export class Deployments {
@@ -122,6 +127,11 @@ export class Deployments {
       session.properties.add(property);
   }
 
+  /** Names the services of a measurement as the swarm does. */
+  measured(property: Property): Property {
+    return measuredInProject(property, this.services());
+  }
+
   /** Empty if `swarmlab.yml` has properties. */
   defaultProperties(): readonly string[] {
     const { settings } = this.#project;
@@ -161,7 +171,7 @@ export class Deployments {
     }
     const deployed = bySeed.get(seed) ?? deploy(project, this.services(), seed, fix);
     bySeed.set(seed, deployed);
-    for (const old of [...bySeed.keys()].slice(0, -maxKept)) bySeed.delete(old);
+    for (const old of [...bySeed.keys()].slice(0, -maxKept(deployed.services.length))) bySeed.delete(old);
     return deployed;
   }
 }

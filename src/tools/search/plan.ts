@@ -37,10 +37,11 @@ import { workloadSchedules } from './cases/workload.ts';
 import { byHarmIn } from './cases/worst-loss.ts';
 import type { FaultOptions } from './fault-options.ts';
 import { maxPicksOf } from './fault-targets.ts';
-import { type Deployed, fromFork } from './fork.ts';
+import { type Deployed, type Fork, fromFork } from './fork.ts';
 import { maxNearMissRuns, nearMissSeedsBeside } from './near-misses.ts';
 import { type FaultFreeRun, observeRun } from './observe.ts';
-import { kindsOf } from './random/rounds.ts';
+import { type FaultWindow, kindsOf } from './random/rounds.ts';
+import { runUndisturbed, windowOf } from './random/run.ts';
 
 export interface PlannedCase extends Case {
   /** The steps to use with another seed, which places the tasks elsewhere. Default: `steps`. */
@@ -58,12 +59,23 @@ export interface CasePlan {
   readonly properties: readonly string[];
   /** What the cases cover. Absent if the run without faults fails, which is then the only case. */
   readonly bound?: Bound;
+  /** For the random runs of the seeds that have already passed without faults. */
+  readonly windows?: Windows;
+  /** Set if `stages` has only the first stages. Resolves to the whole plan, which begins with the same stages. */
+  readonly complete?: () => Promise<CasePlan>;
 }
+
+/** By seed. */
+export type Windows = ReadonlyMap<string, FaultWindow>;
 
 export const emptyPlan: CasePlan = { stages: [], furtherSeeds: [], properties: [] };
 
 export interface PlanningOptions {
   readonly deployed?: Deployed;
+  /** The seeds whose random runs follow the cases. The plan has their windows, if it needs to run them anyway. */
+  readonly randomSeeds?: readonly string[];
+  /** The windows that are known already. */
+  readonly windows?: Windows | undefined;
   /** Called before each further seed. If it resolves to false, the plan covers only the seeds so far. */
   readonly goesOn?: () => Promise<boolean>;
 }
@@ -86,52 +98,78 @@ export function withPlacementSeeds(seeds: readonly string[]): readonly string[] 
 }
 
 /** @param seeds most cases have the first seed. The others vary the placement and the timing */
-export async function planCases(
+export async function planCases(...args: Parameters<typeof planFirstCases>): Promise<CasePlan> {
+  const plan = await planFirstCases(...args);
+  return (await plan.complete?.()) ?? plan;
+}
+
+/** Plans only the stages that need no run of a further seed: the crashes in the placement of the first seed. */
+export async function planFirstCases(
   subject: TestDefinition,
   [seed = '1', ...others]: readonly string[],
   options: FaultOptions,
-  { deployed, goesOn }: PlanningOptions = {},
+  { deployed, randomSeeds = [], windows: known, goesOn }: PlanningOptions = {},
 ): Promise<CasePlan> {
-  const observe = (each: string, variesLeader?: boolean) =>
-    observeRun(fromFork(subject, deployed?.get(each)), each, options, variesLeader);
-  const observed = await observe(seed);
+  const start = deployed?.get(seed);
+  // The timeline of the first seed needs the whole window.
+  const observed = await observeRun(start?.isAfterWindow ? subject : fromFork(subject, start), seed, options);
   // Make the failing run the only case. The seed's random run may pass, and the campaign would otherwise pass
   // without any search.
   if (observed === undefined) return { ...emptyPlan, stages: [[caseOfSteps(seed, ['none'])]] };
-  const { arrangement, timeline, properties } = observed;
+  const { arrangement, timeline, properties, hasWindow } = observed;
+  const windows = new Map(known);
+  const observe = async (each: string): Promise<FaultFreeRun | undefined> => {
+    let fork: Fork | undefined = deployed?.get(each);
+    // The random run needs a verdict without faults. That run is made here, and observed in a fork from its end.
+    if (hasWindow && !windows.has(each) && randomSeeds.includes(each)) {
+      const window = windowOf(await runUndisturbed(subject, each, (atEnd) => (fork = atEnd)));
+      if (window !== undefined) windows.set(each, window);
+    }
+    return await observeRun(fromFork(subject, fork), each, options, arrangement.leaders.length > 1);
+  };
   // A recorded workload fits only its own seed, so it gets no further seeds.
   const furtherSeeds = subject.workload.seed === undefined ? others.slice(0, maxNearMissRuns) : [];
-  const losses = await lossCases(arrangement, seed, {
-    seeds: furtherSeeds,
-    observe: (each) => observe(each, arrangement.leaders.length > 1),
-    goesOn,
-  });
-  const ofKinds = faultsOfOtherKinds(arrangement);
-  const moments = await workloadSchedules(timeline, arrangement, { subject, seed });
-  const timed = [...lossesDuringReports(timeline.followerReports, arrangement), ...moments.schedules];
-  const last: readonly PlannedCase[] = [
-    ...ofKinds.map(({ kind, loss, service }) => lossCase(arrangement, seed, loss, kind, service)),
-    ...killsAfterLoss(arrangement).map((steps) => caseOfSteps(seed, steps)),
-    ...obligationsInReach(arrangement).map((obligation) => caseOfSteps(seed, [{ obligation }])),
-    ...timed.map((schedule): PlannedCase => ({ ...timedCase(seed, schedule), usualLength: timeline.length })),
-  ];
+  const distinct = kindsOf(options).includes('crash') ? distinctLosses(arrangement) : undefined;
+  const crashes = distinct ? crashStages(arrangement, seed, distinct) : [];
   // A race that breaks a property without any fault is the simplest counterexample, so it is tried first.
-  const withoutFaults = observed.isLucky ? [caseOfSteps(seed, ['none'])] : [];
-  const stages = [withoutFaults, ...losses.stages, last].map((stage) =>
-    groupsOf(stage, ({ name }) => name).map(([first]) => first),
-  );
-  return {
-    stages: stages.filter(({ length }) => length > 0),
-    furtherSeeds,
-    properties,
-    bound: {
-      ...losses.bound,
-      ...(subject.workload.seed !== undefined && { seeds: others.length + 1 }),
-      kinds: new Set(ofKinds.map(({ kind }) => kind)).size,
-      moments: timed.length,
-      gaps: [...losses.bound.gaps, ...moments.gaps],
-    },
+  const firstStages = [observed.isLucky ? [caseOfSteps(seed, ['none'])] : [], ...crashes];
+  const complete = async (): Promise<CasePlan> => {
+    const losses = distinct
+      ? await furtherLosses(arrangement, seed, distinct, { seeds: furtherSeeds, observe, goesOn })
+      : { cases: [], bound: { size: 0, gaps: [] } };
+    const unplanned = losses.cases.filter(({ name }) => !crashes.flat().some((each) => each.name === name));
+    const ofKinds = faultsOfOtherKinds(arrangement);
+    const moments = await workloadSchedules(timeline, arrangement, { subject, seed });
+    const timed = [...lossesDuringReports(timeline.followerReports, arrangement), ...moments.schedules];
+    const last: readonly PlannedCase[] = [
+      ...ofKinds.map(({ kind, loss, service }) => lossCase(arrangement, seed, loss, kind, service)),
+      ...killsAfterLoss(arrangement).map((steps) => caseOfSteps(seed, steps)),
+      ...obligationsInReach(arrangement).map((obligation) => caseOfSteps(seed, [{ obligation }])),
+      ...timed.map(
+        (schedule): PlannedCase => ({ ...timedCase(seed, schedule), usualLength: timeline.length }),
+      ),
+    ];
+    return {
+      stages: withoutRepeats([...firstStages, unplanned, last]),
+      furtherSeeds,
+      properties,
+      windows,
+      bound: {
+        ...losses.bound,
+        ...(subject.workload.seed !== undefined && { seeds: others.length + 1 }),
+        kinds: new Set(ofKinds.map(({ kind }) => kind)).size,
+        moments: timed.length,
+        gaps: [...losses.bound.gaps, ...moments.gaps],
+      },
+    };
   };
+  return { stages: withoutRepeats(firstStages), furtherSeeds: [], properties, complete };
+}
+
+function withoutRepeats(stages: CasePlan['stages']): CasePlan['stages'] {
+  return stages
+    .map((stage) => groupsOf(stage, ({ name }) => name).map(([first]) => first))
+    .filter(({ length }) => length > 0);
 }
 
 interface FurtherSeeds {
@@ -164,21 +202,38 @@ async function placementCases(
   return { cases, covered };
 }
 
-/** The crashes of levels 1 and 2, with one stage for each number of lost machines. */
-async function lossCases(
+/** The crashes of levels 1 and 2 in the first placement, with one stage for each number of lost machines. */
+function crashStages(arrangement: Arrangement, seed: string, { bySize }: Losses): CasePlan['stages'] {
+  const named = namedCases(arrangement, seed);
+  return bySize.map((losses, i) =>
+    losses
+      .toSorted(byHarmIn(arrangement))
+      .map((loss) => lossCase(arrangement, seed, loss, 'crash'))
+      .map((each) => (i === 0 || named.some(({ name }) => name === each.name) ? required(each) : each)),
+  );
+}
+
+/** Whole zones, and the sets that an obligation names, must run even if an equivalent set has run. */
+function namedCases(arrangement: Arrangement, seed: string): readonly PlannedCase[] {
+  return namedLosses(arrangement).map((loss) => required(lossCase(arrangement, seed, loss, 'crash')));
+}
+
+/** A case without a key is never skipped as equivalent to another. */
+function required({ key: _, ...rest }: PlannedCase): PlannedCase {
+  return rest;
+}
+
+/** The rest of level 2: the named sets, and the crashes in other placements. */
+async function furtherLosses(
   arrangement: Arrangement,
   seed: string,
+  distinct: Losses,
   further: FurtherSeeds,
-): Promise<Pick<CasePlan, 'stages'> & { readonly bound: Omit<Bound, 'kinds' | 'moments'> }> {
+): Promise<{ readonly cases: readonly PlannedCase[]; readonly bound: Omit<Bound, 'kinds' | 'moments'> }> {
   const { layout, options, leaders, needs } = arrangement;
-  if (!kindsOf(options).includes('crash')) return { stages: [], bound: { size: 0, gaps: [] } };
-  const distinct = distinctLosses(arrangement);
   const { bySize, isCut: isOverBudget, isNarrowed } = distinct;
   const { cases: ofOtherSeeds, covered } = await placementCases(arrangement, distinct, further);
-  const [singles = [], ...larger] = bySize.map((losses) => losses.toSorted(byHarmIn(arrangement)));
-  const crash = (loss: Loss): PlannedCase => lossCase(arrangement, seed, loss, 'crash');
-  // A case without a key is never skipped as equivalent to another.
-  const required = ({ key: _, ...rest }: PlannedCase): PlannedCase => rest;
+  const singles = bySize[0]?.toSorted(byHarmIn(arrangement)) ?? [];
 
   // Also crash the most harmful set where a budget has left sets out, and in the placements that the crash
   // of one machine leaves behind.
@@ -188,7 +243,9 @@ async function lossCases(
   const isRepeatAsLeader = (loss: Loss): boolean =>
     hitsLeader(loss) && singles.some((other) => other.machines === loss.machines && other !== loss);
   const firstLosses = singles.filter((loss) => movesTasks(loss) && !isRepeatAsLeader(loss));
-  const afterLoss = (options.rounds === 1 ? [] : firstLosses).map((loss) => crash(loss));
+  const afterLoss = (options.rounds === 1 ? [] : firstLosses).map((loss) =>
+    lossCase(arrangement, seed, loss, 'crash'),
+  );
   const placements = [
     ...ofOtherSeeds,
     ...[seed, ...further.seeds].slice(isOverBudget ? 0 : covered + 1, harmfulSeeds + 1).map((each) => ({
@@ -201,10 +258,6 @@ async function lossCases(
     })),
   ];
 
-  const sets = larger.map((losses) => losses.map((loss) => crash(loss)));
-  // Whole zones, and the sets that an obligation names, must run even if an equivalent set has run.
-  const named = namedLosses(arrangement).map((loss) => required(crash(loss)));
-  const isNamed = ({ name }: Case): boolean => named.some((other) => other.name === name);
   const unit = options.by ?? 'machine';
   const cutShortCaveat = {
     id: 'search-cut-short',
@@ -213,11 +266,7 @@ async function lossCases(
     remedy: 'lower --concurrent, or use `swarmlab tolerance`',
   };
   return {
-    stages: [
-      singles.map((loss) => required(crash(loss))),
-      ...sets.map((stage) => stage.map((each) => (isNamed(each) ? required(each) : each))),
-      [...named.filter(({ name }) => !sets.flat().some((other) => other.name === name)), ...placements],
-    ],
+    cases: [...namedCases(arrangement, seed), ...placements],
     bound: {
       size: bySize.length,
       seeds: covered + 1,

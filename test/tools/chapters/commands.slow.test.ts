@@ -27,13 +27,14 @@ async function pageOf(command: string, lines: readonly string[], ...flags: strin
   return { code, page: readFileSync(`${file}.html`, 'utf8') };
 }
 
-test('the tour fits 110 lines of 100 columns, and ends with its outcome and what to try', async () => {
+test('the tour fits 125 lines of 100 columns, and ends with its outcome and what to try', async () => {
   const { code, out } = await inProcess([]);
   const lines = out.trimEnd().split('\n');
-  expect([code, lines.length <= 110, lines.filter(({ length }) => length > 100)]).toEqual([0, true, []]);
+  expect([code, lines.length <= 125, lines.filter(({ length }) => length > 100)]).toEqual([0, true, []]);
   expect(out).toMatch(
-    /--constraint.*--mode global.*completed the update.*completed the rollback.*2 of 3 votes/s,
+    /--constraint.*--mode global.*completed the update.*(?:=x\.+=.*){3}.*service rollback.*= nginx:1.29-broken.*2 of 3 votes/s,
   );
+  expect(lines.findLast((line) => line.includes('| term'))).toMatch(/term +(\d+) +\1 +\1$/);
   expect(lines.slice(-4).join('\n')).toMatch(/^The tour passed.*play tour.*learn/s);
 });
 
@@ -62,6 +63,12 @@ test('`lab say` starts a chapter, with its commands, checks and picture', async 
   expect(out).toMatch(/1 {2}First.*service create.*nginx:1\].*2 {2}Second part.*service update.*nginx:2\]/s);
   expect(out).toMatch(/Second part.*converged/s);
   expect(out).not.toContain('kx7Qw9zz41');
+});
+
+test("a script's standard error is printed only in its chapter", async () => {
+  const file = write('story.sh', cluster, 'lab say Look', 'echo careful >&2');
+  const { out, err } = await inProcess(['run', file, '--chapters']);
+  expect([/Look\s+careful/.test(out), err.includes('careful')]).toEqual([true, false]);
 });
 
 test('without narration, each command and fault is a chapter', async () => {

@@ -31,12 +31,33 @@ test.each([
 });
 
 test.each([
-  ['rollback', /#x\.*-+$/, 'rollback starts ^'],
-  ['pause', /#x[^-]*$/, 'paused ^'],
+  ['rollback', /#x\.*-+$/, '^ rollback starts'],
+  ['pause', /(#x\.+){3}/, '^ paused'],
 ])('a failed update shows its %s', (action, row, mark) => {
   const { rows, last } = update(`--update-failure-action ${action}`, '--exit 1 --after 2s');
-  expect(rows).toEqual([expect.stringMatching(row), expect.stringMatching(/^-+$/)]);
+  expect(rows).toEqual(expect.arrayContaining([expect.stringMatching(row), expect.stringMatching(/^-+$/)]));
   expect(last).toContain(mark);
+});
+
+test('the axis of a chart has ticks at their cells, and reaches the end of the update', () => {
+  const { last, rows } = update('--update-failure-action rollback', '--exit 1 --after 2s');
+  expect(last).toMatch(/\| {8}\+0s {7}\+5s {7}\+10s/);
+  const cellAt = (line: RegExp, text: string): number => Math.ceil(2 * Number(line.exec(text)?.[1]));
+  expect(rows.map((row) => row.indexOf('x'))).toContain(cellAt(/\+(\S+)s Reported as failed/, last));
+  const good = update('--update-delay 1s');
+  expect(good.rows[0]?.length).toBeGreaterThan(cellAt(/\+(\S+)s The updater completed/, good.last));
+  expect(good.last).toContain('~ still runs');
+});
+
+test('a version keeps its symbol, and a slot its row', () => {
+  const { chapters } = storyOf(`lab cluster --managers 1 --workers 0
+    docker service create -q --name web --replicas 4 app:1; lab say Look
+    for change in '--image app:2' --rollback --rollback --force; do docker service update -q $change web; done`);
+  const rows = [...(printed(chapters).at(-1) ?? '').matchAll(/\| (web\.\d) +(\S)\S*(\S)$/gm)];
+  expect(rows.map(([, slot, first, last]) => `${slot} ${first}${last}`)).toEqual(
+    ['-#', '#-', '-#', '#='].flatMap((signs) => [1, 2, 3, 4].map((slot) => `web.${slot} ${signs}`)),
+  );
+  expect(printed(chapters).at(-1)).toContain('# app:2 (spec 2)   = app:2 (spec 3)');
 });
 
 test.each([
@@ -46,6 +67,60 @@ test.each([
   const { last } = storyOf(`lab cluster --managers 3 --workers 0; lab ${fault} manager1; sleep 60`);
   expect(last).toMatch(/manager\d asks for votes.*2 of 3 votes: manager2, manager3/s);
   expect(last).toMatch(picture);
+});
+
+test.each([
+  ['lab isolate manager1', 'manager1 steps down: it reaches no majority.'],
+  ['lab isolate manager3; sleep 45; lab heal', /manager1 steps down: it learns of the higher term \d/],
+])('after `%s`, the leader steps down with its reason', (faults, line) => {
+  expect(storyOf(`lab cluster --managers 3 --workers 0; lab say Look; ${faults}; sleep 90`).last).toMatch(
+    line,
+  );
+});
+
+test.each([
+  [
+    ['a.example/team/mail:1', 'a.example/team/shop:1'],
+    ['[mail:1]', '[shop:1]'],
+  ],
+  [
+    ['a.example/team/mail:1', 'b.example/team/mail:1'],
+    ['[a.example/team/mail:1]', '[b.example/team/mail:1]'],
+  ],
+])('a narrow table shows %j as %j', (images, cells) => {
+  const { last } = storyOf(`lab cluster --managers 1 --workers 3; lab say Look
+    for image in ${images.join(' ')}; do docker service create -q --mode global $image; done`);
+  expect(new Set(last.match(/\[\S+\]/g))).toEqual(new Set(cells));
+});
+
+test('the attempts of one task on one machine are counted in one line', () => {
+  const { last } = storyOf(`lab cluster --managers 1 --workers 0; lab image app:1 --missing; lab say Look
+    docker service create -d --name app --restart-max-attempts 3 app:1; sleep 60`);
+  expect(last.match(/Rejected.*/g)).toEqual([expect.stringContaining('app.1 on manager1 (4 times)')]);
+});
+
+const warning = /\$ docker service create.*\n.*could not be accessed/;
+
+test('a script shows its standard error in order, unless it redirects it', () => {
+  const { last } = storyOf(`lab cluster --managers 1 --workers 0; lab image app:1 --private; lab say Look
+    echo careful >&2
+    docker service create -d --name shown app:1
+    docker service create -d --name hidden app:1 2>/dev/null`);
+  expect(last).toMatch(new RegExp(`careful\\n.*${warning.source}`));
+  expect(last.match(/could not be accessed/g)).toHaveLength(1);
+});
+
+test('a typed call shows its warning', () => {
+  const { last } = storyOf({
+    title: '',
+    cluster: { managers: 1 },
+    script(lab) {
+      lab.say('Look');
+      lab.image('app:1', { pull: 'private' });
+      lab.docker('service create -d app:1');
+    },
+  });
+  expect(last).toMatch(warning);
 });
 
 test('a typed call shows its listing or its refusal, and a discarded entry shows the logs', () => {
@@ -141,6 +216,7 @@ test.each([
     'lab close-port manager1 2377; sleep 60',
     /steps down.*closed +2377\/tcp.*Quorum: 2 managers/s,
   ],
+  ['a manager at another address', 3, 'lab change-address manager3 192.168.99.200', /Quorum: 2 managers/],
   ['a forced cluster', 1, 'docker swarm init --force-new-cluster', /only manager, and keeps the state/],
   ['an update of ports', 1, 'docker service update --publish-rm 80 web', /web\.1 +-~*\.+#+/],
   ['the container of a down node', 1, 'lab isolate worker1; sleep 30', /web 1\/1 +excluded +\[web:1\]/],

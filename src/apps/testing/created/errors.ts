@@ -12,6 +12,7 @@ import { propertyFailureText } from '../../../lab/properties/failure.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import { masked } from '../../../tools/io/hiding/masks.ts';
 import type { Row } from '../../../tools/report/report.ts';
+import { ViolationCauses } from '../../../tools/run/violation-causes.ts';
 import { causeRows, labReport, quorumRows } from './report.ts';
 
 export class LabErrors {
@@ -20,12 +21,17 @@ export class LabErrors {
   /** The report of the first violation. The swarm goes on changing, so it is written at once. */
   #report: string | undefined;
 
-  constructor(session: Session) {
+  /** @param original those of the lab of which this one is a clone */
+  constructor(session: Session, original?: LabErrors) {
     this.#session = session;
-    this.#setupLength = session.swarm.world.journal.length;
+    this.#setupLength = original ? original.#setupLength : session.swarm.world.journal.length;
+    const causes = new ViolationCauses();
+    causes.watch(session);
     session.properties.onFailure = (failure, probed) => {
       if (failure.verdict !== 'not tested')
-        this.#report ??= this.#reportWith(causeRows(session, probed, failure));
+        this.#report ??= this.#reportWith(
+          causeRows(session, probed, (known) => causes.add(failure, known, session)),
+        );
     };
     // The caller has caught the violations of the former world.
     session.onWorldReplaced(() => {
@@ -65,6 +71,7 @@ export class LabErrors {
   }
 
   #message(text: string, report: string | undefined): string {
-    return [masked(`${text} (seed ${this.#session.beginning.seed})`)].concat(report ?? []).join('\n');
+    const seeds = this.#session.seeds.join(', cloned with seed ');
+    return [masked(`${text} (seed ${seeds})`)].concat(report ?? []).join('\n');
   }
 }

@@ -44,6 +44,7 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
       return link('fault', actor, msg('injectedFault', msg('registryDown')));
     if (fault.kind === 'configure') return link('command', actor, msg('imagesReconfigured', actor));
     if (fault.kind === 'race') return link('command', actor, msg('raceSet', fault.name, fault.mode));
+    if (fault.kind === 'reseed') return link('command', actor, msg('reseeded', fault.seed));
     if (fault.kind === 'write-files') return link('command', actor, msg('swarmFolderChanged', actor));
     if (fault.kind === 'stop' && wasKilled(record, fault.host, seq)) {
       return link('fault', actor, msg('killedDaemonReplaced', actor));
@@ -60,7 +61,7 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
     const name = record.taskNameOf(body.taskId);
     const ran = at - record.eventOf(event.cause).at;
     const sentence = commandOutcome(record, seq) ?? imageBehaviour(record, event, body.taskId, body.what);
-    if (sentence === undefined && body.what === 'commands') return link(undefined, ...timerText(event));
+    if (sentence === undefined && !body.what.startsWith('probe')) return link(undefined, ...timerText(event));
     if (sentence === undefined) return link(undefined, name, msg('healthChecked', name, to));
     return link('image', name, sentence, body.what === 'ended' ? { ran } : {});
   }

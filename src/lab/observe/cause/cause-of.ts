@@ -18,9 +18,10 @@ import { groupsOf } from '../../base/groups.ts';
 import { byDescending } from '../../base/order.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { desiredTaskCount, eligibleNodesOf, shouldRun } from '../converged.ts';
-import { isUpdating } from '../quiescence.ts';
+import { isUpdating, rolloutOf } from '../quiescence.ts';
 import { runningContainersOn } from '../running.ts';
 import type { Cause, Loss, Obstacle, ServiceCause, ServiceCount, Shortfall, Surplus } from './cause.ts';
+import { crowdingOf } from './crowding.ts';
 import { whyNoRollback } from './no-rollback.ts';
 import { machineOutage, outagesOf } from './outages.ts';
 import { findUnreported } from './silence.ts';
@@ -117,7 +118,10 @@ export function serviceCause(scope: ServiceScope, { about, atLeast = 1 }: Questi
   if (stopped && about === 'update') return { ...count, ...stopped };
   // For a question about a running update, skip a shortfall that will go away by waiting.
   if (shortfall && (about !== 'update' || isBlocked(shortfall) || !isUpdating(service)))
-    return { ...count, ...(silenceBehind(scope, slots, shortfall) ?? shortfall) };
+    return {
+      ...count,
+      ...(silenceBehind(scope, slots, shortfall) ?? withCrowding(scope, slots, shortfall, atLeast)),
+    };
   const stuck = isUpdating(service) ? stuckSuccessor(scope, slots) : undefined;
   if (stuck) return { ...count, ...stuck };
   if (wanted < atLeast) return { ...count, kind: 'too few wanted', ...whyTooFewNodes(scope) };
@@ -199,13 +203,26 @@ function shortfallOf(scope: ServiceScope, slots: readonly Slot[], wanted: number
   }));
   const shared = loss?.kind === 'machine' ? { ...loss, outages } : loss;
   const tasks = [task, ...others.map((gap) => gap.task)] as const;
+  const otherLoss = loss && gaps.find((gap) => gap.loss !== undefined && gap.loss.kind !== loss.kind)?.loss;
   return {
     kind: 'shortfall',
     tasks,
     names: namesOf(scope, tasks),
     obstacle,
     ...(shared && { loss: shared }),
+    ...(otherLoss && { otherLoss }),
   };
+}
+
+function withCrowding(
+  scope: ServiceScope,
+  slots: readonly Slot[],
+  shortfall: Shortfall,
+  atLeast: number,
+): Shortfall {
+  const isLoss = shortfall.loss?.kind === 'machine' && shortfall.obstacle.kind !== 'no node';
+  const crowding = isLoss ? crowdingOf(scope, slots, atLeast) : undefined;
+  return { ...shortfall, ...(crowding && { crowding }) };
 }
 
 /** Finds a task that keeps a slot of the shortfall empty, because its end has not been reported. */
@@ -288,7 +305,8 @@ function surplusOf(
   const { service, swarm } = scope;
   const machine = machineOf(scope, task);
   const isCutOff = machineOutage(swarm, machine) === 'cut off';
-  const isStartFirst = isUpdating(service) && service.spec.update?.order === 'start-first' && !isCutOff;
+  const isStartFirst =
+    isUpdating(service) && service.spec[rolloutOf(service)]?.order === 'start-first' && !isCutOff;
   const why = isStartFirst ? 'start-first' : shouldRun(task) ? 'one slot' : 'given up';
   return { kind: 'surplus', task, name: taskName(task, machine), machine, why, isCutOff };
 }
@@ -332,8 +350,21 @@ function whyNotServing(scope: ServiceScope, running: readonly Task[]) {
     return [overlayPortOf(world.stateOf(host)), '7946/udp'].some((port) => world.isClosed(host, port));
   };
   if (running.some(isBehindFirewall)) return 'firewall';
+  if (hasDeadBackend(scope.swarm)) return 'balancer';
   const hasHostPort = scope.service.spec.endpoint?.ports.some(({ publishMode }) => publishMode === 'host');
   return hasHostPort && running.length < scope.state.list('node').length ? 'host port' : undefined;
+}
+
+/** Whether an external load balancer has yet to notice that one of its machines is off or frozen. */
+function hasDeadBackend({ world }: SwarmState): boolean {
+  return world.hostNames().some((name) => {
+    const [config, memory] = [world.configOf(name), world.stateOf(name)];
+    if (config.role !== 'load-balancer' || memory?.role !== 'load-balancer') return false;
+    return config.backends.some(
+      ({ host }, i) =>
+        memory.backends[i]?.up && world.hasHost(host) && (!world.isUp(host) || world.isPaused(host)),
+    );
+  });
 }
 
 function unmountedPath({ service }: ServiceScope): { readonly unmounted?: string } {

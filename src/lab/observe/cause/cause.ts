@@ -17,6 +17,7 @@ export interface QuorumCause {
    * them run, the managers that `leader` reaches. Absent during an election, and if no manager runs.
    */
   readonly votes?: { readonly has: number; readonly of: number; readonly leader?: string };
+  readonly hasNoManager?: true;
   /** The managers that autolock keeps locked. */
   readonly locked: readonly string[];
   readonly absent: readonly AbsentMember[];
@@ -41,10 +42,10 @@ export type ServiceCause = ServiceCount &
       }
     /** The last update is paused or was rolled back. */
     | { readonly kind: 'update stopped'; readonly loss?: Loss }
-    /** Its containers run, but requests fail. `loopback`: the program listens only on 127.0.0.1. */
+    /** Its containers run, but requests fail. `loopback`: it listens only on 127.0.0.1. `balancer`: an external one. */
     | {
         readonly kind: 'not serving';
-        readonly how: 'loopback' | 'hangs' | 'errors' | 'firewall' | 'host port';
+        readonly how: 'loopback' | 'hangs' | 'errors' | 'firewall' | 'host port' | 'balancer';
       }
     /** Requests fail, and machines that run its tasks are cut off. */
     | { readonly kind: 'unreachable'; readonly outages: readonly Outage[] }
@@ -75,6 +76,19 @@ export interface Shortfall {
   /** Why the slot's last task ended. Absent if the slot has had no task before. */
   readonly loss?: Loss;
   readonly obstacle: Obstacle;
+  readonly crowding?: Crowding;
+  /** Why the tasks of further empty slots have ended, if that is another kind of loss. */
+  readonly otherLoss?: Loss;
+}
+
+/** The replicas were spread so unevenly that the lost machines had more than their share. */
+export interface Crowding {
+  /** The machines or zones that could have run replicas, with the number that each ran. The fullest comes first. */
+  readonly places: readonly { readonly name: string; readonly tasks: number }[];
+  /** Set if the places are zones: their label, such as `node.labels.zone`. */
+  readonly descriptor?: string;
+  /** `preference`: a placement preference divides by zones, and not by machines. `no preference`: none spreads by zones. */
+  readonly why: 'start-first' | 'preference' | 'no preference' | 'never moved';
 }
 
 /** A container that runs in addition to the wanted ones. */
@@ -120,7 +134,9 @@ export type Obstacle =
   | NoNode
   | NoAddress
   /** `not noticed`: the managers do not know that the task is lost. `undecided`: its replacement is due. */
-  | { readonly kind: 'not noticed' | 'undecided' | 'not restarted' | 'paused' | 'starting' }
+  | { readonly kind: 'not noticed' | 'undecided' | 'not restarted' | 'paused' }
+  /** `step` is what the start waits for: the end of the slot's old container, the image, or a slow container. */
+  | { readonly kind: 'starting'; readonly step?: 'old task' | 'pull' | 'container' }
   /** The scheduler has dropped the pending task (R-S38). */
   | { readonly kind: 'not retried' }
   /** `time` is in microseconds. */

@@ -14,6 +14,7 @@ import { needsIngress } from '../../../simulation/manager/allocator/services.ts'
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
+import { second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
@@ -22,6 +23,7 @@ import { groupsOf } from '../../base/groups.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { shouldRun } from '../converged.ts';
 import { hasStarted } from '../programs.ts';
+import { rolloutOf } from '../quiescence.ts';
 import type { Loss, NoAddress, NoNode, Obstacle } from './cause.ts';
 import { hasLeft, hostOf, outagesOf } from './outages.ts';
 import { constraintTypos } from './typos.ts';
@@ -114,11 +116,22 @@ function obstacleOf(scope: ServiceScope, task: Task, slot: Slot): Obstacle | und
   if (task.nodeId !== '' && machineLoss(scope, task) !== undefined) return { kind: 'not noticed' };
   // The task is listed as running on an available machine, but its container does not run.
   if (state === TaskState.Running) return restartObstacle(task);
+  if (task.desiredState === TaskState.Ready && slot.some((old) => old !== task && isStopping(scope, old)))
+    return { kind: 'starting', step: 'old task' };
   // A task that is held at `ready` waits for its restart delay, unless it replaces another spec (an update).
   const isDelayed = task.desiredState === TaskState.Ready && equalData(slot[1]?.spec, task.spec);
-  return isDelayed
-    ? { kind: 'restart delay', time: task.spec.restart?.delay ?? defaultRestartDelay }
-    : { kind: 'starting' };
+  if (isDelayed) return { kind: 'restart delay', time: task.spec.restart?.delay ?? defaultRestartDelay };
+  if (state === TaskState.Preparing) return { kind: 'starting', step: 'pull' };
+  const { start } = container?.phase === 'starting' ? container.behaviour : {};
+  const isSlow = start?.kind === 'time' && start.time > slowStart;
+  return { kind: 'starting', ...(isSlow && { step: 'container' }) };
+}
+
+/** Most containers start within a second. */
+const slowStart = 5 * second;
+
+function isStopping(scope: ServiceScope, task: Task): boolean {
+  return runs(scope, task) && containerOf(scope, task)?.stopped === true;
 }
 
 /** Whether the scheduler has dropped a pending task, because its spec was outdated (R-S38). */
@@ -165,7 +178,8 @@ function noNode({ swarm, state, service }: ServiceScope, task: Task, slot: Slot)
     ...(lacks && { lacks }),
     allowed: allowed.flatMap(({ description }) => description?.hostname ?? []).sort(compareStrings),
     outages: outagesOf(swarm, allowed),
-    isBesideOldTask: service.spec.update?.order === 'start-first' && slot.filter(shouldRun).length > 1,
+    isBesideOldTask:
+      service.spec[rolloutOf(service)]?.order === 'start-first' && slot.filter(shouldRun).length > 1,
     ...(typo && { typo }),
   };
 }

@@ -107,7 +107,7 @@ const grid = `
 const histogram = `
 .histogram { display: flex; gap: 16px; margin: 12px 0 28px; font-size: 11px; white-space: nowrap; }
 .bins { position: relative; display: flex; flex: 1; align-items: flex-end; gap: 2px; min-width: 0; height: 132px; padding-top: 32px; border-bottom: 1px solid var(--edge); }
-.bins.beyond { flex: 0 0 64px; margin-left: 8px; padding-inline: 16px; }
+.bins.beyond { flex: 0 0 88px; margin-left: 8px; padding-inline: 28px; }
 .bin { position: relative; flex: 1; min-height: 2px; border-radius: 2px 2px 0 0; background: var(--h4); }
 .bin.empty { min-height: 0; }
 .beyond .bin { border: 1px solid var(--bad); background: var(--hatch); }
@@ -122,13 +122,12 @@ const timeline = `
 .is-command, .is-output { font: 13px/1.5 ui-monospace, monospace; white-space: pre-wrap; }
 .is-command { font-weight: 600; }
 .is-error, .is-failed { color: var(--bad); white-space: pre-wrap; }
-.slot { display: flex; justify-content: space-between; align-self: center; }
-.slot i { flex: 1; height: 16px; }
+.slot { display: grid; align-self: center; }
+.slot i { height: 16px; }
+.slot small { border-left: 1px solid var(--edge); white-space: nowrap; }
 .slot-key { margin-right: 12px; white-space: nowrap; }
 .slot-key i { display: inline-block; width: 14px; height: 12px; }
-.runs-old { background: var(--h1); }
 .runs-waiting { background: repeating-linear-gradient(var(--h1) 0 3px, var(--h4) 3px 4px); }
-.runs-new { background: var(--h4); }
 .runs-both { background: linear-gradient(var(--accent) 50%, var(--h4) 50%); }
 .runs-none { border-bottom: 2px dotted var(--edge); }
 .runs-failed { background: var(--bad); transform: scaleY(1.35); }

@@ -3,7 +3,7 @@
 import type { UpdateState } from '../../../../simulation/model/state.ts';
 import { majority } from '../../../../simulation/raft/quorum.ts';
 import { count } from '../../../base/wording.ts';
-import type { Outage } from '../../../observe/cause/cause.ts';
+import type { Crowding, Outage } from '../../../observe/cause/cause.ts';
 import type { AbsentMember } from '../../../observe/cause/votes.ts';
 
 const outageStates: Readonly<Record<Outage['state'], string>> = {
@@ -30,6 +30,7 @@ const notServing = {
   hangs: 'its program accepts connections, and does not respond',
   errors: 'its program answers requests with an error',
   firewall: 'a firewall on its machine blocks the ports of overlay networks',
+  balancer: 'the external load balancer uses a lost machine until enough of its health checks have failed',
   'host port': 'a host-mode port is open only where a task runs',
 };
 
@@ -52,13 +53,14 @@ export const reasons = {
     `The scheduler had placed all tasks of ${service} before ${host} became available.`,
   unlabelledShare: (label: string) => `the nodes without ${label} get a share too`,
   changedInPlace: (settings: string) => `its last change, of ${settings}, has replaced no task`,
-  allWereOn: (host: string, n: number) => `The scheduler had put all ${n} running tasks on ${host}.`,
   staysMember: (host: string, lost: string) =>
     `${host} joins as one more manager: ${lost} still counts, because nobody has removed it.`,
   networkNotChanged: (network: string, settings: string) =>
     `The deploy has not changed ${settings} of ${network}: an existing network stays as it is.`,
   deploySkipsNetwork: (network: string) =>
     `The client skips ${network}, because it exists. Only a new network gets the file's settings.`,
+  deployStops: (service: string) => `The client stops at that error, so ${service} keeps its old definition.`,
+  untilNextDeploy: () => 'Nothing, until you deploy the stack again.',
   jobRanAgain: (job: string, leader: string) =>
     `${job} ran again: ${leader} became leader, and a new leader starts whatever has not completed.`,
   stopFirstGap: (time: string) => `The updater uses stop-first, so no task serves for ${time}.`,
@@ -66,7 +68,7 @@ export const reasons = {
   startsOnSharedMount: (host: string, task: string, source: string) =>
     `The agent of ${host} starts the new ${task} while the old one still writes to ${source}.`,
   noQuorum: () => 'The managers have no quorum',
-  hasNoLeader: () => 'there is no leader',
+  hasNoLeader: (hasNoManager: boolean): string => (hasNoManager ? 'no manager runs' : 'there is no leader'),
   tooFewVotes: (has: number, of: number, leader: string) =>
     `${leader === '' ? `${has} of ${of} managers ${has === 1 ? 'runs' : 'run'}` : `${leader} leads and reaches ${has} of ${of} managers`}, and ${majority(of)} are needed`,
   nothingWithoutQuorum: () => 'Without a quorum, Swarm accepts no change and replaces no task.',
@@ -99,8 +101,22 @@ export const reasons = {
   schedulerSays: (error: string) => `The scheduler reports ${error}.`,
   policyForbids: (tasks: string, condition: string, maxAttempts: number) =>
     `the restart policy (${condition}${maxAttempts > 0 ? `, at most ${count(maxAttempts, 'attempt')}` : ''}) does not replace ${tasks}`,
-  allRanOn: (machine: string) =>
-    `All its replicas ran on ${machine}: Swarm does not move running tasks to a machine that becomes available.`,
+  allRanIn: (place: string, isZone: boolean) => `All its replicas ran ${isZone ? 'in' : 'on'} ${place}`,
+  ranUnevenly: (shares: string) => `Its replicas ran unevenly (${shares})`,
+  replicasIn: (n: number, place: string, isZone: boolean) =>
+    `${n || 'none'} ${isZone ? 'in' : 'on'} ${place}`,
+  whyCrowded: (why: Crowding['why'], label: string): string =>
+    ({
+      'start-first': 'a start-first update counts the old task when it places the new one',
+      preference: 'its placement preference gives each zone an equal share, however few machines it has',
+      'no preference': `Swarm ignores zones without --placement-pref spread=${label}`,
+      'never moved': 'Swarm does not move running tasks to a machine that becomes available',
+    })[why],
+  inAnotherSlot: (loss: string) => `Another slot is empty too, because ${loss}.`,
+  startsSlowly: (task: string) => `the container of ${task} is slow to start`,
+  pullsImage: (task: string, image: string) => `${task} waits for the pull of ${image}`,
+  awaitsOldTask: (task: string, grace: string) =>
+    `${task} waits until the old task has stopped, which has a grace period of ${grace}`,
   notNoticedYet: () => 'the managers wait for missed heartbeats before they replace a task',
   notReplacedYet: (tasks: string) => `the managers have yet to replace ${tasks}`,
   tasksAwaitDelay: (n: number, delay: string) =>

@@ -45,11 +45,13 @@ export const updates: typeof english = {
   updateProgress: (service, done, slots, active) =>
     zh`${service} 的更新器已处理 ${slots} 个槽位中的 ${done} 个，正在处理 ${active} 个。`,
   updaterProgress: (active, remaining) => zh`更新器正在处理 ${active} 个，还剩 ${remaining} 个。`,
-  ruleParallelism: () => '更新器每次最多替换 --update-parallelism 个槽位，并在观察期内观察它们。',
+  ruleParallelism: (isRollback) =>
+    `更新器每次最多替换 --${isRollback ? 'rollback' : 'update'}-parallelism 个槽位，并在观察期内观察它们。`,
   updateStopped: (action, failed, tasks, ratio, limit) =>
     zh`更新器${action}：${tasks} 个任务中有 ${failed} 个失败（${ratio}），超过上限 ${limit}。`,
   failureActionFires: (comparison, action) => zh`更新器比较：${comparison}，执行失败动作 ${action}。`,
-  ruleFailureAction: () => '失败任务的比例超过 --update-max-failure-ratio 时，执行失败动作。',
+  ruleFailureAction: (isRollback) =>
+    `失败任务的比例超过 --${isRollback ? 'rollback' : 'update'}-max-failure-ratio 时，执行失败动作。`,
   untilServiceChange: () => '在你更改服务之前不会有变化：已更新的任务保持原样。',
   rollbackOver: () => '不会再有变化：回滚已经结束。',
   replacedBeforeFailure: (replaced, slots) =>
@@ -70,6 +72,7 @@ export const updates: typeof english = {
       'leftover-tasks': '更新器遇到竞态：它退出得太晚，所以没有第二次更新来停止遗留的任务。',
       'early-updater': '新领导者的更新器遇到竞态：它自己替换了一个任务，于是要等待该任务所在的节点。',
     })[race],
+  reseeded: (seed) => zh`运行改用种子 ${seed} 继续。`,
   raceSet: (race, mode) => zh`操作者把竞态 ${race} 设为 ${mode}。`,
   ruleRace: (race, percent) => zh`真实的引擎约有 ${percent}% 的概率出现竞态 ${race} 的有害结果。`,
   avoidRace: (race, flags) => zh`要避免竞态 ${race}，请在下一次更新时加上 ${flags}。`,

@@ -1,6 +1,5 @@
 // The generated texts of chapters in Chinese.
 
-import { groupsOf } from '../../../../lab/base/groups.ts';
 import { list } from '../../../../lab/observe/catalogue/zh/format.ts';
 import { eventSentence } from '../../../../lab/observe/catalogue/zh/timeline.ts';
 import type { ChapterTexts } from '../en/chapters.ts';
@@ -26,11 +25,10 @@ export const chapterTexts: ChapterTexts = {
   headings: { timeline: '时间线', chapters: '章节', caveats: '注意事项' },
 
   event: eventSentence,
+  repeated: (machine, times) => `${machine}（${times} 次）`,
   tasks: ({ change, error }, tasks, seconds) => {
-    const places = groupsOf(tasks, ({ task }) => task).map(
-      (alike) => `${alike[0].task} 在 ${list(alike.map(({ machine }) => machine))}`,
-    );
-    return `${seconds > 0 ? `${seconds} 秒内` : ''}${changes[change]}：${list(places)}${error && `，${error}`}。`;
+    const places = tasks.map(([task, machines]) => `${task} 在 ${list(machines)}`);
+    return `${seconds > 0 ? `${seconds} 秒内` : ''}${changes[change]}：${list(places, '；')}${error && `，${error}`}。`;
   },
   commandFails: (line, output) =>
     `命令${line === undefined ? '' : ` ${line} `}失败${output ? `：${output}` : '。'}`,
@@ -42,7 +40,8 @@ export const chapterTexts: ChapterTexts = {
   slots: (service, fewest, most) =>
     `${service} 各槽位随时间的变化，其间有 ${fewest === most ? '' : `${fewest} 至 `}${most} 个任务在运行：`,
   someSlots: (service, shown, all) => `${service} 共 ${all} 个槽位，其中 ${shown} 个随时间的变化：`,
-  cells: { old: '旧', new: '新', waiting: '正在替换', both: '新旧并存', none: '无任务运行', failed: '失败' },
+  cells: { waiting: '仍在运行，等待替换', both: '新旧并存', none: '无任务运行', failed: '失败' },
+  spec: (image, number) => `${image}（第 ${number} 份定义）`,
   rollbackStarts: '开始回滚',
   pauses: '暂停',
 
