@@ -116,11 +116,12 @@ export default [
       );
 
       lab.say(
-        'The link is restored. manager3 has a higher term than the leader, but is told that it is no longer a member. It stops its Raft node.',
+        'The link is restored. manager3 has a higher term than the leader, but the others refuse its certificate. So it never learns of its removal, and keeps campaigning.',
       );
       lab.heal();
-      lab.until('manager3 to learn that it was removed', () => !lab.managers().includes('manager3'), '1m');
-      lab.expect('managers 2');
+      const healedTerm = lab.term('manager3');
+      lab.until('manager3 to campaign twice more', () => lab.term('manager3') > healedTerm + 1, '1m');
+      lab.expect('manager3 still runs its manager', lab.managers().includes('manager3'));
 
       lab.say('There is no election: the other two keep their leader and their term.');
       lab.wait('2m');

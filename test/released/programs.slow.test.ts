@@ -27,7 +27,13 @@ const mistaken: Record<string, readonly (string | undefined)[]> = {
   // An update takes the slots in random order (R-O75).
   'after-you.ts': ['check 6: the one that waits, though a port is free: expected ["edge.1"]', undefined],
   // After a long outage, managers take more than a few seconds to reconnect (R-R232).
-  'disruptive-servers.ts': ['check 5: its term: expected 2', undefined, `check 6: ${stepDown}`, undefined],
+  'disruptive-servers.ts': [
+    'check 4: the leader, a minute later',
+    undefined,
+    `check 6: ${stepDown}`,
+    // A removed node is refused before it can be told of its removal (R-R244).
+    'check 3: timed out after 1m waiting for manager3 to hear that it was removed',
+  ],
   'healing-hurts.ts': [`check 4: ${stepDown}`, undefined],
   // The old member stays reachable, because a new manager responds at its address.
   'lost-disk.ts': [
