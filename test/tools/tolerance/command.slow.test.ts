@@ -15,6 +15,7 @@ import { needs } from '../../support/installed.ts';
 import { nodeFlags } from '../../support/node-flags.ts';
 import { hasRedis, killAll, startWorker, TestRedis } from '../jobs/queue/programs.ts';
 import { temporaryFolder } from './files.ts';
+import { withoutOutages } from './without-outages.ts';
 
 const { folder, write } = temporaryFolder();
 afterAll(killAll);
@@ -153,7 +154,7 @@ describe('the answer of one process', () => {
     const partial = await swarmlab('tolerance merge shards');
     expect([partial.code, partial.out]).toEqual([1, expect.stringContaining('shard 2/2 is missing')]);
     expect(await shard(2)).toBe(0);
-    expect(await reportOf('merge shards')).toEqual(whole);
+    expect(await reportOf('merge shards')).toEqual(withoutOutages(whole));
     write('edited.json', readFileSync(join(folder, 'shards/2.json'), 'utf8').replaceAll('violated', 'held'));
     expect((await swarmlab('tolerance merge edited.json')).err).toContain('is not a complete result');
   });
@@ -172,7 +173,7 @@ describe('the answer of one process', () => {
     const { out } = await swarmlab(`tolerance ${slowJoin} --shard 1/1 --json`);
     expect(out).toContain('"joinRace":"lost"');
     write('only.json', out.trimEnd());
-    expect(await reportOf('merge only.json')).toEqual(unsharded);
+    expect(await reportOf('merge only.json')).toEqual(withoutOutages(unsharded));
   });
 
   test.skipIf(!hasRedis)('is that of a queue', async () => {

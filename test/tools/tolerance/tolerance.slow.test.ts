@@ -9,6 +9,7 @@ import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
 import { EverySet } from '../../../src/tools/tolerance/search.ts';
 import { groupSets } from '../../../src/tools/tolerance/set-groups.ts';
 import { temporaryFolder } from './files.ts';
+import { withoutOutages } from './without-outages.ts';
 
 const { write } = temporaryFolder();
 
@@ -174,7 +175,7 @@ test('the answer claims nothing for runs that are missing, and ignores supersets
   const [{ plan }, { outcomes }] = [prepared, sweep];
   expect(outcomes).toHaveLength(40);
   expect([answerOf(plan, outcomes.toReversed())]).toEqual(
-    (await tolerance(file, { seeds: ['1', '2'] })).files,
+    withoutOutages((await tolerance(file, { seeds: ['1', '2'] })).files),
   );
   expect(answerOf(plan, [])).toMatchObject({ tolerates: 0, minimalFailures: [], complete: false });
   expect(answerOf(plan, outcomes.slice(1))).toMatchObject({ tolerates: 0, complete: false });

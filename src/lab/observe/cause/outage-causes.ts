@@ -3,7 +3,7 @@
 
 import { groupsOf } from '../../base/groups.ts';
 import { byDescending } from '../../base/order.ts';
-import type { Cause } from './cause.ts';
+import type { Cause, Shortfall } from './cause.ts';
 import { isBlocked } from './cause-of.ts';
 
 /**
@@ -21,11 +21,15 @@ export function longestCause(readings: readonly Cause[]): Cause | undefined {
   );
   const [worst] = longest?.toSorted(byDescending((each) => ('running' in each ? -each.running : 0))) ?? [];
   if (worst?.kind !== 'shortfall' || worst.obstacle.kind === 'no node') return worst;
-  // Later readings no longer show where the replicas ran.
-  const [crowding] = readings.flatMap((each) =>
-    each.kind === 'shortfall' && each.service.id === worst.service.id ? (each.crowding ?? []) : [],
+  // Later readings no longer show where the replicas ran, or that a machine which has returned was away.
+  const earlier = readings.flatMap((each) =>
+    each.kind === 'shortfall' && each.service.id === worst.service.id ? each : [],
   );
-  return { ...worst, ...(crowding && { crowding }) };
+  const crowding = earlier.find((each) => each.crowding !== undefined)?.crowding;
+  const isFirstLoss = ({ loss }: Shortfall): boolean =>
+    worst.loss?.kind === 'given up' && loss?.kind === 'machine' && loss.task.id === worst.loss.task.id;
+  const loss = earlier.find(isFirstLoss)?.loss;
+  return { ...worst, ...(crowding && { crowding }), ...(loss && { loss }) };
 }
 
 /** The cause of an outage that goes on. If its last cause will not pass by itself, that one takes the most time. */
