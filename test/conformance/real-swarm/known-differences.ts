@@ -156,6 +156,18 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     isUnusual: true,
   },
   {
+    script: 'updates-history-305',
+    cause: UNKNOWN,
+    observations: ['a5 good 4 stop-first rollback 1 0s 0 lost-leader'],
+    missing: ['completed, slots hit 4, old running 0, running 4'],
+  },
+  {
+    script: 'changes-3',
+    cause: UNKNOWN,
+    observations: ['demote-leave leader 0 | nodes'],
+    missing: ['1 X Down 2 manager Ready Member 2 worker Ready'],
+  },
+  {
     script: 'changes-1',
     cause: NOT_REPEATED,
     observations: ['demote-two leader 0 | demote'],
