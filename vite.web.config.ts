@@ -6,6 +6,7 @@ import { lessonTexts } from './bundling/lesson-texts.ts';
 import { licenses } from './bundling/licenses.ts';
 import { oneFile } from './bundling/one-file.ts';
 import { ruleTexts } from './bundling/rule-texts.ts';
+import { trimmedModules } from './bundling/trimmed-modules.ts';
 
 const licensePlugins = licenses();
 
@@ -15,10 +16,10 @@ export default defineConfig({
   base: './',
   define: { FIRST_FRAME: JSON.stringify(firstFrame) },
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
-  plugins: [licensePlugins.build, lessonTexts(), ruleTexts(), oneFile()],
+  plugins: [licensePlugins.build, trimmedModules(), lessonTexts(), ruleTexts(), oneFile()],
   worker: {
     format: 'es',
-    plugins: () => [licensePlugins.worker],
+    plugins: () => [licensePlugins.worker, trimmedModules()],
     // These keep the download within its budget. The licenses are in a file of their own.
     rolldownOptions: {
       checks: { bundlerTimings: false },
@@ -29,8 +30,16 @@ export default defineConfig({
         // The playground needs all its static imports at once. As one chunk, they need no lists of exports.
         codeSplitting: {
           groups: [
-            { name: 'start', tags: ['$initial'], priority: 1 },
-            { name: 'lab', test: /worker[\\/]playground\.ts$/ },
+            { name: 'start', tags: ['$initial'], priority: 3 },
+            { name: 'lab', test: /worker[\\/]playground\.ts$/, priority: 2 },
+            // The stack check and the lessons share most of the code that judges and reports.
+            {
+              name: 'reports',
+              test: /src[\\/]tools[\\/](?!lessons|stack-check[\\/]catalogue[\\/](?:zh|chinese))/,
+              minShareCount: 2,
+              priority: 1,
+            },
+            { name: 'lesson', test: /worker[\\/](?:lesson-run|read-lesson)\.ts$/ },
           ],
         },
       },
@@ -44,6 +53,10 @@ export default defineConfig({
     cssCodeSplit: false,
     // Only the HTML preloads modules: in the playground as one file, a script has no URL to preload from.
     modulePreload: { resolveDependencies: (_, files, { hostType }) => (hostType === 'html' ? files : []) },
-    rolldownOptions: { checks: { bundlerTimings: false } },
+    rolldownOptions: {
+      checks: { bundlerTimings: false },
+      optimization: { inlineConst: { mode: 'all' } },
+      output: { comments: false },
+    },
   },
 });
