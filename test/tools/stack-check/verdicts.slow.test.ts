@@ -49,6 +49,8 @@ describe('every service is observed', () => {
     const [service = ''] = result.facts.find(({ name }) => name === 'silent-manager')?.services ?? [];
     expect(cell(result, service, trial)?.verdict).toBe('not applicable');
     expect(found(result)).toEqual([]);
+    // An updater that waits for the lost leader's task leaves no service untested.
+    expect([1, 2, 3].map((n) => cell(result, `agent${n}`, trial)?.verdict)).not.toContain('not tested');
   });
 
   test('a crash loop is not a recovery', async () => {

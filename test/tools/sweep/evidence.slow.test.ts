@@ -8,6 +8,7 @@ import { toleranceMergeCommand } from '../../../src/apps/cli/tolerance.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { cli } from '../../support/built.ts';
 import { needs } from '../../support/installed.ts';
+import { withoutOutages } from '../tolerance/without-outages.ts';
 import { commandsOnScripts } from './commands.ts';
 
 const { write, run, campaign, search } = commandsOnScripts();
@@ -288,7 +289,8 @@ test('the shards of a search may stand in one file', async () => {
     (await search([small], { shard: { number, of: 2 }, json: true })).out;
   const file = write('both.json', (await shard(1)) + (await shard(2)));
   const { code, out } = await captured(() => toleranceMergeCommand([file], { json: true }));
-  expect([code, out]).toEqual([0, (await search([small], { json: true })).out]);
+  const whole = JSON.parse((await search([small], { json: true })).out);
+  expect([code, JSON.parse(out)]).toEqual([0, withoutOutages(whole)]);
 });
 
 test('SIGTERM to the process group lets the seeds in progress finish', async () => {

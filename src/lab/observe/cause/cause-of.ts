@@ -250,7 +250,7 @@ function stuckSuccessor(scope: ServiceScope, slots: readonly Slot[]): Shortfall 
 }
 
 /** Finds a new task whose node went down before it ran. The updater awaits it even after it is replaced. */
-function lostSuccessor(scope: ServiceScope) {
+export function lostSuccessor(scope: ServiceScope) {
   const { swarm, state, service } = scope;
   const reactors = swarm.leadership()?.reactors;
   const update =

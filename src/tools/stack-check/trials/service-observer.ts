@@ -3,6 +3,7 @@
 // the project's default properties.
 
 import { shareNetwork } from '../../../lab/observe/addresses.ts';
+import { lostSuccessor } from '../../../lab/observe/cause/cause-of.ts';
 import { findUnreported } from '../../../lab/observe/cause/silence.ts';
 import { ConvergenceCache } from '../../../lab/observe/converged.ts';
 import { type Harm, outageHarm } from '../../../lab/observe/harm.ts';
@@ -55,6 +56,8 @@ export interface ServiceObservation {
   readonly memoryKill: MemoryKill | undefined;
   /** What was missing when a step ended; undefined if the service had recovered by itself. */
   readonly shortfall: Shortfall | undefined;
+  /** Set if a step ended while the updater of a global service waited for its task on a lost machine. */
+  readonly awaitsLostTask?: true;
   /** Set if a step ended while a silent manager kept the service from recovering, or its update from ending. */
   readonly awaitsSilentManager?: true;
 }
@@ -103,6 +106,7 @@ export class ServiceObserver {
   #memoryKill: MemoryKill | undefined;
   #shortfall: Shortfall | undefined;
   #awaitsSilentManager = false;
+  #awaitsLostTask = false;
 
   /** @param all the observed services of the stack */
   constructor(swarm: Swarm, service: StackService, all: readonly StackService[]) {
@@ -178,9 +182,11 @@ export class ServiceObserver {
     this.#rejection ||= rejected?.status.err ?? '';
     this.#memoryKill ??= memoryKillOf(this.service, this.#swarm, this.#began);
     const service = state?.get('service', this.service.id);
-    if (state && service && (!this.#isStable || isUpdating(service)))
-      this.#awaitsSilentManager ||=
-        findUnreported({ swarm: this.#swarm, state, service }, tasks) !== undefined;
+    if (state && service && (!this.#isStable || isUpdating(service))) {
+      const scope = { swarm: this.#swarm, state, service };
+      this.#awaitsSilentManager ||= findUnreported(scope, tasks) !== undefined;
+      this.#awaitsLostTask ||= service.spec.mode.kind === 'global' && lostSuccessor(scope).lost !== undefined;
+    }
     if (this.#isStable) return;
     if (!this.#running.isMet) this.#harmAtEnd ??= outageHarm(this.#swarm, this.service.fullName);
     const pending = tasks.filter(
@@ -209,6 +215,7 @@ export class ServiceObserver {
       memoryKill: this.#memoryKill,
       rejection: this.#rejection,
       shortfall: this.#shortfall,
+      ...(this.#awaitsLostTask && { awaitsLostTask: true }),
       ...(this.#awaitsSilentManager && { awaitsSilentManager: true }),
     };
   }
