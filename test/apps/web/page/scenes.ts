@@ -479,7 +479,7 @@ service update paused: update paused due to failure or early termination of task
     next: msg('untilServiceChange'),
     youCan: [{ text: msg('rollBack'), command: 'docker service rollback api' }],
     rule: {
-      text: msg('ruleFailureAction'),
+      text: msg('ruleFailureAction', false),
       tag: 'src',
       reference: 'R-O88',
     },
