@@ -75,7 +75,8 @@ const retransmissions = {
 /**
  * A real agent's first session has its own connection (R-R187), so this one stalls only with the next session, one
  * call timeout later. The clock is set back at this time, between two retransmissions. In a shorter outage, the
- * stalled connection stands in for that session's own retransmissions.
+ * stalled connection stands in for that session's own retransmissions. The delay was recorded only for a leader that
+ * has been replaced, so a manager that is still without a leader does not get it.
  */
 const earlyStallCorrectedAt = 40 * second;
 
@@ -117,12 +118,14 @@ export function afterRefusal(connection: Connection, random: Random): Connection
 
 /**
  * Advances a connection by `interval`.
+ * @param hasLeader whether this manager knows a leader
  * @returns the new state, and whether a packet goes out: a retransmission or a connection attempt
  */
 export function advanceConnection(
   connection: Connection,
   interval: number,
   random: Random,
+  hasLeader = false,
 ): { readonly connection: Connection; readonly probe: boolean } {
   const isDue = (times: readonly number[], elapsed: number): boolean =>
     times.some((at) => elapsed - interval < at && at <= elapsed);
@@ -137,8 +140,10 @@ export function advanceConnection(
     }
     case 'unacknowledged': {
       const elapsed = connection.elapsed + interval;
-      if (connection.early && elapsed >= earlyStallCorrectedAt)
-        return { connection: { state: 'unacknowledged', elapsed: elapsed - agentCallTimeout }, probe: false };
+      if (connection.early && elapsed >= earlyStallCorrectedAt) {
+        const corrected = hasLeader ? elapsed - agentCallTimeout : elapsed;
+        return { connection: { state: 'unacknowledged', elapsed: corrected }, probe: false };
+      }
       const slow = connection.slow || (isDue([eighthRetransmission], elapsed) && random(2) === 0);
       const { times, giveUpAt } = retransmissions[slow ? 'slow' : 'fast'];
       if (elapsed >= giveUpAt) return dial(0);

@@ -4,7 +4,7 @@
 
 import type { Member } from '../model/calls.ts';
 import { second } from '../model/duration.ts';
-import { reportSnapshot, reportUnreachable } from '../raft/index.ts';
+import { NONE, reportSnapshot, reportUnreachable } from '../raft/index.ts';
 import type { RecordedPeer } from '../sim/addresses.ts';
 import {
   advanceConnection,
@@ -150,7 +150,8 @@ export function advanceConnections(context: ManagerContext, manager: ManagerStat
     // A manager dials every member, also a follower to which it has nothing to send.
     peer.source ??= context.addresses.current(context.host);
     if (peer.connection.state === 'idle') continue;
-    const { connection, probe } = advanceConnection(peer.connection, interval, jitter(context));
+    const hasLeader = manager.raft.leader !== NONE;
+    const { connection, probe } = advanceConnection(peer.connection, interval, jitter(context), hasLeader);
     peer.connection = connection;
     if (connection.state === 'dialing') peer.source = undefined;
     const member = manager.members.get(raftId);

@@ -79,16 +79,16 @@ it.each([
   ['a first session', false, 58, 65],
   ['a command', true, 52, 55],
 ])('R-R187, R-R235: the eighth retransmission after %s', (_, hasCommand, earliest, latest) => {
-  const swarm = assembledSwarm(2, 0);
+  const swarm = assembledSwarm(3, 0);
   const leaderId = managerAt(swarm, 'manager1').raft.id;
   crash(swarm, 'manager1');
-  if (hasCommand)
-    swarm.sendCommand('manager2', { kind: 'node.call', call: { method: 'list', kind: 'node' } });
+  for (const name of hasCommand ? ['manager2', 'manager3'] : [])
+    swarm.sendCommand(name, { kind: 'node.call', call: { method: 'list', kind: 'node' } });
   swarm.advance(40 * second);
+  const leader = managerAt(swarm, awaitLeader(swarm));
   restart(swarm, 'manager1');
-  const follower = managerAt(swarm, 'manager2');
   const at =
-    40 + timed(swarm, () => swarm.runUntil(() => isConnected(follower, leaderId), 60 * second)) / second;
+    40 + timed(swarm, () => swarm.runUntil(() => isConnected(leader, leaderId), 60 * second)) / second;
   expect(at).toBeGreaterThan(earliest);
   expect(at).toBeLessThan(latest);
 });
