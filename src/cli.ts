@@ -82,11 +82,12 @@ const program = new Command('swarmlab')
 let exitCode: number = exitCodes.passed;
 
 /**
- * Runs a command that has a verdict. The exit code is a failure until the command ends, in case its output is
+ * Runs a search, or a merge of searches. The exit code is a failure until the command ends, in case its output is
  * cut off, as by `| head`.
  */
 async function judged(command: () => Promise<number>): Promise<void> {
   exitCode = exitCodes.failed;
+  (await import('./tools/jobs/compiler-flags.ts')).useSearchFlags();
   exitCode = await command();
 }
 

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import { addRunValue, type RunValue } from '../io/hiding/masks.ts';
+import { searchFlags } from './compiler-flags.ts';
 import type { Job } from './job.ts';
 
 /** The child's program: a source file in a checkout, and a separate entry point in the package. */
@@ -48,7 +49,7 @@ export class JobProcess<Outcome> {
   #start(): ChildProcess {
     assert(program !== undefined, 'the package has the program of its processes');
     const child = fork(program, {
-      execArgv: [...process.execArgv, youngGeneration],
+      execArgv: [...process.execArgv, youngGeneration, ...searchFlags],
       // A signal to the parent's process group would end the child before it has set its handlers.
       detached: process.platform !== 'win32',
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
