@@ -100,6 +100,7 @@ export class ContainerTracker {
   #version = 0;
   /** How many healthy containers have been told to stop. */
   #stops = 0;
+  #events = 0;
 
   /** A swarm has one tracker, because a watcher stays for the life of its world. */
   static of(swarm: Swarm): ContainerTracker {
@@ -112,7 +113,9 @@ export class ContainerTracker {
     this.#swarm = swarm;
     swarm.watch({
       event: ({ to, body }) => {
-        if (!isBackgroundTraffic(body)) this.#staleMachines.add(to);
+        if (isBackgroundTraffic(body)) return;
+        this.#staleMachines.add(to);
+        this.#events += 1;
       },
     });
   }
@@ -144,6 +147,11 @@ export class ContainerTracker {
   /** Like `version`, but it also increases when a container is told to stop. */
   get versionWithStops(): number {
     return this.version + this.#stops;
+  }
+
+  /** Counts the events that may have changed a machine or its containers. */
+  get events(): number {
+    return this.#events;
   }
 
   /** How many of a service's healthy containers were told to stop. Load balancers have dropped them. */

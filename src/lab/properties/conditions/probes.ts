@@ -109,6 +109,21 @@ function dataProbe(service: string, swarm: Swarm, use: ProbeUse, saved: ProbeSta
   };
 }
 
+/** Convergence depends on the managers' store, and on the containers and daemons of the machines. */
+class ConvergenceChanges {
+  readonly #managers: ManagerChanges;
+  readonly #containers: ContainerTracker;
+
+  constructor(swarm: Swarm) {
+    this.#managers = ManagerChanges.of(swarm);
+    this.#containers = ContainerTracker.of(swarm);
+  }
+
+  get version(): number {
+    return this.#managers.version + this.#containers.events;
+  }
+}
+
 function convergedProbe(service: string | undefined, host: PropertyHost): Probe {
   const { inspector, swarm } = host;
   const holds = () => inspector.converged(service);
@@ -118,6 +133,7 @@ function convergedProbe(service: string | undefined, host: PropertyHost): Probe 
       .filter((name) => !inspector.converged(name));
   const probe: Probe = {
     holds,
+    inputs: inputsOf(new ConvergenceChanges(swarm)),
     found: () => {
       if (service !== undefined) return `${service} has ${holds() ? '' : 'not '}converged`;
       const names = waiting();
