@@ -82,6 +82,8 @@ export function releaseOf(reported: string): Release {
 }
 
 export function hasChange(reported: string, change: EngineChange): boolean {
+  // Each request asks, and the default engine is older than every change.
+  if (reported === defaultEngine) return false;
   return !isOlder(releaseOf(reported).version, changedIn[change]);
 }
 

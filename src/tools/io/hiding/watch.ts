@@ -35,10 +35,10 @@ export function hideValuesIn(session: Session): void {
     swarm.onCommand = (command) => finder.request(command);
     addNames(swarm.world.hostNames());
     // A world that was loaded or copied has had commands already.
-    for (const { input, sender } of swarm.world.journal) {
-      if (sender !== undefined) finder.command(sender.words);
-      if (input.kind === 'command') finder.request(input.body);
-    }
+    const { journal } = swarm.world;
+    // A command that polls has many entries.
+    for (const words of new Set(journal.map(({ sender }) => sender?.words))) if (words) finder.command(words);
+    for (const { input } of journal) if (input.kind === 'command') finder.request(input.body);
   };
   watchWorld();
   session.onWorldReplaced(watchWorld);
@@ -208,7 +208,8 @@ function hideNamedValue(name: string, separator: string, value: string): void {
 }
 
 function hideKnownForms(text: string): void {
-  for (const form of credentialForms)
+  // `matchAll` copies its expression, which costs more than a search.
+  for (const form of credentialForms.filter((each) => text.search(each) >= 0))
     for (const [, prefix = '', value = ''] of text.matchAll(form))
       if (!isPath(value)) hideCredential(value, [prefix]);
   // The short part of a hash is its cost.
