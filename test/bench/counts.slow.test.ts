@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { captured } from '../apps/cli/captured.ts';
 import { budgetOf, readRecorded } from './budget.ts';
-import { rowsOf, searches, workOf } from './counts.ts';
+import { failingSearch, rowsOf, searches, workOf } from './counts.ts';
 
 const recorded = readRecorded();
 
@@ -14,6 +14,15 @@ test.each(Object.entries(searches))('%s makes no run twice, and meets its budget
       expect(isMet, `${row.name}: ${row.value}, but the budget is ${text}`).toBe(true);
       expect(row.value, `${row.name} have changed: run \`npm run counts\``).toBe(recorded[row.name]?.value);
     }
+    return 0;
+  });
+});
+
+// Outcomes travel between processes as data, so shrinking starts with the failed run and the run without faults.
+// Its result is confirmed with all properties, and here one run for the odds happens to equal a random run.
+test('a campaign that fails repeats only four runs for its report', async () => {
+  await captured(async () => {
+    expect((await workOf(failingSearch)).repeatedRuns).toBe(4);
     return 0;
   });
 });

@@ -1,4 +1,4 @@
-// Small searches of each front end, whose runs and events are counted. None finds a violation.
+// Small searches of each front end, whose runs and events are counted.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -21,10 +21,10 @@ const stack = ['services:', '  web: { image: nginx, deploy: { replicas: 2 } }'];
 const seeds = ['1', '2', '3'];
 const faults = { kinds: ['crash'], targets: ['workers'], concurrent: 1, rounds: 1 } as const;
 
-async function campaign(file: string, properties: readonly string[] = []): Promise<void> {
+async function campaign(file: string, properties: readonly string[] = [], expected = 0): Promise<void> {
   const { kinds: faultKinds, ...scope } = faults;
   const code = await campaignCommand(file, { ...scope, faultKinds, seeds, property: properties, workers: 1 });
-  if (code !== 0) throw new Error(`the campaign has exited with ${code}`);
+  if (code !== expected) throw new Error(`the campaign has exited with ${code}`);
 }
 
 function propertyTest(file: string): Promise<void> {
@@ -50,6 +50,12 @@ export const searches: Readonly<Record<string, Search>> = {
   'a tolerance search': ['a.sh', update, toleranceSearch],
   '`assertScenario`': ['a.sh', update, (file) => assertScenario(file, { seeds })],
 };
+
+export const failingSearch: Search = [
+  'a.sh',
+  ['lab cluster --managers 1 --workers 2', create.replace('--replicas 2 ', '')],
+  (file) => campaign(file, ['web.running >= 1 within 10s'], 1),
+];
 
 export async function benchCounts(): Promise<BenchRow[]> {
   const rows: BenchRow[] = [];

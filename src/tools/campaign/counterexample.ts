@@ -3,13 +3,14 @@
 
 import { isSameFailure, type PropertyFailure } from '../../lab/properties/failure.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
-import { type FaultSchedule, parseSchedule } from '../../lab/session/faults/schedule.ts';
+import { type FaultSchedule, parseSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { LostZone } from '../../lab/session/faults/zones.ts';
 import type { Session } from '../../lab/session/session.ts';
 import { savedRaces } from '../../simulation/model/races.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
+import { lengthOf } from '../search/evidence.ts';
 import type { SeedOutcome } from './outcome.ts';
 import { type SavedCounterexample, servicesHit } from './saved.ts';
 import { shrinkSchedule } from './shrink-schedule.ts';
@@ -61,10 +62,21 @@ export async function counterexampleOf(
     let events = 0;
     let limit: EventLimit | undefined;
     let zones: readonly LostZone[] | undefined;
-    const onSession = ({ properties }: Session): void => {
-      properties.isMonitored = only(focus);
-    };
+    /** The last run that failed in the same way, if it has monitored all properties. */
+    let complete: Counterexample | undefined;
+    /** How long the workload took under each schedule that has passed. An earlier `until` changes nothing. */
+    const lengths = new Map<string, number>();
     const fails = async (schedule: FaultSchedule): Promise<boolean> => {
+      const { until = 0, ...endless } = schedule;
+      if (until <= (lengths.get(scheduleText(endless)) ?? -1)) return false;
+      let hasAllMonitors = true;
+      const onSession = ({ properties }: Session): void => {
+        if (focus === undefined) return;
+        properties.isMonitored = (property) => {
+          hasAllMonitors &&= property === focus;
+          return property === focus;
+        };
+      };
       const faults = fromSchedule(schedule);
       const checked = await checkDefinition(
         subject,
@@ -75,19 +87,22 @@ export async function counterexampleOf(
       limit ??= eventLimitOf(checked);
       // With `by`, the test is about the loss of whole zones, so a counterexample is not shrunk to a part of one.
       zones ??= subject.scope?.by === undefined ? [] : checked.run.session.faults.zones;
-      const isSame = isSameFailure(checked.broken, original.failure);
-      if (isSame) failing.unshift(schedule);
-      return isSame;
+      const { broken } = checked;
+      if (broken === undefined && until === 0) lengths.set(scheduleText(endless), lengthOf(checked.run));
+      if (broken === undefined || !isSameFailure(broken, original.failure)) return false;
+      failing.unshift(schedule);
+      complete = hasAllMonitors ? { schedule, failure: broken, checked } : undefined;
+      return true;
     };
     if (!(await fails(original.schedule))) return undefined;
     const schedule = await shrinkSchedule(original.schedule, fails, () => mayContinue(events), zones);
-    const confirmed = await confirm(subject, { ...original, schedule });
+    const confirmed = complete ?? (await confirm(subject, { ...original, schedule }));
     return confirmed && { ...confirmed, larger: failing.slice(1), focus };
   };
   return (await shrinkWith(original.failure.property)) ?? (await shrinkWith(undefined));
 }
 
-/** Repeats a run with all properties. Undefined if it does not fail in the same way. */
+/** Repeats a run. Undefined if it does not fail in the same way. */
 export async function confirm(
   subject: TestDefinition,
   { seed, schedule, failure }: FailedRun,
@@ -111,9 +126,4 @@ export async function withMeaning(
     checked.run.session.metRaces.some((met) => met.name === name && met.isHarmful),
   );
   return { ...saved, ...(Object.keys(hit).length > 0 && { hit }), ...(races.length > 0 && { races }) };
-}
-
-/** A filter for `isMonitored` that selects only the property `focus`. Without a focus, all are monitored. */
-export function only(focus: string | undefined): ((property: string) => boolean) | undefined {
-  return focus === undefined ? undefined : (property) => property === focus;
 }

@@ -3,7 +3,6 @@
 
 import { isSameFailure } from '../../lab/properties/failure.ts';
 import { type FaultSchedule, parseSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
-import type { Session } from '../../lab/session/session.ts';
 import { layoutOf } from '../../lab/setup/layout.ts';
 import { races } from '../../simulation/model/races.ts';
 import type { CheckedFailure, Odds, RunFailure } from '../diagnosis/diagnose.ts';
@@ -11,7 +10,7 @@ import type { OutageLength } from '../diagnosis/outage.ts';
 import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { eventLimitOf } from '../run/event-limit.ts';
 import { optionalStep } from '../run/optional-step.ts';
-import { eventBudget, type MayContinue, only } from './counterexample.ts';
+import { eventBudget, type MayContinue } from './counterexample.ts';
 import { aimedFaults, servicesHit, withZones } from './saved.ts';
 
 const maxSeeds = 20;
@@ -31,19 +30,16 @@ interface Rerun {
 export class Reruns {
   readonly #subject: TestDefinition;
   readonly #original: CheckedFailure;
-  readonly #focus: string | undefined;
   readonly #cache = new Map<string, Rerun>();
   /** The seeds to try, in order. */
   readonly seeds: readonly string[];
   /** The number of events that all reruns have simulated so far, for `mayContinue`. */
   events = 0;
 
-  /** @param focus the only property to monitor. Default: all */
-  constructor(subject: TestDefinition, original: CheckedFailure, focus?: string) {
+  constructor(subject: TestDefinition, original: CheckedFailure) {
     // Keep going after another failure, which could otherwise hide this one.
     this.#subject = { ...subject, ...eventLimitOf(original.checked), keepsGoing: true };
     this.#original = original;
-    this.#focus = focus;
     this.seeds = Array.from({ length: maxSeeds + 1 }, (_, i) => String(i + 1))
       .filter((seed) => seed !== original.checked.run.session.beginning.seed)
       .slice(0, maxSeeds);
@@ -78,13 +74,10 @@ export class Reruns {
 
   async #simulate(schedule: FaultSchedule, seed: string): Promise<Rerun> {
     const { checked, failure } = this.#original;
-    const onSession = ({ properties }: Session): void => {
-      properties.isMonitored = only(this.#focus);
-    };
     const { run, workloadFailure } = await checkDefinition(
       this.#subject,
       { seed, faults: checked.run.session.faults.hasSource ? this.#faultsOf(schedule) : undefined },
-      { hasStory: false, onSession },
+      { hasStory: false },
     );
     const { properties, beginning, swarm, faults } = run.session;
     this.events += swarm.world.handled;

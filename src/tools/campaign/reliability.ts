@@ -42,7 +42,7 @@ export async function mostReliable(
   mayContinue: MayContinue,
 ): Promise<ReliableCounterexample> {
   const { seed } = smallest.checked.run.session.beginning;
-  const reruns = new Reruns(subject, smallest, smallest.focus);
+  const reruns = new Reruns({ ...subject, focus: smallest.focus }, smallest);
   let { schedule } = smallest;
   const candidates = [schedule, ...smallest.larger.filter((each) => faultsKey(each) === faultsKey(schedule))];
   const failing: string[] = [];

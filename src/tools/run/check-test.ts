@@ -28,6 +28,8 @@ export interface CheckOptions extends TestOptions {
   readonly maxEvents?: number;
   /** Which machines the test lets its faults hit. It decides which zones a run reports as lost. */
   readonly scope?: FaultScope | undefined;
+  /** The only property to monitor, which is much faster if others send requests. Default: all. */
+  readonly focus?: string | undefined;
 }
 
 export interface FailedCommand extends CommandError {
@@ -80,6 +82,7 @@ export interface TestDefinition
       | 'excuses'
       | 'maxEvents'
       | 'scope'
+      | 'focus'
     > {
   /** Awaited after each run, also after a run that only helps to plan a search. It may throw to end the sweep. */
   readonly afterRun?: (checked: CheckedRun) => Promise<void>;
@@ -105,7 +108,7 @@ export const workloadSucceeds = 'the workload succeeds';
 /** @throws as `runTest` */
 export async function checkTest(
   test: Test,
-  { maxEvents, scope = {}, ...options }: CheckOptions = {},
+  { maxEvents, scope = {}, focus, ...options }: CheckOptions = {},
 ): Promise<CheckedRun> {
   const failed: FailedCommand[] = [];
   const reported = new Map<PropertyFailure, ReportedCause>();
@@ -119,6 +122,7 @@ export async function checkTest(
     onSession: (session) => {
       startedSession = session;
       session.faults.scope = scope;
+      if (focus !== undefined) session.properties.isMonitored = (property) => property === focus;
       counter.watch(session);
       session.onWorldReplaced(() => counter.watch(session));
       if (maxEvents !== undefined) stopAfter(session, maxEvents);

@@ -88,9 +88,14 @@ export function scheduleReplayer(
     },
     examine: async (original, mayContinue) => {
       const failed = failedRunOf(original.outcome);
-      const found = subject && failed && (await confirm(subject, failed));
-      if (subject === undefined || found === undefined) return original;
-      return { ...original, ...(await withOdds(subject, await withOutage(subject, found), mayContinue)) };
+      if (subject === undefined || failed === undefined) return original;
+      // The violation may depend on the other properties.
+      for (const each of [{ ...subject, focus: failed.failure.property }, subject]) {
+        const found = await confirm(each, failed);
+        if (found !== undefined)
+          return { ...original, ...(await withOdds(each, await withOutage(each, found), mayContinue)) };
+      }
+      return original;
     },
   };
 }
