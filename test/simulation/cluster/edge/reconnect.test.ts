@@ -85,7 +85,7 @@ it.each([
   for (const name of hasCommand ? ['manager2', 'manager3'] : [])
     swarm.sendCommand(name, { kind: 'node.call', call: { method: 'list', kind: 'node' } });
   swarm.advance(40 * second);
-  const leader = managerAt(swarm, awaitLeader(swarm));
+  const leader = managerAt(swarm, swarm.leader() ?? '');
   restart(swarm, 'manager1');
   const at =
     40 + timed(swarm, () => swarm.runUntil(() => isConnected(leader, leaderId), 60 * second)) / second;
