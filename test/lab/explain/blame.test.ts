@@ -1,7 +1,7 @@
 // An explanation names the command that is the cause, and no innocent one.
 
 import { expect, test } from 'vitest';
-import { timerOrigin } from '../../../src/lab/explain/causes/origins.ts';
+import { timerOrigin } from '../../../src/lab/explain/origins/origins.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { explainerAfter } from './explainer.ts';
 import { play } from './harness.ts';

@@ -1,7 +1,7 @@
 // The length and the origin of an outage that is over.
 
 import { expect, test } from 'vitest';
-import { timerOrigin } from '../../../src/lab/explain/causes/origins.ts';
+import { timerOrigin } from '../../../src/lab/explain/origins/origins.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { runWith } from '../shell/run.ts';
 import { explainerAfter } from './explainer.ts';

@@ -3,8 +3,8 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { causesOf } from '../../../src/lab/explain/causes/causes.ts';
 import { chainOf } from '../../../src/lab/explain/explanation.ts';
+import { causesOf } from '../../../src/lab/explain/origins/causes.ts';
 import { type Change, RunRecord } from '../../../src/lab/explain/record.ts';
 import type { SwarmWorld } from '../../../src/simulation/cluster/types.ts';
 import { caseCount } from '../../support/cases.ts';

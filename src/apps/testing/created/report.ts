@@ -8,7 +8,7 @@ import { count, listOf } from '../../../lab/base/wording.ts';
 import { english } from '../../../lab/explain/catalogue/english.ts';
 import { msg, render } from '../../../lab/explain/catalogue/message.ts';
 import { causeText } from '../../../lab/explain/cause-text.ts';
-import { stillInForce } from '../../../lab/explain/causes/faults-in-force.ts';
+import { stillInForce } from '../../../lab/explain/origins/faults-in-force.ts';
 import type { Cause } from '../../../lab/observe/cause/cause.ts';
 import { causeAmong, causeOf } from '../../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../../lab/observe/cause/reads.ts';

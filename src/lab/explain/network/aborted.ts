@@ -2,10 +2,10 @@
 
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { causesOf } from '../causes/causes.ts';
-import { linkAt, rootLink } from '../causes/links.ts';
-import { originLinks } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import { causesOf } from '../origins/causes.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
+import { originLinks } from '../origins/origins.ts';
 import { duration, fitLine } from '../phrases.ts';
 import { containerOf, type Event, type RunRecord } from '../record.ts';
 import type { Request } from './recorded-requests.ts';

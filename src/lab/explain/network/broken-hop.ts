@@ -2,8 +2,8 @@
 
 import type { Hop } from '../../../simulation/model/networking/traffic.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { linkAt } from '../causes/links.ts';
 import type { ChainLink, CitedRule } from '../diagnosis.ts';
+import { linkAt } from '../origins/links.ts';
 import type { RunRecord } from '../record.ts';
 import type { Request } from './recorded-requests.ts';
 

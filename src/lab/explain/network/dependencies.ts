@@ -6,11 +6,11 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { serviceAnswering } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { specLinks } from '../causes/origins.ts';
 import type { ChainLink, CitedRule, Diagnosis, Fix } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { type Advice, verifiedAdvice } from '../future/trial.ts';
+import { specLinks } from '../origins/origins.ts';
 import { list } from '../phrases.ts';
 import { containerOf, type RunRecord, stateOf } from '../record.ts';
 

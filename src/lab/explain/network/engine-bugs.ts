@@ -5,11 +5,11 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type EngineBug, findBug } from '../../observe/engine-bugs.ts';
 import { msg } from '../catalogue/message.ts';
-import { causesOf } from '../causes/causes.ts';
 import type { CitedRule, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { causesOf } from '../origins/causes.ts';
 import { list } from '../phrases.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 

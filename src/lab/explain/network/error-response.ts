@@ -4,9 +4,9 @@ import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { runningContainersOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { linkAt } from '../causes/links.ts';
-import { specLinks } from '../causes/origins.ts';
 import type { Diagnosis } from '../diagnosis.ts';
+import { linkAt } from '../origins/links.ts';
+import { specLinks } from '../origins/origins.ts';
 import type { RunRecord } from '../record.ts';
 import type { Request } from './recorded-requests.ts';
 

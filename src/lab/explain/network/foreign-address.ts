@@ -1,8 +1,8 @@
 // Explains a request that was lost because its address is that of a task on a network that the client is not on.
 
 import { type Message, msg } from '../catalogue/message.ts';
-import { specLinks } from '../causes/origins.ts';
 import type { Diagnosis } from '../diagnosis.ts';
+import { specLinks } from '../origins/origins.ts';
 import { fitLine } from '../phrases.ts';
 import { containerOf, type RunRecord } from '../record.ts';
 import type { Request } from './recorded-requests.ts';

@@ -2,8 +2,8 @@
 
 import { addressInHosts } from '../../../simulation/model/networking/hosts-file.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { specLinks } from '../causes/origins.ts';
 import type { Diagnosis } from '../diagnosis.ts';
+import { specLinks } from '../origins/origins.ts';
 import { fitLine } from '../phrases.ts';
 import { containerOf, type RunRecord } from '../record.ts';
 import type { Request } from './recorded-requests.ts';

@@ -14,10 +14,10 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import type { Input } from '../../../simulation/sim/event.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { rootLink } from '../causes/links.ts';
 import type { CitedRule, Diagnosis, Fix } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { rootLink } from '../origins/links.ts';
 import { list } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
 

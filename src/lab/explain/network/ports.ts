@@ -3,9 +3,9 @@
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { causesOf } from '../causes/causes.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { causesOf } from '../origins/causes.ts';
 import { list } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 

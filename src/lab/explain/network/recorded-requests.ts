@@ -8,9 +8,9 @@ import {
 } from '../../../simulation/cluster/traffic/requests.ts';
 import { mainSession } from '../../../simulation/container/system.ts';
 import { msg } from '../catalogue/message.ts';
-import { linkAt, rootLink } from '../causes/links.ts';
-import { specLinks } from '../causes/origins.ts';
 import type { ChainLink } from '../diagnosis.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
+import { specLinks } from '../origins/origins.ts';
 import type { Note, RunRecord } from '../record.ts';
 import type { RequestSource } from './network-faults.ts';
 import { isShared, lookupLink, resolvedName } from './service-names.ts';

@@ -7,10 +7,10 @@ import type {
   PortRequest,
 } from '../../../simulation/model/networking/traffic.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { linkAt, rootLink } from '../causes/links.ts';
-import { inputBefore } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
+import { inputBefore } from '../origins/origins.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { requestsOf } from './recorded-requests.ts';
 import { explainSharedName, isShared, lookupLink, resolvedName, sharingClause } from './service-names.ts';

@@ -7,10 +7,10 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import type { Sender } from '../../../simulation/sim/event.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { causesOf } from '../causes/causes.ts';
-import { linkAt } from '../causes/links.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { causesOf } from '../origins/causes.ts';
+import { linkAt } from '../origins/links.ts';
 import { list } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
 

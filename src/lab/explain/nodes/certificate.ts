@@ -1,11 +1,11 @@
 // Explains a node that cannot connect because its certificate has expired or is not yet valid.
 
 import { msg } from '../catalogue/message.ts';
-import { disruptionSince } from '../causes/disruptions.ts';
-import { originsOf } from '../causes/fact-origins.ts';
-import { rootLink } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { disruptionSince } from '../origins/disruptions.ts';
+import { originsOf } from '../origins/fact-origins.ts';
+import { rootLink } from '../origins/links.ts';
 import type { RunRecord } from '../record.ts';
 
 /** Returns undefined unless the machine is running with an expired certificate. */

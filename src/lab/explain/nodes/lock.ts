@@ -1,12 +1,12 @@
 // Explains a manager that has restarted with autolock on, and waits for the unlock key.
 
 import { msg } from '../catalogue/message.ts';
-import { currentOutage } from '../causes/availability.ts';
-import { originsOf } from '../causes/fact-origins.ts';
-import { linkAt } from '../causes/links.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { restoreAdvice } from '../future/advice.ts';
+import { currentOutage } from '../origins/availability.ts';
+import { originsOf } from '../origins/fact-origins.ts';
+import { linkAt } from '../origins/links.ts';
 import { list } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 

@@ -1,12 +1,12 @@
 // Explains a worker that stays down because none of the managers that it knows is one any more.
 
 import { msg } from '../catalogue/message.ts';
-import { lastDisruption } from '../causes/disruptions.ts';
-import { linkAt, rootLink } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { rejoin } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { lastDisruption } from '../origins/disruptions.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
 import { list } from '../phrases.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 

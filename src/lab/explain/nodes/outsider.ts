@@ -1,9 +1,9 @@
 // Explains a machine that has never been a node of the swarm, with the error of its last attempt to join.
 
 import { msg } from '../catalogue/message.ts';
-import { linkAt, rootLink } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
 import { quote } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 

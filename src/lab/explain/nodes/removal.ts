@@ -3,11 +3,11 @@
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { hasLeft } from '../../observe/cause/outages.ts';
 import { msg } from '../catalogue/message.ts';
-import { originsOf } from '../causes/fact-origins.ts';
 import type { Diagnosis, Fix } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { callLeader, leave } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { originsOf } from '../origins/fact-origins.ts';
 import { managerReach } from '../raft/manager-reach.ts';
 import { explainNoLeader } from '../raft/quorum.ts';
 import { type RunRecord, stateOf } from '../record.ts';

@@ -7,12 +7,12 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import type { Silence } from '../../observe/cause/cause.ts';
 import { findUnreported, silenceOf } from '../../observe/cause/silence.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { disruptionSince, lastDisruption } from '../causes/disruptions.ts';
-import { linkAt } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { restartEngine, restoreHosts } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { disruptionSince, lastDisruption } from '../origins/disruptions.ts';
+import { linkAt } from '../origins/links.ts';
 import type { RunRecord } from '../record.ts';
 
 /** How long after the leader's loss an agent can still have its session: a heartbeat period and a call's timeout. */

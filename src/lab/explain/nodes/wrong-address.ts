@@ -3,12 +3,12 @@
 import { isAtItsAddress, machineOfMember } from '../../observe/blockers.ts';
 import { knownMembers } from '../../observe/cause/votes.ts';
 import { msg } from '../catalogue/message.ts';
-import { currentOutage } from '../causes/availability.ts';
-import { originsOf } from '../causes/fact-origins.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { isReady } from '../future/advice.ts';
 import { faultRepairs } from '../future/repairs.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { currentOutage } from '../origins/availability.ts';
+import { originsOf } from '../origins/fact-origins.ts';
 import { leaderOf, type RunRecord } from '../record.ts';
 
 /** Returns undefined unless the machine runs such a manager, or is a worker and all managers are such. */

@@ -9,14 +9,14 @@ import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/
 import { eligibilityFacts } from '../../observe/cause/facts.ts';
 import { isYetToComplete } from '../../observe/converged.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
-import { causesOf } from '../causes/causes.ts';
-import { originsOf } from '../causes/fact-origins.ts';
-import { linkAt } from '../causes/links.ts';
-import { commandedChanges } from '../causes/spec-origins.ts';
 import type { ChainLink, CitedRule, Diagnosis, NodeFindings } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
 import { type Advice, type Goal, verifiedAdvice } from '../future/trial.ts';
+import { causesOf } from '../origins/causes.ts';
+import { originsOf } from '../origins/fact-origins.ts';
+import { linkAt } from '../origins/links.ts';
+import { commandedChanges } from '../origins/spec-origins.ts';
 import { fitLine, list } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 import type { Surprise } from '../services/surprises.ts';

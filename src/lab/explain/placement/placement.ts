@@ -6,9 +6,9 @@ import type { SchedulerState } from '../../../simulation/manager/scheduler/state
 import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
-import { causesOf } from '../causes/causes.ts';
 import type { ChainLink, CitedRule, Diagnosis, NodeFindings } from '../diagnosis.ts';
 import { chainOf, type Decider } from '../explanation.ts';
+import { causesOf } from '../origins/causes.ts';
 import { list } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
 import { decisionOf } from './decision.ts';

@@ -1,10 +1,10 @@
 // Explains how a leader lost its leadership to a higher term.
 
 import { msg } from '../catalogue/message.ts';
-import { type Disruption, lastDisruption, lastRecovery } from '../causes/disruptions.ts';
-import { faultAround, originLinks } from '../causes/origins.ts';
-import { isTrigger } from '../causes/root.ts';
 import type { ChainLink } from '../diagnosis.ts';
+import { type Disruption, lastDisruption, lastRecovery } from '../origins/disruptions.ts';
+import { faultAround, originLinks } from '../origins/origins.ts';
+import { isTrigger } from '../origins/root.ts';
 import { repeats } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 import { campaignsOf, firstOfTerm, type RaftNote, raftNotes, rootBefore } from './raft-facts.ts';

@@ -2,10 +2,10 @@
 
 import { commandOfEntry } from '../../observe/raft/entry-command.ts';
 import { msg } from '../catalogue/message.ts';
-import { rootLink } from '../causes/links.ts';
-import { faultAround, inputBefore, writtenCommand } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { rootLink } from '../origins/links.ts';
+import { faultAround, inputBefore, writtenCommand } from '../origins/origins.ts';
 import { quote } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 import { raftNotes } from './raft-facts.ts';

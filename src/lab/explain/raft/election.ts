@@ -4,13 +4,13 @@
 import { second } from '../../../simulation/model/duration.ts';
 import { quorumFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { currentOutage } from '../causes/availability.ts';
-import { lastDisruption } from '../causes/disruptions.ts';
-import { originsOf, withOrigins } from '../causes/fact-origins.ts';
-import { rootLink } from '../causes/links.ts';
-import { originLinks, timerOrigin } from '../causes/origins.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { currentOutage } from '../origins/availability.ts';
+import { lastDisruption } from '../origins/disruptions.ts';
+import { originsOf, withOrigins } from '../origins/fact-origins.ts';
+import { rootLink } from '../origins/links.ts';
+import { originLinks, timerOrigin } from '../origins/origins.ts';
 import { duration, list } from '../phrases.ts';
 import { type Event, managerOn, type RunRecord } from '../record.ts';
 import { deposal, type StepDown, stepDownOf } from './deposal.ts';

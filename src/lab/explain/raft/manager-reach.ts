@@ -7,8 +7,8 @@ import type { Member } from '../../../simulation/model/calls.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
 import { areLinked } from '../../observe/cause/outages.ts';
 import { knownMembers, type Votes, votesOf } from '../../observe/cause/votes.ts';
-import { currentOutage } from '../causes/availability.ts';
-import { type Disruption, lastDisruption } from '../causes/disruptions.ts';
+import { currentOutage } from '../origins/availability.ts';
+import { type Disruption, lastDisruption } from '../origins/disruptions.ts';
 import { managerOn, type RunRecord } from '../record.ts';
 
 export interface ManagerReach extends Votes {

@@ -2,12 +2,12 @@
 
 import type { FlightKind } from '../../observe/view-model/view-model.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { lastDisruption } from '../causes/disruptions.ts';
-import { originLinks, timerOrigin } from '../causes/origins.ts';
-import { isTrigger } from '../causes/root.ts';
 import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { messageKind } from '../message-kind.ts';
+import { lastDisruption } from '../origins/disruptions.ts';
+import { originLinks, timerOrigin } from '../origins/origins.ts';
+import { isTrigger } from '../origins/root.ts';
 import { duration } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { lastHeard, raftNotes, ticksOn, timeoutRange } from './raft-facts.ts';

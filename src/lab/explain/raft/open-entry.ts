@@ -4,9 +4,9 @@ import { committedThrough } from '../../observe/raft/commitment.ts';
 import { commandOfEntry } from '../../observe/raft/entry-command.ts';
 import { readableManagers } from '../../observe/raft/readable-managers.ts';
 import { msg } from '../catalogue/message.ts';
-import { rootLink } from '../causes/links.ts';
-import { inputBefore, writtenCommand } from '../causes/origins.ts';
 import type { Diagnosis } from '../diagnosis.ts';
+import { rootLink } from '../origins/links.ts';
+import { inputBefore, writtenCommand } from '../origins/origins.ts';
 import { quote } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 

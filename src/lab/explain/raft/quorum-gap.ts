@@ -3,8 +3,8 @@
 
 import { second } from '../../../simulation/model/duration.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
-import { lastDisruption, lastRecovery } from '../causes/disruptions.ts';
 import type { ChainLink } from '../diagnosis.ts';
+import { lastDisruption, lastRecovery } from '../origins/disruptions.ts';
 import type { RunRecord } from '../record.ts';
 import { type RaftNote, raftNotes, ticksOn } from './raft-facts.ts';
 

@@ -3,8 +3,8 @@
 import type { ManagerNote } from '../../../simulation/manager/context.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { defaultTicks, type RaftTicks } from '../../../simulation/model/raft-ticks.ts';
-import { lastDisruption } from '../causes/disruptions.ts';
-import { isTrigger } from '../causes/root.ts';
+import { lastDisruption } from '../origins/disruptions.ts';
+import { isTrigger } from '../origins/root.ts';
 import type { Draw, Event, RunRecord } from '../record.ts';
 
 type RaftNoteKind = Extract<ManagerNote, { readonly term: number }>['kind'];

@@ -1,10 +1,10 @@
 // Explains why more than one manager leads: each has a quorum of its own, or one has not learnt of its successor.
 
 import { msg } from '../catalogue/message.ts';
-import { lastDisruption } from '../causes/disruptions.ts';
-import { linkAt, rootLink } from '../causes/links.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { lastDisruption } from '../origins/disruptions.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
 import { list } from '../phrases.ts';
 import { type Leader, leadersOf, type RunRecord } from '../record.ts';
 import { followersOf } from './manager-reach.ts';

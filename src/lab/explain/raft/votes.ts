@@ -3,11 +3,11 @@
 import type { VoteRefusal } from '../../../simulation/manager/context.ts';
 import { minute } from '../../../simulation/model/duration.ts';
 import { msg } from '../catalogue/message.ts';
-import { lastDisruption } from '../causes/disruptions.ts';
-import { rootLink } from '../causes/links.ts';
-import { faultAround, timerOrigin } from '../causes/origins.ts';
 import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
 import { chainOf, maxLinks } from '../explanation.ts';
+import { lastDisruption } from '../origins/disruptions.ts';
+import { rootLink } from '../origins/links.ts';
+import { faultAround, timerOrigin } from '../origins/origins.ts';
 import { list } from '../phrases.ts';
 import type { Event, Note, RunRecord } from '../record.ts';
 import { raftNotes, rootBefore } from './raft-facts.ts';

@@ -11,9 +11,9 @@ import { causeOf } from '../../observe/cause/cause-of.ts';
 import { jobProgress } from '../../observe/converged.ts';
 import { msg } from '../catalogue/message.ts';
 import { causeText } from '../cause-text.ts';
-import { causesOf } from '../causes/causes.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { causesOf } from '../origins/causes.ts';
 import { type Change, managerOn, type RunRecord } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 

@@ -7,12 +7,12 @@ import { behaviourOf, imageName } from '../../../simulation/model/images/image-b
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { causesOf } from '../causes/causes.ts';
-import { linkAt, rootLink } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService, withChangedSpec } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { causesOf } from '../origins/causes.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
 import { fitLine } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 

@@ -11,9 +11,9 @@ import type { SpecEdit } from '../../fixes/catalogue.ts';
 import { createFlags } from '../../fixes/forms.ts';
 import { editsAgainst } from '../../fixes/races.ts';
 import { msg } from '../catalogue/message.ts';
-import { linkAt } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { linkAt } from '../origins/links.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 
 /** How much longer than the real update its replay may take. */

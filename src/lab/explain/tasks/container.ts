@@ -4,14 +4,14 @@ import { attachTimeout, attachTimeoutError, isPending } from '../../../simulatio
 import type { Container } from '../../../simulation/agent/container.ts';
 import { isRestarting } from '../../../simulation/agent/lifecycle.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { currentOutage } from '../causes/availability.ts';
-import { disruptionSince, lastDisruption } from '../causes/disruptions.ts';
-import { linkAt, rootLink } from '../causes/links.ts';
-import { faultAround } from '../causes/origins.ts';
 import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { restoreAdvice, restoreHosts } from '../future/advice.ts';
 import { type Advice, verifiedAdvice } from '../future/trial.ts';
+import { currentOutage } from '../origins/availability.ts';
+import { disruptionSince, lastDisruption } from '../origins/disruptions.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
+import { faultAround } from '../origins/origins.ts';
 import { fitLine, list, quote, repeats } from '../phrases.ts';
 import { containerOf, type Event, type RunRecord } from '../record.ts';
 import type { StandaloneContainer, Transition } from './container-history.ts';

@@ -4,10 +4,10 @@
 import type { Task } from '../../../simulation/model/objects.ts';
 import { runsOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
-import { causesOf } from '../causes/causes.ts';
-import { linkAt, rootLink } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { causesOf } from '../origins/causes.ts';
+import { linkAt, rootLink } from '../origins/links.ts';
 import { quantity } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 

@@ -5,9 +5,9 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { readClock } from '../../../simulation/sim/clock.ts';
 import { msg } from '../catalogue/message.ts';
-import { causesOf } from '../causes/causes.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
+import { causesOf } from '../origins/causes.ts';
 import type { Change, RunRecord } from '../record.ts';
 
 export function explainLateJoin(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis | undefined {

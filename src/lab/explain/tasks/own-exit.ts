@@ -6,8 +6,8 @@ import { isJob } from '../../../simulation/model/job.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { slotsOf } from '../../observe/cause/slots.ts';
-import { causesOf } from '../causes/causes.ts';
-import { changeThatMade } from '../causes/spec-origins.ts';
+import { causesOf } from '../origins/causes.ts';
+import { changeThatMade } from '../origins/spec-origins.ts';
 import type { RunRecord } from '../record.ts';
 
 /** A server also exits with 0 after `docker stop` or a reboot, which does not count. */

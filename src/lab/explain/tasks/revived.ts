@@ -4,12 +4,12 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal } from '../../../simulation/model/state.ts';
 import { runsOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
-import { isContainerRunning } from '../causes/availability.ts';
-import { causesOf } from '../causes/causes.ts';
-import { rootLink } from '../causes/links.ts';
 import type { Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { isContainerRunning } from '../origins/availability.ts';
+import { causesOf } from '../origins/causes.ts';
+import { rootLink } from '../origins/links.ts';
 import { containerOf, type RunRecord } from '../record.ts';
 
 /** Undefined unless the task has ended, and its container runs after `docker restart` or `docker start`. */

@@ -12,11 +12,11 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { NetworkSpec } from '../../../simulation/model/spec.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { causesOf } from '../causes/causes.ts';
 import type { ChainLink, Diagnosis } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { type Advice, verifiedAdvice } from '../future/trial.ts';
+import { causesOf } from '../origins/causes.ts';
 import { list, quantity } from '../phrases.ts';
 import { type Change, managerOn, type RunRecord } from '../record.ts';
 

@@ -8,11 +8,11 @@ import type { Network, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { causesOf } from '../causes/causes.ts';
 import type { ChainLink, Diagnosis, Fix } from '../diagnosis.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { causesOf } from '../origins/causes.ts';
 import { list, quantity } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
 

@@ -1,5 +1,5 @@
 // Lists the facts that a cause rests on, most important first. `lab explain` finds the command or fault that made
-// each of them true (explain/causes/fact-origins.ts).
+// each of them true (explain/origins/fact-origins.ts).
 //
 // For example, db is pinned to worker1 by a label, and has no node. The facts are its constraint, and for every
 // node the reason why it does not qualify. Only worker1 has ever had the label, so only its removal is an origin.
