@@ -9,7 +9,7 @@ import { causeOf } from '../observe/cause/cause-of.ts';
 import { type Catalogue, english } from './catalogue/english.ts';
 import { msg } from './catalogue/message.ts';
 import { causeText } from './cause-text.ts';
-import { type Diagnosis, localize } from './diagnosis.ts';
+import { type Draft, localize } from './draft.ts';
 import { chainOf, type Explanation } from './explanation.ts';
 import { focusOf } from './focus.ts';
 import { withForecast } from './future/forecast.ts';
@@ -66,14 +66,14 @@ export function explain(run: ReplayableRun, subject: string): Explanation {
 
 /** Like `explain`, for a run that is already recorded, so that several questions cost one replay. */
 export function explainIn(record: RunRecord, subject: string, catalogue: Catalogue = english): Explanation {
-  return localize(diagnose(record, subject, catalogue), catalogue);
+  return localize(draftExplanation(record, subject, catalogue), catalogue);
 }
 
 /**
  * Explains a subject with messages that can be rendered in any language.
  * @param catalogue the language of the error for an unknown subject
  */
-export function diagnose(record: RunRecord, subject: string, catalogue: Catalogue = english): Diagnosis {
+export function draftExplanation(record: RunRecord, subject: string, catalogue: Catalogue = english): Draft {
   const direct = (record.since === undefined ? find : findInPartialRecord)(record, subject.trim());
   const showsNoProblem = direct === undefined || direct.isWell === true;
   // The user may then be asking about a command that failed or printed a warning (a "remark").
@@ -98,7 +98,7 @@ function whyUnknown(record: RunRecord, subject: string, catalogue: Catalogue): s
 }
 
 /** Adds the parts that do not depend on the cause: the active faults, and what happens next. */
-function withFaultsAndForecast(record: RunRecord, subject: string, found: Diagnosis): Diagnosis {
+function withFaultsAndForecast(record: RunRecord, subject: string, found: Draft): Draft {
   const [, placed] = /^(?:placement|why-not \S+ for) (.+)$/.exec(subject) ?? [];
   // The focus is the object to make a forecast for. The name of a container stands for its task.
   const focus = focusOf(record, placed ?? subject) ?? focusOf(record, found.subject);
@@ -109,7 +109,7 @@ function withFaultsAndForecast(record: RunRecord, subject: string, found: Diagno
     : withForecast(record, focus, withFaultsInForce(record, focus, found));
 }
 
-function withRulePage(explanation: Diagnosis): Diagnosis {
+function withRulePage(explanation: Draft): Draft {
   const { rule } = explanation;
   return rule === undefined
     ? explanation
@@ -120,7 +120,7 @@ function withRulePage(explanation: Diagnosis): Diagnosis {
  * Explains a subject in a saved world that was started by another release of swarmlab. The cause may lie in
  * that first part of the run, which cannot be replayed.
  */
-function findInPartialRecord(record: RunRecord, subject: string): Diagnosis | undefined {
+function findInPartialRecord(record: RunRecord, subject: string): Draft | undefined {
   try {
     return find(record, subject);
   } catch {
@@ -158,7 +158,7 @@ export function subjects(record: RunRecord): readonly string[] {
   ];
 }
 
-function find(record: RunRecord, subject: string): Diagnosis | undefined {
+function find(record: RunRecord, subject: string): Draft | undefined {
   if (subject === '')
     return (
       explainFirst(record, troubledSubjects(record)) ?? {
@@ -203,21 +203,21 @@ function find(record: RunRecord, subject: string): Diagnosis | undefined {
 }
 
 /** A one-shot service that has ended is no problem, but a deploy that has not reached the service is one. */
-function explainNamedService(record: RunRecord, service: Service): Diagnosis {
+function explainNamedService(record: RunRecord, service: Service): Draft {
   const found = explainService(record, service);
-  const rated: Diagnosis = isFinishedOneShot(record, service)
+  const rated: Draft = isFinishedOneShot(record, service)
     ? { ...found, isWell: true, isNoteworthy: true }
     : found;
   return (rated.isWell && explainUndeployed(record, service, rated)) || rated;
 }
 
 /** Explains the first subject, and names the others. */
-function explainFirst(record: RunRecord, [first, ...others]: readonly string[]): Diagnosis | undefined {
+function explainFirst(record: RunRecord, [first, ...others]: readonly string[]): Draft | undefined {
   const found = first === undefined ? undefined : find(record, first);
   return found && others.length > 0 ? { ...found, others } : found;
 }
 
-function explainStack(record: RunRecord, stack: string): Diagnosis | undefined {
+function explainStack(record: RunRecord, stack: string): Draft | undefined {
   const services =
     record
       .state()
@@ -237,7 +237,7 @@ function explainStack(record: RunRecord, stack: string): Diagnosis | undefined {
 }
 
 /** Explains a service by the name that its clients use, such as `db` for `shop_db`. */
-function explainAlias(record: RunRecord, alias: string): Diagnosis | undefined {
+function explainAlias(record: RunRecord, alias: string): Draft | undefined {
   if (explainTerm(alias) !== undefined) return undefined;
   const names = serviceNames(record).filter(({ name }) => name === alias);
   const shared = names.find(isShared);
@@ -247,7 +247,7 @@ function explainAlias(record: RunRecord, alias: string): Diagnosis | undefined {
 }
 
 /** Explains a container by its name or ID in `docker ps`. A task's container is explained as the task. */
-function explainContainer(record: RunRecord, subject: string): Diagnosis | undefined {
+function explainContainer(record: RunRecord, subject: string): Draft | undefined {
   const standalone = findStandalone(record, subject);
   if (standalone !== undefined) return explainStandalone(record, standalone);
   const owner = record.changesOf('task').find(({ event }) => {
@@ -259,7 +259,7 @@ function explainContainer(record: RunRecord, subject: string): Diagnosis | undef
 }
 
 /** Explains the last committed change that has a description. */
-function explainLast(record: RunRecord): Diagnosis {
+function explainLast(record: RunRecord): Draft {
   const last = record.changes.findLast((change) => changeLink(record, change) !== undefined);
   const link = last && changeLink(record, last);
   if (last === undefined || link === undefined) {

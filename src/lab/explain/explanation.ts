@@ -1,6 +1,6 @@
 // The data model of an explanation, the same at every level of detail: a summary line, a chain of causes from
 // the root to the outcome, the rule that applies, and what happens next. `Text` is a string in the public API,
-// and a message in diagnosis.ts. A "trial" tries out a change on a copy of the simulated state.
+// and a message in draft.ts. A "trial" tries out a change on a copy of the simulated state.
 
 import { equalData } from '../../simulation/model/equal.ts';
 import { quoted } from '../base/shell-words.ts';

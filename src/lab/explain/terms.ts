@@ -4,7 +4,7 @@ import { type CourseTerm, courseTerms } from './catalogue/en/terms.ts';
 import { english } from './catalogue/english.ts';
 import { msg } from './catalogue/message.ts';
 import { chineseNamesOf } from './catalogue/zh/term-names.ts';
-import type { Diagnosis } from './diagnosis.ts';
+import type { Draft } from './draft.ts';
 
 /** The lesson that introduces each term, and its other English names. */
 const index: Readonly<Record<CourseTerm, readonly [lesson: number, ...aliases: string[]]>> = {
@@ -71,7 +71,7 @@ const index: Readonly<Record<CourseTerm, readonly [lesson: number, ...aliases: s
 const terms = Object.keys(index).filter((key): key is CourseTerm => key in courseTerms);
 
 /** Accepts a term in either language, also as a plural or after "what is". `terms` lists them. */
-export function explainTerm(subject: string): Diagnosis | undefined {
+export function explainTerm(subject: string): Draft | undefined {
   if (subject === 'terms') return { subject, line: msg('allTerms'), chain: [] };
   const wanted = normalized(subject.replace(/^(?:what (?:is|are) (?:an? |the )?|什么是\s*)|[?？]$/gi, ''));
   const term = terms.find((each) => namesOf(each).some((name) => normalized(name) === wanted));

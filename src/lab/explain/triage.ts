@@ -74,9 +74,9 @@ function concernOf(record: RunRecord, service: Service): Concern | undefined {
     servingCount(record, service.id) < desiredTaskCount(state, service)
   )
     return 'lacks tasks';
-  const diagnosis = explainService(record, service);
-  const { isWell, isNoteworthy } = diagnosis;
-  if (isWell && explainUndeployed(record, service, diagnosis) !== undefined) return 'not deployed';
+  const draft = explainService(record, service);
+  const { isWell, isNoteworthy } = draft;
+  if (isWell && explainUndeployed(record, service, draft) !== undefined) return 'not deployed';
   if (isNoteworthy) return 'noteworthy';
   return isWell ? undefined : 'unwell';
 }

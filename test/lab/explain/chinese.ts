@@ -3,7 +3,7 @@
 
 import { chinese } from '../../../src/lab/explain/catalogue/chinese.ts';
 import { type Catalogue, english } from '../../../src/lab/explain/catalogue/english.ts';
-import { type Diagnosis, localize } from '../../../src/lab/explain/diagnosis.ts';
+import { type Draft, localize } from '../../../src/lab/explain/draft.ts';
 import type { Explanation } from '../../../src/lab/explain/explanation.ts';
 import type { RunRecord } from '../../../src/lab/explain/record.ts';
 
@@ -37,10 +37,10 @@ function textsOf({
 
 export function translationErrors(
   record: RunRecord,
-  diagnosis: Diagnosis,
+  draft: Draft,
   catalogue: Catalogue = chinese,
 ): readonly string[] {
-  const translations = textsOf(localize(diagnosis, catalogue));
+  const translations = textsOf(localize(draft, catalogue));
   const errors = record
     .changesOf('task')
     .flatMap(({ event }) => (event.action === 'remove' ? [] : [event.after.status.err]));
@@ -51,7 +51,7 @@ export function translationErrors(
       .map(({ event }) => (event.action === 'remove' ? event.before : event.after).spec.name),
   ]);
   const isKept = (word: string) => (names.has(word) && !ordinary.has(word)) || /\d/.test(word);
-  return textsOf(localize(diagnosis, english)).flatMap((words, i) => {
+  return textsOf(localize(draft, english)).flatMap((words, i) => {
     const translated = translations[i] ?? '';
     const lost = (words.match(/[\w:/.-]*\w/g) ?? []).filter(
       (word) => isKept(word) && !translated.includes(word),

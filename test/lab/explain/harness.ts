@@ -6,8 +6,8 @@ import { expect } from 'vitest';
 import type { Lab } from '../../../src/lab/api/lab.ts';
 import type { Outcome, Scenario } from '../../../src/lab/api/scenario.ts';
 import { english } from '../../../src/lab/explain/catalogue/english.ts';
-import { localize } from '../../../src/lab/explain/diagnosis.ts';
-import { diagnose } from '../../../src/lab/explain/explain.ts';
+import { localize } from '../../../src/lab/explain/draft.ts';
+import { draftExplanation } from '../../../src/lab/explain/explain.ts';
 import type { Explanation, ExplanationLink } from '../../../src/lab/explain/explanation.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import type { ReplayableRun } from '../../../src/lab/explain/replay.ts';
@@ -64,9 +64,9 @@ export const onWorkers = { constraints: ['node.role==worker'] };
 
 /** Explains a subject, and checks its Chinese translation. */
 export function explainIn(record: RunRecord, subject: string): Explanation {
-  const diagnosis = diagnose(record, subject);
-  expect(translationErrors(record, diagnosis), subject).toEqual([]);
-  return localize(diagnosis, english);
+  const draft = draftExplanation(record, subject);
+  expect(translationErrors(record, draft), subject).toEqual([]);
+  return localize(draft, english);
 }
 
 export function explain(run: ReplayableRun, subject: string): Explanation {

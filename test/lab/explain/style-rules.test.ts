@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { chinese } from '../../../src/lab/explain/catalogue/chinese.ts';
-import { diagnose } from '../../../src/lab/explain/explain.ts';
+import { draftExplanation } from '../../../src/lab/explain/explain.ts';
 import { chainOf, type Explanation, type ExplanationLink } from '../../../src/lab/explain/explanation.ts';
 import { RunRecord } from '../../../src/lab/explain/record.ts';
 import { translationErrors } from './chinese.ts';
@@ -62,9 +62,9 @@ test.each<[string, Explanation]>([
 });
 
 test('detects gaps in the Chinese translation', () => {
-  const diagnosis = diagnose(record, 'web.1');
-  expect(translationErrors(record, diagnosis)).toEqual([]);
-  const errors = translationErrors(record, diagnosis, {
+  const draft = draftExplanation(record, 'web.1');
+  expect(translationErrors(record, draft)).toEqual([]);
+  const errors = translationErrors(record, draft, {
     ...chinese,
     placedBecause: () => '调度器 is 累了。',
   });

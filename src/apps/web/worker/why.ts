@@ -4,8 +4,8 @@
 import { ScenarioFailure } from '../../../lab/base/failure.ts';
 import { chinese } from '../../../lab/explain/catalogue/chinese.ts';
 import { english } from '../../../lab/explain/catalogue/english.ts';
-import { localize } from '../../../lab/explain/diagnosis.ts';
-import { diagnose } from '../../../lab/explain/explain.ts';
+import { localize } from '../../../lab/explain/draft.ts';
+import { draftExplanation } from '../../../lab/explain/explain.ts';
 import { RunRecord } from '../../../lab/explain/record.ts';
 import type { ReplayableRun } from '../../../lab/explain/replay.ts';
 import type { PageExplanation } from '../protocol.ts';
@@ -35,8 +35,8 @@ export async function whyHere(run: ReplayableRun, subject: string): Promise<Page
 }
 
 function answerFrom(record: RunRecord, subject: string): PageExplanation {
-  const diagnosis = diagnose(record, subject);
-  return { en: localize(diagnosis, english), zh: localize(diagnosis, chinese) };
+  const draft = draftExplanation(record, subject);
+  return { en: localize(draft, english), zh: localize(draft, chinese) };
 }
 
 /** The sending side of the explainer thread. */

@@ -11,7 +11,7 @@ import { edits, type SpecEdit } from '../../fixes/catalogue.ts';
 import { fileKeys, nodeCommand, updateCommand } from '../../fixes/forms.ts';
 import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Fix } from '../diagnosis.ts';
+import type { Fix } from '../draft.ts';
 import { lastDeployOf, stackOf } from '../network/service-names.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { list } from '../phrases.ts';

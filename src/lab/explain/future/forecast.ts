@@ -6,7 +6,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { desiredTaskCount } from '../../observe/converged.ts';
 import { runningContainersOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import type { Focus } from '../focus.ts';
 import { duration } from '../phrases.ts';
 import { hasQuorumLeader } from '../raft/manager-reach.ts';
@@ -17,8 +17,8 @@ import { type Future, futureOf, horizon, type Milestone } from './look-ahead.ts'
 /** A subject has settled if it does not change for this long before the copy ends. */
 const settledAfter = minute;
 
-export function withForecast(record: RunRecord, focus: Focus, diagnosis: Diagnosis): Diagnosis {
-  const { ifQuiet, next, ...rest } = diagnosis;
+export function withForecast(record: RunRecord, focus: Focus, draft: Draft): Draft {
+  const { ifQuiet, next, ...rest } = draft;
   const future = futureOf(record);
   const milestones = future.milestones.filter(concerns(record, focus));
   const span = future.length === horizon ? msg('minutes', horizon / minute) : duration(future.length);

@@ -7,7 +7,7 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Fix } from '../diagnosis.ts';
+import type { Fix } from '../draft.ts';
 import { stackOf } from '../network/service-names.ts';
 import { withNodeRepairs } from '../placement/remedies.ts';
 import type { RunRecord } from '../record.ts';

@@ -7,7 +7,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Fix } from '../diagnosis.ts';
+import type { Fix } from '../draft.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { faultsInForce } from '../origins/faults-in-force.ts';
 import { faultSummary } from '../origins/links.ts';

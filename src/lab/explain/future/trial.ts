@@ -10,7 +10,7 @@ import type { Input } from '../../../simulation/sim/event.ts';
 import { groupsOf } from '../../base/groups.ts';
 import { machineOf } from '../../observe/cause/slots.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Fix } from '../diagnosis.ts';
+import type { Fix } from '../draft.ts';
 import { duration } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 import { harmOf } from './harm.ts';

@@ -2,7 +2,7 @@
 
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
 import { originLinks } from '../origins/origins.ts';
@@ -18,7 +18,7 @@ export function explainAborted(
   record: RunRecord,
   { ended, ending }: Request,
   outcome: Message,
-): Pick<Diagnosis, 'line' | 'chain' | 'rule'> | undefined {
+): Pick<Draft, 'line' | 'chain' | 'rule'> | undefined {
   if (ending.kind !== 'closed') return undefined;
   let exit = record.eventOf(ended.seq);
   while (exit.kind === 'message' && exit.cause > 0) exit = record.eventOf(exit.cause);

@@ -2,7 +2,7 @@
 
 import type { Hop } from '../../../simulation/model/networking/traffic.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule } from '../diagnosis.ts';
+import type { ChainLink, CitedRule } from '../draft.ts';
 import { linkAt } from '../origins/links.ts';
 import type { RunRecord } from '../record.ts';
 import type { Request } from './recorded-requests.ts';

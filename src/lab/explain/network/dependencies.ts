@@ -6,7 +6,7 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { serviceAnswering } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Diagnosis, Fix } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { type Advice, verifiedAdvice } from '../future/trial.ts';
@@ -62,7 +62,7 @@ function attachNetwork(record: RunRecord, service: Service, networkId: string): 
 }
 
 /** Explains a task whose program is still waiting for a dependency; undefined if it is not. */
-export function explainDependency(record: RunRecord, task: Task): Diagnosis | undefined {
+export function explainDependency(record: RunRecord, task: Task): Draft | undefined {
   const container = containerOf(record.world, record.nodeName(task.nodeId), task.id);
   const address = container?.phase === 'running' ? container.lacks : undefined;
   if (address === undefined || container?.behaviour.needs?.without !== 'waits') return undefined;

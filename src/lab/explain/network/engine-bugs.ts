@@ -5,7 +5,7 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type EngineBug, findBug } from '../../observe/engine-bugs.ts';
 import { msg } from '../catalogue/message.ts';
-import type { CitedRule, Diagnosis } from '../diagnosis.ts';
+import type { CitedRule, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -14,7 +14,7 @@ import { list } from '../phrases.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 
 /** Returns undefined if every node's load balancer is up to date for the service. */
-export function explainEngineBug(record: RunRecord, service: Service): Diagnosis | undefined {
+export function explainEngineBug(record: RunRecord, service: Service): Draft | undefined {
   const bug = findBug(record.world, stateOf(record.world), service);
   if (bug === undefined) return undefined;
   const { name } = service.spec;

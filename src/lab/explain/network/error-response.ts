@@ -4,7 +4,7 @@ import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { taskName } from '../../../simulation/model/task-name.ts';
 import { runningContainersOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
 import type { RunRecord } from '../record.ts';
@@ -18,7 +18,7 @@ export function explainErrorResponse(
   record: RunRecord,
   { ended, ending }: Request,
   outcome: Message,
-): Pick<Diagnosis, 'line' | 'chain' | 'rule'> | undefined {
+): Pick<Draft, 'line' | 'chain' | 'rule'> | undefined {
   if (ending.kind !== 'response') return undefined;
   const past = record.worldAfter(ended.seq);
   const responders = past

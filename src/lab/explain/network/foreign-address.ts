@@ -1,7 +1,7 @@
 // Explains a request that was lost because its address is that of a task on a network that the client is not on.
 
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { specLinks } from '../origins/origins.ts';
 import { fitLine } from '../phrases.ts';
 import { containerOf, type RunRecord } from '../record.ts';
@@ -11,7 +11,7 @@ export function explainForeignAddress(
   record: RunRecord,
   { host, target, ending }: Request,
   outcome: Message,
-): Pick<Diagnosis, 'line' | 'chain' | 'rule'> | undefined {
+): Pick<Draft, 'line' | 'chain' | 'rule'> | undefined {
   const state = record.state();
   if (target.kind !== 'container' || ending.kind !== 'silent' || state === undefined) return undefined;
   const attachment = state

@@ -2,7 +2,7 @@
 
 import { addressInHosts } from '../../../simulation/model/networking/hosts-file.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { specLinks } from '../origins/origins.ts';
 import { fitLine } from '../phrases.ts';
 import { containerOf, type RunRecord } from '../record.ts';
@@ -12,7 +12,7 @@ export function explainHostsEntry(
   record: RunRecord,
   { host, target }: Request,
   outcome: Message,
-): Pick<Diagnosis, 'line' | 'chain'> | undefined {
+): Pick<Draft, 'line' | 'chain'> | undefined {
   if (target.kind !== 'container') return undefined;
   const { taskId, to } = target;
   const address = addressInHosts(containerOf(record.world, host, taskId)?.config.extraHosts ?? [], to);

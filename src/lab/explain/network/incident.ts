@@ -6,7 +6,7 @@ import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { servingCount } from '../origins/availability.ts';
 import { rootLink } from '../origins/links.ts';
 import { containerOf, type RunRecord } from '../record.ts';
@@ -17,7 +17,7 @@ import type { Request } from './recorded-requests.ts';
 /** How many test requests are sent for a diagnosis. */
 const trials = 8;
 
-interface NetworkFinding extends Pick<Diagnosis, 'chain' | 'rule' | 'next' | 'youCan'> {
+interface NetworkFinding extends Pick<Draft, 'chain' | 'rule' | 'next' | 'youCan'> {
   /** A clause. */
   readonly text: Message;
 }
@@ -66,12 +66,12 @@ export class Incident {
   }
 
   /** What was wrong with a service when the request ended; undefined if nothing was. */
-  troubleOf(service: Service): Diagnosis | undefined {
+  troubleOf(service: Service): Draft | undefined {
     return troubleIn(this.past, service);
   }
 
   /** A service's trouble with the advice of the present; undefined if it is over, or has other causes now. */
-  lasting({ id }: Service, trouble: Diagnosis): Diagnosis | undefined {
+  lasting({ id }: Service, trouble: Draft): Draft | undefined {
     if (this.past === this.record) return trouble;
     const service = this.record.state()?.get('service', id);
     const present = service && troubleIn(this.record, service);
@@ -110,7 +110,7 @@ export class Incident {
   }
 }
 
-function troubleIn(record: RunRecord, service: Service): Diagnosis | undefined {
-  const diagnosis = explainService(record, service);
-  return diagnosis.isWell ? undefined : diagnosis;
+function troubleIn(record: RunRecord, service: Service): Draft | undefined {
+  const draft = explainService(record, service);
+  return draft.isWell ? undefined : draft;
 }

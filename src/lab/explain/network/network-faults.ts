@@ -14,7 +14,7 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import type { Input } from '../../../simulation/sim/event.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { CitedRule, Diagnosis, Fix } from '../diagnosis.ts';
+import type { CitedRule, Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { rootLink } from '../origins/links.ts';
@@ -298,7 +298,7 @@ export function explainUnreachable(
   record: RunRecord,
   service: Service,
   summary: Message,
-): Diagnosis | undefined {
+): Draft | undefined {
   if (activeNetworkFaults(record).length === 0) return undefined;
   const tasks = (record.state()?.tasksOfService(service.id) ?? []).filter(isRunning);
   const clients = clientsOf(record, service);

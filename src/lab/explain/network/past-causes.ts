@@ -5,7 +5,7 @@ import { millisecond, second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
 import { formatTime } from '../../base/time.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { isUserCause } from '../explanation.ts';
 import { inputName, rootLink } from '../origins/links.ts';
 import { type Causes, inputsBehind } from '../origins/without-inputs.ts';
@@ -25,7 +25,7 @@ const testRequestCount = 12;
 const defaultTimeout = 5 * second;
 
 /** The causes of a failed request, as found by replays. */
-export interface PastCauses extends Pick<Diagnosis, 'rule' | 'ifOnly'> {
+export interface PastCauses extends Pick<Draft, 'rule' | 'ifOnly'> {
   /** Oldest first. Empty if the request still fails without the faults and commands that were tried. */
   readonly chain: readonly ChainLink[];
   /**

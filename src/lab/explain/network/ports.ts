@@ -3,7 +3,7 @@
 import { equalData } from '../../../simulation/model/equal.ts';
 import type { Service } from '../../../simulation/model/objects.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import { list } from '../phrases.ts';
@@ -16,8 +16,8 @@ import type { RunRecord } from '../record.ts';
 export function explainPort(
   record: RunRecord,
   subject: string,
-  explainService: (service: Service) => Diagnosis,
-): Diagnosis | undefined {
+  explainService: (service: Service) => Draft,
+): Draft | undefined {
   const [, number, protocol = 'tcp'] = /^(?:port |:)?(\d{1,5})(?:\/(tcp|udp|sctp))?$/.exec(subject) ?? [];
   if (number === undefined) return undefined;
   const publisher = publisherOf(record, Number(number), protocol);

@@ -8,7 +8,7 @@ import {
 } from '../../../simulation/cluster/traffic/requests.ts';
 import { mainSession } from '../../../simulation/container/system.ts';
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink } from '../diagnosis.ts';
+import type { ChainLink } from '../draft.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
 import type { Note, RunRecord } from '../record.ts';

@@ -4,7 +4,7 @@ import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
 import { specLinks } from '../origins/origins.ts';
@@ -23,7 +23,7 @@ export function explainRefusal(
   record: RunRecord,
   request: Request,
   outcome: Message,
-): Pick<Diagnosis, 'line' | 'chain' | 'rule' | 'next' | 'ifOnly'> | undefined {
+): Pick<Draft, 'line' | 'chain' | 'rule' | 'next' | 'ifOnly'> | undefined {
   const { ended, ending, time = 0 } = request;
   if (ending.kind !== 'refused') return undefined;
   const causes = new Set<number>();
@@ -59,7 +59,7 @@ export function explainHostMode(
   { ended, ending, target }: Request,
   service: Service | undefined,
   outcome: Message,
-): Pick<Diagnosis, 'line' | 'chain' | 'rule'> | undefined {
+): Pick<Draft, 'line' | 'chain' | 'rule'> | undefined {
   if (ending.kind !== 'refused' || target.kind !== 'port' || service === undefined) return undefined;
   const tasks = (stateOf(record.worldAfter(ended.seq))?.tasksOfService(service.id) ?? []).filter(
     ({ desiredState, endpoint }) =>

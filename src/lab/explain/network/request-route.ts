@@ -7,7 +7,7 @@ import type {
   PortRequest,
 } from '../../../simulation/model/networking/traffic.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
 import { inputBefore } from '../origins/origins.ts';
@@ -24,13 +24,13 @@ interface Hop {
 }
 
 /** @param request the client's machine and the request's number there, such as `client/12` */
-export function explainRequestRoute(record: RunRecord, request: string): Diagnosis | undefined {
+export function explainRequestRoute(record: RunRecord, request: string): Draft | undefined {
   const route = explainHops(record, request);
   const trace = route && record.requestTraces().find(request);
   return trace === undefined ? route : route && { ...route, picture: msg('pathPicture', trace) };
 }
 
-function explainHops(record: RunRecord, request: string): Diagnosis | undefined {
+function explainHops(record: RunRecord, request: string): Draft | undefined {
   const hops = record.events.flatMap((event): readonly Hop[] =>
     event.kind === 'message' && isTraffic(event.body) && keyOf(event.body, event.to) === request
       ? [{ event, body: event.body }]
@@ -78,8 +78,8 @@ function explainInnerRoute(
   request: string,
   links: readonly ChainLink[],
   outcome: Message,
-): Diagnosis {
-  const route: Diagnosis = {
+): Draft {
+  const route: Draft = {
     subject: 'request',
     line: msg('sentence', outcome),
     chain: chainOf(links),
@@ -103,7 +103,7 @@ function explainInnerRoute(
 }
 
 /** The route of the last request; undefined if there is none, or if it got no answer. */
-export function explainLastRoute(record: RunRecord): Diagnosis | undefined {
+export function explainLastRoute(record: RunRecord): Draft | undefined {
   const last = requestsOf(record).at(-1);
   if (last === undefined) return undefined;
   const { note, seq, host } = last.ended;

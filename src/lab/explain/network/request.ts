@@ -11,7 +11,7 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import type { TaskSpec } from '../../../simulation/model/spec.ts';
 import { serviceAnswering } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf, isUserCause, maxLinks } from '../explanation.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { causesOf } from '../origins/causes.ts';
@@ -37,7 +37,7 @@ import { explainHostMode, explainRefusal } from './refusal.ts';
 const idleLimit = 900 * second;
 
 /** Returns undefined if no request has finished. */
-export function explainRequest(record: RunRecord): Diagnosis | undefined {
+export function explainRequest(record: RunRecord): Draft | undefined {
   const requests = requestsOf(record);
   const request = requests.findLast((each) => hasFailed(record, each)) ?? requests.at(-1);
   if (request === undefined) return undefined;
@@ -70,7 +70,7 @@ function outcomeText({ ending, time }: Request): Message {
 }
 
 /** Explains a request that timed out because its connection had expired while idle. */
-function explainIdle(record: RunRecord, request: Request): Diagnosis | undefined {
+function explainIdle(record: RunRecord, request: Request): Draft | undefined {
   const { keptStream, ended, ending, host, target, time = 0 } = request;
   if (keptStream === undefined || ending.kind !== 'silent') return undefined;
   const sent = ended.at - time;
@@ -107,7 +107,7 @@ function requestLinks(request: Request): readonly ChainLink[] {
 }
 
 /** Finds the cause in the run as it was when the request ended. Only the advice comes from the present. */
-function explainOutcome(record: RunRecord, request: Request): Diagnosis {
+function explainOutcome(record: RunRecord, request: Request): Draft {
   const { ending, target } = request;
   const outcome = msg('requestOutcome', addressOf(target), outcomeText(request));
   const base = { subject: 'request', chain: chainOf(requestLinks(request)) };
@@ -161,7 +161,7 @@ function explainClosedPort(
   { ending, target }: Request,
   service: Service | undefined,
   outcome: Message,
-): Pick<Diagnosis, 'line' | 'chain'> | undefined {
+): Pick<Draft, 'line' | 'chain'> | undefined {
   if (
     ending.kind !== 'refused' ||
     target.kind !== 'port' ||
@@ -177,7 +177,7 @@ function explainClosedPort(
 function explainOutage(
   { record, request: { target, ended } }: Incident,
   outcome: Message,
-): Pick<Diagnosis, 'line' | 'chain'> | undefined {
+): Pick<Draft, 'line' | 'chain'> | undefined {
   if (target.kind !== 'port' || record.world.isUp(target.host)) return undefined;
   const outage = currentOutage(record, target.host);
   if (outage?.cause === undefined || !record.isBefore(outage.cause.event.seq, ended.seq)) return undefined;
@@ -188,7 +188,7 @@ function explainOutage(
 }
 
 /** Explains a failure by the service's problem if that persists, and otherwise by replaying the run. */
-function explainByService(incident: Incident, service: Service | undefined, outcome: Message): Diagnosis {
+function explainByService(incident: Incident, service: Service | undefined, outcome: Message): Draft {
   const { past, request } = incident;
   const retry = incident.retry(service);
   const trouble = service && incident.troubleOf(service);
@@ -248,7 +248,7 @@ function explainHop(
   incident: Incident,
   { hop, reason, links, rule }: BrokenHop,
   outcome: Message,
-): Diagnosis {
+): Draft {
   const { past, request } = incident;
   const service = serviceAnswering(past.state(), hop.service);
   const trouble = service && incident.troubleOf(service);
@@ -277,7 +277,7 @@ function explainUnknownName(
   { ending, target }: Request,
   service: Service | undefined,
   outcome: Message,
-): Pick<Diagnosis, 'line' | 'chain' | 'rule'> | undefined {
+): Pick<Draft, 'line' | 'chain' | 'rule'> | undefined {
   if (ending.kind !== 'unknown' || target.kind !== 'container') return undefined;
   const because = (reason: Message, chain: readonly ChainLink[] = []) => ({
     line: fitLine(msg('because', outcome, reason), msg('sentence', outcome)),

@@ -7,7 +7,7 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import type { Sender } from '../../../simulation/sim/event.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
@@ -111,7 +111,7 @@ function ownersOf({ services }: ServiceName): Message {
   );
 }
 
-export function explainSharedName(record: RunRecord, shared: ServiceName): Diagnosis {
+export function explainSharedName(record: RunRecord, shared: ServiceName): Draft {
   const creations = record
     .changesOf('service')
     .filter(({ event }) => event.action === 'create' && shared.services.some(({ id }) => id === event.id));

@@ -1,7 +1,7 @@
 // Explains a node that cannot connect because its certificate has expired or is not yet valid.
 
 import { msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { disruptionSince } from '../origins/disruptions.ts';
 import { originsOf } from '../origins/fact-origins.ts';
@@ -9,7 +9,7 @@ import { rootLink } from '../origins/links.ts';
 import type { RunRecord } from '../record.ts';
 
 /** Returns undefined unless the machine is running with an expired certificate. */
-export function explainExpiredCertificate(record: RunRecord, host: string): Diagnosis | undefined {
+export function explainExpiredCertificate(record: RunRecord, host: string): Draft | undefined {
   const memory = record.world.stateOf(host);
   if (memory?.role !== 'node' || memory.expiredAt === undefined) return undefined;
   const cause = disruptionSince(record, host, record.last.seq, memory.identity?.validity?.from ?? 0);

@@ -1,7 +1,7 @@
 // Explains a manager that has restarted with autolock on, and waits for the unlock key.
 
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { restoreAdvice } from '../future/advice.ts';
 import { currentOutage } from '../origins/availability.ts';
@@ -11,7 +11,7 @@ import { list } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 
 /** Returns undefined unless the machine is locked. */
-export function explainLocked(record: RunRecord, host: string): Diagnosis | undefined {
+export function explainLocked(record: RunRecord, host: string): Draft | undefined {
   const outage = currentOutage(record, host);
   if (outage?.state !== 'locked') return undefined;
   const { cause } = outage;

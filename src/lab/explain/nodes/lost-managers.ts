@@ -1,7 +1,7 @@
 // Explains a worker that stays down because none of the managers that it knows is one any more.
 
 import { msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { rejoin } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -11,7 +11,7 @@ import { list } from '../phrases.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 
 /** Returns undefined if the machine runs a manager, or knows a member of the leader's group. */
-export function explainLostManagers(record: RunRecord, host: string): Diagnosis | undefined {
+export function explainLostManagers(record: RunRecord, host: string): Draft | undefined {
   const memory = record.world.stateOf(host);
   // A restored manager keeps the address of its former machine (R-R242), so ask for the node's own name.
   const members = [...(record.leader()?.[1].members.values() ?? [])].map(({ nodeId }) =>

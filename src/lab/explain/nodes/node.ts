@@ -9,7 +9,7 @@ import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
 import { runningContainersOn } from '../../observe/running.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Draft } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
 import { forceUpdateAdvice, isReady, isUsable, restoreAdvice, restoreHosts } from '../future/advice.ts';
 import { faultRepairs } from '../future/repairs.ts';
@@ -35,7 +35,7 @@ import { explainSilentNode } from './silent-manager.ts';
 import { explainWrongAddress } from './wrong-address.ts';
 
 /** Returns undefined if the machine has no engine. */
-export function explainNode(record: RunRecord, host: string): Diagnosis | undefined {
+export function explainNode(record: RunRecord, host: string): Draft | undefined {
   const id = record.nodeId(host);
   if (id === undefined) return explainOutsider(record, host);
   const changes = record.changesOf('node').filter(({ event }) => event.id === id);
@@ -91,7 +91,7 @@ function explainUnnoticed(
   node: Node,
   { textWithDuration, cause }: Unavailability,
   stateChange: Change<'node'>,
-): Diagnosis {
+): Draft {
   const grace = currentGrace(record, node);
   const advice = restoreAdvice(record, host);
   if (record.leader() === undefined) {
@@ -192,7 +192,7 @@ function graceLinks({ host, begun, period, base, drawn }: GracePeriod, at: numbe
   ];
 }
 
-function explainDown(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Diagnosis {
+function explainDown(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Draft {
   const expired = record.lastEvent(
     stateChange.seq,
     ({ body }) =>
@@ -245,7 +245,7 @@ function explainDown(record: RunRecord, host: string, node: Node, stateChange: C
 }
 
 /** Explains a node that has yet to register with the leader, as after an election. */
-function explainAwaited(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Diagnosis {
+function explainAwaited(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Draft {
   const [leader] = record.leader() ?? [stateChange.host];
   return {
     subject: host,
@@ -255,7 +255,7 @@ function explainAwaited(record: RunRecord, host: string, node: Node, stateChange
   };
 }
 
-function explainReady(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Diagnosis {
+function explainReady(record: RunRecord, host: string, node: Node, stateChange: Change<'node'>): Draft {
   const state = record.state();
   const tasks = (state?.tasksOfNode(node.id) ?? []).filter(isMeantToRun);
   if (node.spec.availability !== 'active')
@@ -343,7 +343,7 @@ function explainInactive(
   node: Node,
   stateChange: Change<'node'>,
   taskCount: number,
-): Diagnosis {
+): Draft {
   const { availability } = node.spec;
   const drained = availability === 'drain';
   const changes = record.changesOf('node').filter(({ event }) => event.id === node.id);
@@ -384,7 +384,7 @@ function explainEmpty(
   change: Change<'node'>,
   recovery: ReturnType<typeof lastRecovery>,
   services: readonly Service[],
-): Diagnosis {
+): Draft {
   const state = record.state();
   const counts = services.map((service) => {
     const wanted = (state?.tasksOfService(service.id) ?? []).filter(

@@ -1,14 +1,14 @@
 // Explains a machine that has never been a node of the swarm, with the error of its last attempt to join.
 
 import { msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
 import { quote } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 
 /** Returns undefined for a machine without an engine, such as a load balancer. */
-export function explainOutsider(record: RunRecord, host: string): Diagnosis | undefined {
+export function explainOutsider(record: RunRecord, host: string): Draft | undefined {
   if (record.world.configOf(host).role !== 'node') return undefined;
   const join = record.events.findLast(({ body, to }) => body.kind === 'node.join' && to === host);
   if (join?.body.kind !== 'node.join') {

@@ -3,7 +3,7 @@
 import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { hasLeft } from '../../observe/cause/outages.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Diagnosis, Fix } from '../diagnosis.ts';
+import type { Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { callLeader, leave } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -13,7 +13,7 @@ import { explainNoLeader } from '../raft/quorum.ts';
 import { type RunRecord, stateOf } from '../record.ts';
 
 /** Returns undefined unless the machine runs, and no longer is this node. */
-export function explainLeft(record: RunRecord, host: string, nodeId: string): Diagnosis | undefined {
+export function explainLeft(record: RunRecord, host: string, nodeId: string): Draft | undefined {
   const chain = hasLeft(record.swarm, host, nodeId)
     ? originsOf(record, [{ kind: 'left', host, nodeId }])
     : [];

@@ -7,7 +7,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import type { Silence } from '../../observe/cause/cause.ts';
 import { findUnreported, silenceOf } from '../../observe/cause/silence.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { restartEngine, restoreHosts } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -18,13 +18,13 @@ import type { RunRecord } from '../record.ts';
 /** How long after the leader's loss an agent can still have its session: a heartbeat period and a call's timeout. */
 const lossWindow = 11 * second;
 
-export function explainSilentNode(record: RunRecord, host: string): Diagnosis | undefined {
+export function explainSilentNode(record: RunRecord, host: string): Draft | undefined {
   const silence = silenceOf(record.swarm, host);
   const line = silence && msg('readyButSilent', host, silence.oldLeader);
   return silence && line && explainSilence(record, silence, host, line);
 }
 
-export function explainUnreportedTask(record: RunRecord, task: Task): Diagnosis | undefined {
+export function explainUnreportedTask(record: RunRecord, task: Task): Draft | undefined {
   const state = record.state();
   const service = state?.get('service', task.serviceId);
   const found = state && service && findUnreported({ swarm: record.swarm, state, service }, [task]);
@@ -40,7 +40,7 @@ export function explainSilence(
   subject: string,
   line: Message,
   serviceId?: string,
-): Diagnosis {
+): Draft {
   // The agent has sent no report since the one that is stuck.
   const sent = record.events.findLast(
     ({ body }) =>

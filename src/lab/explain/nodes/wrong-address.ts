@@ -3,7 +3,7 @@
 import { isAtItsAddress, machineOfMember } from '../../observe/blockers.ts';
 import { knownMembers } from '../../observe/cause/votes.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { isReady } from '../future/advice.ts';
 import { faultRepairs } from '../future/repairs.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -12,7 +12,7 @@ import { originsOf } from '../origins/fact-origins.ts';
 import { leaderOf, type RunRecord } from '../record.ts';
 
 /** Returns undefined unless the machine runs such a manager, or is a worker and all managers are such. */
-export function explainWrongAddress(record: RunRecord, host: string, nodeId: string): Diagnosis | undefined {
+export function explainWrongAddress(record: RunRecord, host: string, nodeId: string): Draft | undefined {
   const { swarm } = record;
   const members = knownMembers(swarm);
   const lost = members.filter(

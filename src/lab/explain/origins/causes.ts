@@ -6,7 +6,7 @@ import { memoryKills } from '../../../simulation/agent/memory.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { assert } from '../../../simulation/sim/assert.ts';
-import type { ChainLink } from '../diagnosis.ts';
+import type { ChainLink } from '../draft.ts';
 import type { Change, Event, RunRecord } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 import { changeLink } from './links.ts';

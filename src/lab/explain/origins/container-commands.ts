@@ -2,7 +2,7 @@
 
 import { quoted } from '../../base/shell-words.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import type { RunRecord } from '../record.ts';
 
 /** Longer commands are cut. */
@@ -28,8 +28,8 @@ export function commandOutcome(record: RunRecord, seq: number): Message | undefi
 }
 
 /** Adds which commands of a service or task the simulation has not run. */
-export function withUnsimulatedCommands(record: RunRecord, diagnosis: Diagnosis): Diagnosis {
-  const { subject, next } = diagnosis;
+export function withUnsimulatedCommands(record: RunRecord, draft: Draft): Draft {
+  const { subject, next } = draft;
   const found = new Map<string, Message>();
   for (const { note } of record.notes) {
     if (note.kind !== 'container.not-simulated') continue;
@@ -40,6 +40,6 @@ export function withUnsimulatedCommands(record: RunRecord, diagnosis: Diagnosis)
     const key = note.role === 'command' ? 'commandNotSimulated' : 'healthCommandNotSimulated';
     found.set(note.role, msg(key, note.name, note.what));
   }
-  if (found.size === 0) return diagnosis;
-  return { ...diagnosis, next: msg('sentences', [...(next === undefined ? [] : [next]), ...found.values()]) };
+  if (found.size === 0) return draft;
+  return { ...draft, next: msg('sentences', [...(next === undefined ? [] : [next]), ...found.values()]) };
 }

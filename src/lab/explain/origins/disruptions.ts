@@ -5,7 +5,7 @@ import { managersPort } from '../../../simulation/cluster/ports.ts';
 import { minute } from '../../../simulation/model/duration.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink } from '../diagnosis.ts';
+import type { ChainLink } from '../draft.ts';
 import type { Event, RunRecord } from '../record.ts';
 import { rootLink } from './links.ts';
 

@@ -14,7 +14,7 @@ import { hasEndedByItself } from '../../observe/cause/slots.ts';
 import { shouldRun } from '../../observe/converged.ts';
 import { serviceSettings } from '../../observe/service-settings.ts';
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf, isUserCause, maxRoots } from '../explanation.ts';
 import { raftNotes } from '../raft/raft-facts.ts';
 import type { Change, Event, RunRecord } from '../record.ts';
@@ -35,13 +35,13 @@ interface Origin {
 }
 
 /** Replaces the commands and faults in a chain with the origins of the facts, if any origin is known. */
-export function withOrigins(record: RunRecord, diagnosis: Diagnosis, facts: readonly Fact[]): Diagnosis {
+export function withOrigins(record: RunRecord, draft: Draft, facts: readonly Fact[]): Draft {
   const origins = chosenOrigins(record, facts);
-  if (origins.length === 0) return diagnosis;
+  if (origins.length === 0) return draft;
   const isTrigger = (link: ChainLink | undefined): boolean =>
     (link?.root === 'command' || link?.root === 'fault') &&
     origins.every((each) => each.link.event !== link.event);
-  const rest = diagnosis.chain.filter(
+  const rest = draft.chain.filter(
     (link, i, all) => !isTrigger(link) && !(link.actor === 'control API' && isTrigger(all[i - 1])),
   );
   // The chain may have a sentence of its own for an origin.
@@ -49,7 +49,7 @@ export function withOrigins(record: RunRecord, diagnosis: Diagnosis, facts: read
     rest.find((each) => isUserCause(each) && each.event === link.event) ?? link,
     ...(detail ? [detail] : []),
   ]);
-  return { ...diagnosis, chain: chainOf(rest, roots) };
+  return { ...draft, chain: chainOf(rest, roots) };
 }
 
 /** The links of the origins that are not the creation of a service. */

@@ -6,7 +6,7 @@ import type { SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { isFault, isReverse, recordOf } from '../../../simulation/faults/records.ts';
 import type { Fault } from '../../../simulation/sim/fault.ts';
 import { argumentsOf } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import type { Focus } from '../focus.ts';
 import { hasQuorumLeader } from '../raft/manager-reach.ts';
 import type { Event, RunRecord } from '../record.ts';
@@ -16,20 +16,20 @@ import { rootLink } from './links.ts';
 export function withFaultsInForce(
   record: RunRecord,
   focus: Focus | undefined,
-  diagnosis: Diagnosis,
-): Diagnosis {
+  draft: Draft,
+): Draft {
   const isBeforeChainEnds = ({ at, seq }: Event) =>
-    diagnosis.chain.some((link) => at < link.at || (at === link.at && !record.isBefore(link.event, seq)));
+    draft.chain.some((link) => at < link.at || (at === link.at && !record.isBefore(link.event, seq)));
   const all = faultsInForce(record).filter((event) => focus !== undefined || isBeforeChainEnds(event));
-  if (all.length === 0) return diagnosis;
-  const hosts = machinesOf(record, focus, diagnosis);
+  if (all.length === 0) return draft;
+  const hosts = machinesOf(record, focus, draft);
   const faults = all
     .filter(({ seq }) => record.hits.get(seq)?.some((host) => hosts.has(host)))
     .map((event) => rootLink(record, event))
     .filter(({ event, sentence }) =>
-      diagnosis.chain.every((link) => link.event !== event || link.sentence.id !== sentence.id),
+      draft.chain.every((link) => link.event !== event || link.sentence.id !== sentence.id),
     );
-  return faults.length === 0 ? diagnosis : { ...diagnosis, faults };
+  return faults.length === 0 ? draft : { ...draft, faults };
 }
 
 /**
@@ -39,7 +39,7 @@ export function withFaultsInForce(
 function machinesOf(
   record: RunRecord,
   focus: Focus | undefined,
-  { line, chain, nodes = [] }: Diagnosis,
+  { line, chain, nodes = [] }: Draft,
 ): ReadonlySet<string> {
   const sentences = [line, ...chain.map(({ sentence }) => sentence)];
   const needsManagers = focus !== undefined && focus.kind !== 'container' && !hasQuorumLeader(record);

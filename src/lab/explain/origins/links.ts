@@ -11,7 +11,7 @@ import type { Fault, LinkSettings } from '../../../simulation/sim/fault.ts';
 import { localNetwork } from '../../../simulation/sim/network.ts';
 import { changedSettings } from '../../observe/cause/settings.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink } from '../diagnosis.ts';
+import type { ChainLink } from '../draft.ts';
 import type { Facts, Root } from '../explanation.ts';
 import { duration, list, quote } from '../phrases.ts';
 import type { Change, Event, Note, RunRecord } from '../record.ts';

@@ -7,7 +7,7 @@ import { second } from '../../../simulation/model/duration.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { senderLine } from '../../observe/cause/sender.ts';
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink } from '../diagnosis.ts';
+import type { ChainLink } from '../draft.ts';
 import { raftNotes, rootBefore } from '../raft/raft-facts.ts';
 import { type ChangeOrigin, type Event, isExternal, type RunRecord } from '../record.ts';
 import {

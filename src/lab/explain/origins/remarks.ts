@@ -7,7 +7,7 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import type { Remark, Sender } from '../../../simulation/sim/event.ts';
 import { senderLine } from '../../observe/cause/sender.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
 import { lastDeployOf } from '../network/service-names.ts';
 import { removalAdvice } from '../nodes/removal.ts';
@@ -34,7 +34,7 @@ const readingCommands = new Set([
  * Undefined if it has none, or if the remark is not an error and `base` is already noteworthy.
  * @param base the explanation of the subject without remarks, if there is one
  */
-export function explainRemark(record: RunRecord, subject: string, base?: Diagnosis): Diagnosis | undefined {
+export function explainRemark(record: RunRecord, subject: string, base?: Draft): Draft | undefined {
   const inChain = new Set(base?.chain.map(({ event }) => event));
   const event = record.events.findLast(
     (each) => each.kind === 'command' && (inChain.has(each.seq) || isAbout(record, subject, each)),
@@ -67,8 +67,8 @@ export function explainRemark(record: RunRecord, subject: string, base?: Diagnos
 export function explainUndeployed(
   record: RunRecord,
   service: Service,
-  well: Diagnosis,
-): Diagnosis | undefined {
+  well: Draft,
+): Draft | undefined {
   const sender = lastDeployOf(record, service);
   const error = sender?.remarks?.find(({ kind, at }) => kind === 'error' && at <= record.world.now);
   if (sender === undefined || error === undefined) return undefined;

@@ -9,7 +9,7 @@ import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/
 import { eligibilityFacts } from '../../observe/cause/facts.ts';
 import { isYetToComplete } from '../../observe/converged.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Diagnosis, NodeFindings } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Draft, NodeFindings } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
 import { type Advice, type Goal, verifiedAdvice } from '../future/trial.ts';
@@ -31,7 +31,7 @@ export function isGlobal({ spec }: Service): boolean {
 }
 
 /** On which nodes a global service has tasks, and why not on the others. */
-export function explainGlobalService(record: RunRecord, service: Service): Diagnosis {
+export function explainGlobalService(record: RunRecord, service: Service): Draft {
   const { name } = service.spec;
   const statuses = nodeStatuses(record, service);
   const without = statuses.filter(({ nodeStatus }) => nodeStatus.task === undefined);
@@ -64,7 +64,7 @@ export function explainGlobalService(record: RunRecord, service: Service): Diagn
 }
 
 /** Explains why one node has no task of a global service. Returns undefined if it has one. */
-export function explainAbsent(record: RunRecord, service: Service, nodeId: string): Diagnosis | undefined {
+export function explainAbsent(record: RunRecord, service: Service, nodeId: string): Draft | undefined {
   if (record.state()?.get('node', nodeId) === undefined) return explainRemovedNode(record, service, nodeId);
   const found = nodeStatuses(record, service).find(({ node }) => node.id === nodeId);
   if (found === undefined || found.nodeStatus.task !== undefined) return undefined;
@@ -98,7 +98,7 @@ function moreTasks(record: RunRecord, { id: serviceId }: Service, count: number)
   return { serviceId, tasks: new Set(nodes).size + count };
 }
 
-function explainRemovedNode(record: RunRecord, service: Service, nodeId: string): Diagnosis {
+function explainRemovedNode(record: RunRecord, service: Service, nodeId: string): Draft {
   const host = record.nodeName(nodeId);
   const { name } = service.spec;
   const removed = record

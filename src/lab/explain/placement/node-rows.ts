@@ -8,7 +8,7 @@ import { evaluateNodes, type NodeVerdict } from '../../../simulation/manager/sch
 import { volumesWithout } from '../../../simulation/manager/scheduler/volumes.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { NodeFindings, NodeRemedy } from '../diagnosis.ts';
+import type { NodeFindings, NodeRemedy } from '../draft.ts';
 import { list, quantity } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 import { type FilterInput, findingsOf, withTasks } from './filter-findings.ts';

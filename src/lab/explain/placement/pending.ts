@@ -9,7 +9,7 @@ import { assert } from '../../../simulation/sim/assert.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { placementFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis, NodeFindings } from '../diagnosis.ts';
+import type { ChainLink, Draft, NodeFindings } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
 import { futureOf, type Milestone } from '../future/look-ahead.ts';
@@ -30,7 +30,7 @@ import { bringBack, dropConstraints, nodeRepairs, remediesFor, withNodeRepairs }
 import { portHolders, reservationHolders, type SchedulerView, schedulerViewOf } from './scheduler-view.ts';
 
 /** Explains why a task is waiting for a node, or for admission to its preassigned node. */
-export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
+export function explainPendingTask(record: RunRecord, task: Task): Draft {
   const name = record.taskName(task);
   const changes = record.changesOf('task').filter(({ event }) => event.id === task.id);
   const last = changes.at(-1);
@@ -65,7 +65,7 @@ export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
   const ifOnly = typo === undefined ? smallestChange(record, task, candidates) : undefined;
   const moment = last ?? { at: record.world.now, seq: record.last.seq };
   const line = msg('pending', name, task.status.err || msg('notScheduledYet'));
-  const diagnosis: Diagnosis = {
+  const draft: Draft = {
     subject: name,
     line: fitLine(line, msg('pendingOnAllNodes', name, quantity(verdicts.length, 'node'))),
     chain: chainOf([
@@ -79,15 +79,15 @@ export function explainPendingTask(record: RunRecord, task: Task): Diagnosis {
     ...(ifOnly && { ifOnly }),
     ...(advice !== undefined && { youCan: advice }),
   };
-  if (service === undefined || task.status.err === '') return diagnosis;
+  if (service === undefined || task.status.err === '') return draft;
   return withOrigins(
     record,
-    diagnosis,
+    draft,
     placementFacts({ swarm: record.swarm, state: view.store, service }, task, false),
   );
 }
 
-function explainUnqueued(record: RunRecord, task: Task): Omit<Diagnosis, 'subject' | 'chain'> {
+function explainUnqueued(record: RunRecord, task: Task): Omit<Draft, 'subject' | 'chain'> {
   const name = record.taskName(task);
   if (task.desiredState > TaskState.Complete) {
     return {
@@ -159,7 +159,7 @@ function isUnqueued({ scheduler }: SchedulerView, task: Task): boolean {
 }
 
 /** Suggests a forced update, if that gets a new task running. */
-function forceAdvice(record: RunRecord, serviceId: string): Pick<Diagnosis, 'youCan'> {
+function forceAdvice(record: RunRecord, serviceId: string): Pick<Draft, 'youCan'> {
   const service = record.state()?.get('service', serviceId);
   if (service === undefined) return {};
   const force = forceUpdateAdvice(record, service);

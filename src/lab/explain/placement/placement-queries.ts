@@ -6,7 +6,7 @@ import type { Service } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { english } from '../catalogue/english.ts';
 import { type Message, msg, render, type Text } from '../catalogue/message.ts';
-import type { Diagnosis, NodeFindings, NodeRemedy } from '../diagnosis.ts';
+import type { Draft, NodeFindings, NodeRemedy } from '../draft.ts';
 import type { Decider } from '../explanation.ts';
 import { fitLine } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
@@ -21,7 +21,7 @@ import { schedulerViewOf } from './scheduler-view.ts';
  * Explains the placement of a task, of a global service's tasks, or of a replicated service's latest task.
  * Returns undefined if `subject` is neither a task nor a service.
  */
-export function explainWhere(record: RunRecord, subject: string): Diagnosis | undefined {
+export function explainWhere(record: RunRecord, subject: string): Draft | undefined {
   const service = record.state()?.findByName('service', subject);
   if (service === undefined) return explainPlacement(record, findTask(record, subject));
   if (isGlobal(service)) return explainGlobalService(record, service);
@@ -33,7 +33,7 @@ export function explainWhere(record: RunRecord, subject: string): Diagnosis | un
  * Explains why a task, or a service's task, is not on a node. Undefined if the node, task or service is
  * unknown.
  */
-export function explainWhyNot(record: RunRecord, host: string, subject: string): Diagnosis | undefined {
+export function explainWhyNot(record: RunRecord, host: string, subject: string): Draft | undefined {
   const nodeId = record.nodeId(host);
   if (nodeId === undefined) return undefined;
   const service = record.state()?.findByName('service', subject);
@@ -63,7 +63,7 @@ function suggestionFor(record: RunRecord, taskName: string, host: string, remedy
 }
 
 /** Whether the filters would accept the task on the node now. */
-function fitsNow(record: RunRecord, nodeId: string, { subject }: Diagnosis): boolean {
+function fitsNow(record: RunRecord, nodeId: string, { subject }: Draft): boolean {
   const [leader] = record.leader() ?? [];
   const view = leader === undefined ? undefined : schedulerViewOf(record.world, leader);
   const info = view?.scheduler.nodes.get(nodeId);
@@ -84,7 +84,7 @@ function asParticiple(reason: Text): Text {
 
 function whyNot(
   host: string,
-  { subject: name, decidedBy }: Diagnosis,
+  { subject: name, decidedBy }: Draft,
   row: NodeFindings | undefined,
   chosen: NodeFindings | undefined,
   now: boolean,

@@ -6,7 +6,7 @@ import type { SchedulerState } from '../../../simulation/manager/scheduler/state
 import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg, type Text } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Diagnosis, NodeFindings } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Draft, NodeFindings } from '../draft.ts';
 import { chainOf, type Decider } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import { list } from '../phrases.ts';
@@ -18,7 +18,7 @@ import { remedyText, rowsOf } from './node-rows.ts';
 import { schedulerViewOf } from './scheduler-view.ts';
 
 /** Explains a task's assignment. Returns undefined if the scheduler's decision was not recorded. */
-export function explainPlaced(record: RunRecord, change: Change<'task'>): Diagnosis | undefined {
+export function explainPlaced(record: RunRecord, change: Change<'task'>): Draft | undefined {
   const { event, origin } = change;
   if (event.action !== 'update' || origin === undefined) return undefined;
   const task = event.after;

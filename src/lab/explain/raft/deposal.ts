@@ -1,7 +1,7 @@
 // Explains how a leader lost its leadership to a higher term.
 
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink } from '../diagnosis.ts';
+import type { ChainLink } from '../draft.ts';
 import { type Disruption, lastDisruption, lastRecovery } from '../origins/disruptions.ts';
 import { faultAround, originLinks } from '../origins/origins.ts';
 import { isTrigger } from '../origins/root.ts';

@@ -2,7 +2,7 @@
 
 import { commandOfEntry } from '../../observe/raft/entry-command.ts';
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { rootLink } from '../origins/links.ts';
 import { faultAround, inputBefore, writtenCommand } from '../origins/origins.ts';
@@ -14,7 +14,7 @@ import { raftNotes } from './raft-facts.ts';
  * Explains the last discarded entry. Among entries discarded together, prefers one that came from a command.
  * @param name considers only commands about the object of this name
  */
-export function explainDiscarded(record: RunRecord, name?: string): Diagnosis | undefined {
+export function explainDiscarded(record: RunRecord, name?: string): Draft | undefined {
   const all = record.notes.flatMap(({ note, host, at, seq }) =>
     note.kind === 'raft.discarded'
       ? note.entries.map((entry) => ({ entry, command: commandOfEntry(entry), note, host, at, seq }))

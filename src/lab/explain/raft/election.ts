@@ -4,7 +4,7 @@
 import { second } from '../../../simulation/model/duration.ts';
 import { quorumFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { currentOutage } from '../origins/availability.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
@@ -40,7 +40,7 @@ export function electionCount(record: RunRecord): number {
  * Explains why the current leader was elected, why there is no leader, or why there are several.
  * @param serviceId the service that the user has asked about
  */
-export function explainLeader(record: RunRecord, serviceId?: string): Diagnosis {
+export function explainLeader(record: RunRecord, serviceId?: string): Draft {
   const leader = record.leader();
   if (leader === undefined) return explainVacancy(record, serviceId);
   const split = explainSeveralLeaders(record);
@@ -58,7 +58,7 @@ export function explainLeader(record: RunRecord, serviceId?: string): Diagnosis 
   if (outage !== undefined || 2 * followers <= members) {
     const disruption = outage?.cause ?? lastDisruption(record, host, record.last.seq);
     const lacksMajority = msg('reachesFewManagers', followers, members);
-    const diagnosis: Diagnosis = {
+    const draft: Draft = {
       subject: 'leader',
       line: msg('staleLeader', host, outage?.text ?? lacksMajority),
       chain: chainOf([
@@ -71,7 +71,7 @@ export function explainLeader(record: RunRecord, serviceId?: string): Diagnosis 
         reference: 'R-R4',
       },
     };
-    return withOrigins(record, diagnosis, quorumFacts(managerReach(record)));
+    return withOrigins(record, draft, quorumFacts(managerReach(record)));
   }
   return {
     ...elected,
@@ -86,14 +86,14 @@ export function explainLeader(record: RunRecord, serviceId?: string): Diagnosis 
 }
 
 /** Explains why there is no leader. Blames a split vote only if the managers could elect a leader. */
-function explainVacancy(record: RunRecord, serviceId: string | undefined): Diagnosis {
+function explainVacancy(record: RunRecord, serviceId: string | undefined): Draft {
   const general = explainNoLeader(record, serviceId);
   // R-R3 is the rule of the election timeout. It is cited only if a quorum of managers is connected.
   const couldElect = general.rule?.reference === 'R-R3';
   return (couldElect && explainOpenSplit(record, 'leader')) || general;
 }
 
-function firstRootLink({ chain }: Diagnosis): readonly ChainLink[] {
+function firstRootLink({ chain }: Draft): readonly ChainLink[] {
   return chain.filter(({ root }) => root !== undefined).slice(0, 1);
 }
 
@@ -110,7 +110,7 @@ interface Election {
 }
 
 /** Explains the `number`-th election that was won, counting from 1. Undefined if there were fewer. */
-export function explainElection(record: RunRecord, number: number): Diagnosis | undefined {
+export function explainElection(record: RunRecord, number: number): Draft | undefined {
   return describeElection(record, number)?.[0];
 }
 
@@ -118,7 +118,7 @@ export function explainElection(record: RunRecord, number: number): Diagnosis | 
 function describeElection(
   record: RunRecord,
   number: number,
-): readonly [explanation: Diagnosis, because: Message] | undefined {
+): readonly [explanation: Draft, because: Message] | undefined {
   const elections = raftNotes(record, 'raft.elected');
   const won = elections[number - 1];
   if (won === undefined) return undefined;
@@ -151,8 +151,8 @@ function withLongOutage(
   record: RunRecord,
   won: RaftNote,
   managers: readonly string[],
-  explanation: Diagnosis,
-): Diagnosis {
+  explanation: Draft,
+): Draft {
   const outage = quorumGapBefore(record, won, managers);
   // A longer time without a leader than any election timeout must have another cause.
   const [, longest] = timeoutRange(record, [won.host, ...managers]);
@@ -169,7 +169,7 @@ function withLongOutage(
 }
 
 /** Adds the refusals and the split vote that came before the win. */
-function withFailedVotes(record: RunRecord, election: Election, explanation: Diagnosis): Diagnosis {
+function withFailedVotes(record: RunRecord, election: Election, explanation: Draft): Draft {
   const { won, previous, voters, members } = election;
   const after = previous?.seq ?? 0;
   const split = splitBetween(record, after, won.seq);
@@ -213,7 +213,7 @@ function timeoutLinks(record: RunRecord, { won: { host }, start }: Election): Ch
   ];
 }
 
-function explainSingleManager(record: RunRecord, election: Election): Diagnosis {
+function explainSingleManager(record: RunRecord, election: Election): Draft {
   const { subject, won, start } = election;
   return {
     subject,
@@ -233,7 +233,7 @@ function transferTo(record: RunRecord, { won, start }: Election): Event | undefi
   return timeoutNow === undefined || record.isBefore(timeoutNow.seq, start.seq) ? undefined : timeoutNow;
 }
 
-function explainTransfer(record: RunRecord, election: Election, timeoutNow: Event): Diagnosis {
+function explainTransfer(record: RunRecord, election: Election, timeoutNow: Event): Draft {
   const { subject, won, voters, members, start } = election;
   const { host, term } = won;
   return {
@@ -266,7 +266,7 @@ function explainHigherTerm(
   election: Election,
   previous: RaftNote,
   deposed: StepDown,
-): Diagnosis {
+): Draft {
   const { subject, won, voters, members } = election;
   const { links, healed } = deposal(record, previous, deposed);
   return {
@@ -302,7 +302,7 @@ function silenceReason(record: RunRecord, { previous, start }: Election): Messag
 }
 
 /** The followers stopped hearing from a leader. */
-function explainSilence(record: RunRecord, election: Election): Diagnosis {
+function explainSilence(record: RunRecord, election: Election): Draft {
   const { subject, won, previous, voters, members, start } = election;
   const { host, term } = won;
   const disruption = previous && lastDisruption(record, previous.host, start.seq);

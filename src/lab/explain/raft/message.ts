@@ -2,7 +2,7 @@
 
 import type { FlightKind } from '../../observe/view-model/view-model.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { messageKind } from '../message-kind.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
@@ -20,7 +20,7 @@ export interface SentMessage {
   readonly to: string;
 }
 
-export function explainMessage(record: RunRecord, { kind, sent, to }: SentMessage): Diagnosis | undefined {
+export function explainMessage(record: RunRecord, { kind, sent, to }: SentMessage): Draft | undefined {
   const event = record.events.find(({ seq }) => seq === sent);
   if (event === undefined) return undefined;
   const from = event.to;

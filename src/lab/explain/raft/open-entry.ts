@@ -4,7 +4,7 @@ import { committedThrough } from '../../observe/raft/commitment.ts';
 import { commandOfEntry } from '../../observe/raft/entry-command.ts';
 import { readableManagers } from '../../observe/raft/readable-managers.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { rootLink } from '../origins/links.ts';
 import { inputBefore, writtenCommand } from '../origins/origins.ts';
 import { quote } from '../phrases.ts';
@@ -14,7 +14,7 @@ import type { RunRecord } from '../record.ts';
  * Explains the newest open entry that came from a command, or else the newest open entry.
  * @param name considers only commands about the object of this name
  */
-export function explainOpenEntry(record: RunRecord, name?: string): Diagnosis | undefined {
+export function explainOpenEntry(record: RunRecord, name?: string): Draft | undefined {
   const managers = readableManagers(record.world);
   const all = [...managers]
     .flatMap(([host, manager]) => {

@@ -3,7 +3,7 @@
 
 import { second } from '../../../simulation/model/duration.ts';
 import { majority } from '../../../simulation/raft/quorum.ts';
-import type { ChainLink } from '../diagnosis.ts';
+import type { ChainLink } from '../draft.ts';
 import { lastDisruption, lastRecovery } from '../origins/disruptions.ts';
 import type { RunRecord } from '../record.ts';
 import { type RaftNote, raftNotes, ticksOn } from './raft-facts.ts';

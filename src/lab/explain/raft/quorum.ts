@@ -6,7 +6,7 @@ import { second } from '../../../simulation/model/duration.ts';
 import { quorumFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { absenceTexts } from '../cause-text.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { forceNewCluster, restoreHosts } from '../future/advice.ts';
 import { futureOf, horizon } from '../future/look-ahead.ts';
@@ -25,27 +25,27 @@ import { type ManagerReach, managerReach, type SilentManager, stalledConnection 
 import { campaignsOf, type RaftNote, raftNotes, rootBefore, timeoutRange } from './raft-facts.ts';
 
 /** @param serviceId the service that the user has asked about */
-export function explainNoLeader(record: RunRecord, serviceId?: string): Diagnosis {
+export function explainNoLeader(record: RunRecord, serviceId?: string): Draft {
   const goal = { serviceId, isMet: hasLeader };
   const reach = managerReach(record);
   const newest = reach.silent.at(-1)?.disruption;
-  const diagnosis: Diagnosis = {
+  const draft: Draft = {
     subject: 'leader',
     chain: chainOf(linksSince(newest, record, reach)),
     ...(newest && { since: { at: newest.event.at, what: newest.what } }),
     ...(reach.hasQuorum ? withQuorum(record, reach, goal) : withoutQuorum(record, reach, goal)),
   };
-  if (reach.hasQuorum) return diagnosis;
+  if (reach.hasQuorum) return draft;
   // The link of the last manager stands for all that were lost with it.
   const merged = areLostAtOnce(reach.silent) ? reach.silent.slice(0, -1).map(({ host }) => host) : [];
   return withOrigins(
     record,
-    diagnosis,
+    draft,
     quorumFacts(reach).filter((fact) => !('host' in fact && merged.includes(fact.host))),
   );
 }
 
-type Conclusion = Pick<Diagnosis, 'line' | 'rule' | 'next' | 'youCan'>;
+type Conclusion = Pick<Draft, 'line' | 'rule' | 'next' | 'youCan'>;
 
 function hasLeader(world: RunRecord['world']): boolean {
   return leaderOf(world) !== undefined;

@@ -1,7 +1,7 @@
 // Explains why more than one manager leads: each has a quorum of its own, or one has not learnt of its successor.
 
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
@@ -24,7 +24,7 @@ export function isSwarmSplit(record: RunRecord): boolean {
 }
 
 /** Undefined unless several leaders accept writes. */
-export function explainSeveralLeaders(record: RunRecord): Diagnosis | undefined {
+export function explainSeveralLeaders(record: RunRecord): Draft | undefined {
   const leaders = leadersWithQuorum(record);
   if (leaders.length < 2) return undefined;
   const hosts = leaders.map(([host]) => host);

@@ -3,7 +3,7 @@
 import type { VoteRefusal } from '../../../simulation/manager/context.ts';
 import { minute } from '../../../simulation/model/duration.ts';
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Draft } from '../draft.ts';
 import { chainOf, maxLinks } from '../explanation.ts';
 import { lastDisruption } from '../origins/disruptions.ts';
 import { rootLink } from '../origins/links.ts';
@@ -68,7 +68,7 @@ function interventions(record: RunRecord, after: number, until: Event): readonly
 }
 
 /** Explains the last split vote, unless an election has been won since. */
-export function explainOpenSplit(record: RunRecord, subject: string): Diagnosis | undefined {
+export function explainOpenSplit(record: RunRecord, subject: string): Draft | undefined {
   const won = raftNotes(record, 'raft.elected').at(-1);
   const split = splitBetween(record, won?.seq ?? 0, record.last.seq);
   if (split === undefined) return undefined;
@@ -82,7 +82,7 @@ export function explainOpenSplit(record: RunRecord, subject: string): Diagnosis 
 }
 
 /** Explains the last vote that was refused; undefined if there is none. */
-export function explainRefusal(record: RunRecord): Diagnosis | undefined {
+export function explainRefusal(record: RunRecord): Draft | undefined {
   const refusal = refusalsOf(record).at(-1);
   if (refusal === undefined) return undefined;
   const { host, seq, note } = refusal;

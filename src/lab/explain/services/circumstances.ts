@@ -6,7 +6,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink } from '../diagnosis.ts';
+import type { ChainLink } from '../draft.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt } from '../origins/links.ts';
 import { changeThatMade } from '../origins/spec-origins.ts';

@@ -9,7 +9,7 @@ import type { ServiceCause } from '../../observe/cause/cause.ts';
 import { serviceCause } from '../../observe/cause/cause-of.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { crowdingText, lossClause } from '../cause-text.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf, isUserCause } from '../explanation.ts';
 import { withChangedSpec } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -25,16 +25,16 @@ import { findTask } from '../tasks/task.ts';
 import { isUpdateGap, type Outage } from './outage-history.ts';
 
 /**
- * @param well the diagnosis of the current state, which found nothing wrong
+ * @param well the draft of the current state, which found nothing wrong
  * @param dataLinks the links that report data which the newest task lacks
  */
 export function withHindsight(
   record: RunRecord,
   cause: ServiceCause,
   summary: Message,
-  well: Diagnosis,
+  well: Draft,
   dataLinks: readonly ChainLink[],
-): Diagnosis {
+): Draft {
   const { service } = cause;
   const chain = [...absenceLinks(record, well), ...well.chain];
   const outage = lastOutageOf(record, service);
@@ -146,7 +146,7 @@ function crowdingLinks(record: RunRecord, { start: { event, task }, end }: Outag
 }
 
 /** For each node that comes back up in the chain, the faults or commands that took it down and back up. */
-function absenceLinks(record: RunRecord, { chain }: Diagnosis): readonly ChainLink[] {
+function absenceLinks(record: RunRecord, { chain }: Draft): readonly ChainLink[] {
   return record
     .changesOf('node')
     .filter(({ event }) => event.action === 'update' && event.before.status.state === 'down')

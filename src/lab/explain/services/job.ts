@@ -11,14 +11,14 @@ import { causeOf } from '../../observe/cause/cause-of.ts';
 import { jobProgress } from '../../observe/converged.ts';
 import { msg } from '../catalogue/message.ts';
 import { causeText } from '../cause-text.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import { type Change, managerOn, type RunRecord } from '../record.ts';
 import { isSameSlot } from '../tasks/slot.ts';
 
 /** Explains a job. The swarm must have a leader. */
-export function explainJob(record: RunRecord, service: Service): Diagnosis {
+export function explainJob(record: RunRecord, service: Service): Draft {
   const bug = explainDuplicates(record, service);
   if (bug !== undefined) return bug;
   const { name, mode } = service.spec;
@@ -87,7 +87,7 @@ function rerunOf(record: RunRecord, tasks: readonly Task[]): Change<'task'> | un
 }
 
 /** Explains a job that leaked orchestrators have run more than once (R-O133); undefined for any other. */
-function explainDuplicates(record: RunRecord, service: Service): Diagnosis | undefined {
+function explainDuplicates(record: RunRecord, service: Service): Draft | undefined {
   const state = record.state();
   if (state === undefined) return undefined;
   const duplicates = new Set(duplicateTasks(state, service).map(({ id }) => id));

@@ -7,7 +7,7 @@ import { behaviourOf, imageName } from '../../../simulation/model/images/image-b
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService, withChangedSpec } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -22,7 +22,7 @@ export function explainPinnedDigest(
   service: Service,
   summary: Message,
   running: readonly Task[],
-): Diagnosis | undefined {
+): Draft | undefined {
   const { name, task } = service.spec;
   const { image } = task.container;
   const { tag, digest: pinned } = tryParseImage(image) ?? {};

@@ -11,7 +11,7 @@ import type { SpecEdit } from '../../fixes/catalogue.ts';
 import { createFlags } from '../../fixes/forms.ts';
 import { editsAgainst } from '../../fixes/races.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { linkAt } from '../origins/links.ts';
 import { type RunRecord, stateOf } from '../record.ts';
@@ -19,10 +19,10 @@ import { type RunRecord, stateOf } from '../record.ts';
 /** How much longer than the real update its replay may take. */
 const extraTime = 2 * minute;
 
-export function withRace(record: RunRecord, service: Service, diagnosis: Diagnosis): Diagnosis {
+export function withRace(record: RunRecord, service: Service, draft: Draft): Draft {
   const command = lastUpdateCommand(record, service);
   const { name } = service.spec;
-  let found = diagnosis;
+  let found = draft;
   for (const race of serviceRaces) {
     const harm = record.world.races.lastHarm(race, name);
     if (command === undefined || harm === undefined || harm.at < command.at) continue;

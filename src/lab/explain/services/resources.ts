@@ -8,7 +8,7 @@ import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
 import { runningContainersOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
@@ -19,7 +19,7 @@ import { lastReaching } from './circumstances.ts';
 import { oldVolume } from './surprises.ts';
 
 /** Undefined if no overlay network, config, secret or volume has this name. */
-export function explainResource(record: RunRecord, name: string): Diagnosis | undefined {
+export function explainResource(record: RunRecord, name: string): Draft | undefined {
   const state = record.state();
   const network = state?.findByName('network', name);
   if (network !== undefined) return explainNetwork(record, network);
@@ -30,7 +30,7 @@ export function explainResource(record: RunRecord, name: string): Diagnosis | un
 }
 
 /** Explains a removed config or secret, and names the services whose current or previous spec uses it. */
-function explainRemovedFile(record: RunRecord, name: string): Diagnosis | undefined {
+function explainRemovedFile(record: RunRecord, name: string): Draft | undefined {
   const removed = [...record.changesOf('secret'), ...record.changesOf('config')].findLast(
     ({ event }) => event.action === 'remove' && event.before.spec.name === name,
   );
@@ -53,7 +53,7 @@ function explainRemovedFile(record: RunRecord, name: string): Diagnosis | undefi
 }
 
 /** Explains on which machines a volume exists, and which of these copies have data or are in use. */
-function explainVolume(record: RunRecord, name: string): Diagnosis | undefined {
+function explainVolume(record: RunRecord, name: string): Draft | undefined {
   const { world, swarm } = record;
   const copies = world.hostNames().flatMap((host) => {
     const memory = swarm.memoryOf(host);
@@ -110,7 +110,7 @@ function explainVolume(record: RunRecord, name: string): Diagnosis | undefined {
   };
 }
 
-function explainNetwork(record: RunRecord, { id, spec: { name, ingress } }: Network): Diagnosis | undefined {
+function explainNetwork(record: RunRecord, { id, spec: { name, ingress } }: Network): Draft | undefined {
   const created = record.changes.find(({ event }) => event.id === id);
   if (created === undefined) return undefined;
   const hosts = record.world.hostNames().filter((host) => {
@@ -144,7 +144,7 @@ function explainNetwork(record: RunRecord, { id, spec: { name, ingress } }: Netw
   };
 }
 
-function explainFile(record: RunRecord, id: string, name: string): Diagnosis | undefined {
+function explainFile(record: RunRecord, id: string, name: string): Draft | undefined {
   const created = record.changes.find(({ event }) => event.id === id);
   if (created === undefined) return undefined;
   const time = formatTime(created.at);

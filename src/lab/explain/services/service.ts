@@ -15,7 +15,7 @@ import { hasEndedByItself, type ServiceScope, slotsOf } from '../../observe/caus
 import { desiredTaskCount, shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { causeText, crowdingText, noRollbackText } from '../cause-text.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { releaseAdvice } from '../future/release-advice.ts';
@@ -47,22 +47,22 @@ import { withRace } from './races.ts';
 import { lastSettingLinks, overlapOf, surpriseOf } from './surprises.ts';
 import { explainUpdate, isCausedByUpdate, isUpdating } from './update.ts';
 
-export function explainService(record: RunRecord, service: Service): Diagnosis {
+export function explainService(record: RunRecord, service: Service): Draft {
   return withRace(record, service, explainWithSurprise(record, service));
 }
 
 /** Adds any surprise (surprises.ts) to the chain. It becomes the summary only if nothing else stands out. */
-function explainWithSurprise(record: RunRecord, service: Service): Diagnosis {
-  const diagnosis = explainTasks(record, service);
-  const { isWell, isNoteworthy } = diagnosis;
+function explainWithSurprise(record: RunRecord, service: Service): Draft {
+  const draft = explainTasks(record, service);
+  const { isWell, isNoteworthy } = draft;
   const surprise = isWell ? surpriseOf(record, service) : overlapOf(record, service);
-  const links = [...diagnosis.chain, ...(surprise?.links ?? [])];
+  const links = [...draft.chain, ...(surprise?.links ?? [])];
   const chain = chainOf(links, surprise?.origins ?? (isWell ? lastSettingLinks(record, service, links) : []));
-  const rule = surprise?.rule && (isWell || diagnosis.rule === undefined) ? { rule: surprise.rule } : {};
-  if (!isWell || isNoteworthy || surprise === undefined) return { ...diagnosis, ...rule, chain };
+  const rule = surprise?.rule && (isWell || draft.rule === undefined) ? { rule: surprise.rule } : {};
+  if (!isWell || isNoteworthy || surprise === undefined) return { ...draft, ...rule, chain };
   const line = msg('because', service.spec.name, surprise.clause);
   return {
-    ...diagnosis,
+    ...draft,
     ...rule,
     chain,
     line,
@@ -71,7 +71,7 @@ function explainWithSurprise(record: RunRecord, service: Service): Diagnosis {
   };
 }
 
-function explainTasks(record: RunRecord, service: Service): Diagnosis {
+function explainTasks(record: RunRecord, service: Service): Draft {
   const { name, mode } = service.spec;
   const state = record.state();
   const tasks = (state?.tasksOfService(service.id) ?? []).filter(shouldRun);
@@ -115,7 +115,7 @@ function explainTasks(record: RunRecord, service: Service): Diagnosis {
 }
 
 /** Starts the chain at the origins of the cause's facts, and says why a failing update is not rolled back. */
-function withFacts(record: RunRecord, scope: ServiceScope, cause: ServiceCause, found: Diagnosis): Diagnosis {
+function withFacts(record: RunRecord, scope: ServiceScope, cause: ServiceCause, found: Draft): Draft {
   const { service, noRollback } = cause;
   const failure = releaseFailure(scope, slotsOf(scope));
   const isBadRelease = failure !== undefined || releaseExitsCleanly(record, service);
@@ -123,7 +123,7 @@ function withFacts(record: RunRecord, scope: ServiceScope, cause: ServiceCause, 
     found.youCan ??
     (isBadRelease && !isUpdating(record, service) ? releaseAdvice(record, service) : undefined);
   const crowding = cause.kind === 'shortfall' ? cause.crowding : undefined;
-  const diagnosis = {
+  const draft = {
     ...found,
     ...(crowding && {
       chain: chainOf([...found.chain, linkAt(record.last, 'scheduler', crowdingText(crowding))]),
@@ -134,12 +134,12 @@ function withFacts(record: RunRecord, scope: ServiceScope, cause: ServiceCause, 
   const isLooping = cause.kind === 'replaced' && cause.loss.times > 1;
   const facts = isLooping ? lossFacts(scope, cause.loss) : serviceFacts(scope, cause);
   const failed = noRollback && failure;
-  if (!failed) return withOrigins(record, diagnosis, facts);
+  if (!failed) return withOrigins(record, draft, facts);
   const link = linkAt(record.last, 'updater', noRollbackText(service, noRollback));
   // The chain of a paused update already names the failure action.
   const chain =
-    service.updateStatus?.state === 'paused' ? diagnosis.chain : chainOf([...diagnosis.chain, link]);
-  return withOrigins(record, { ...diagnosis, chain }, [
+    service.updateStatus?.state === 'paused' ? draft.chain : chainOf([...draft.chain, link]);
+  return withOrigins(record, { ...draft, chain }, [
     { kind: 'task ended', task: failed },
     noRollbackFact(service, noRollback),
     ...(cause.wanted - cause.running > 1 ? [settingFact(service, 'deploy.update_config.parallelism')] : []),
@@ -153,7 +153,7 @@ function explainCause(
   cause: ServiceCause,
   summary: Message,
   running: readonly Task[],
-): Diagnosis | undefined {
+): Draft | undefined {
   const { service } = cause;
   const { name } = service.spec;
   const { line } = causeText(cause);
@@ -165,30 +165,30 @@ function explainCause(
     const involvesUpdate =
       obstacle.kind !== 'not noticed' &&
       (isUpdating(record, service) || isCausedByUpdate(record, service, tasks));
-    const updateDiagnosis = involvesUpdate ? update() : undefined;
+    const updateDraft = involvesUpdate ? update() : undefined;
     // If failing tasks have stopped the update, say why they fail. Otherwise keep the update's own line.
-    if (updateDiagnosis !== undefined)
+    if (updateDraft !== undefined)
       return isFailing(cause) && isUpdatePausedOrRolledBack(service)
-        ? { ...updateDiagnosis, line: stoppedUpdateLine(record, cause) }
-        : updateDiagnosis;
-    const taskDiagnosis = { chain: [], ...explainTask(record, findTask(record, tasks[0].id)), subject: name };
+        ? { ...updateDraft, line: stoppedUpdateLine(record, cause) }
+        : updateDraft;
+    const taskDraft = { chain: [], ...explainTask(record, findTask(record, tasks[0].id)), subject: name };
     // Search the history for a node that has lost a label, which the current state cannot show.
     const lostNode =
       obstacle.kind === 'no node' && obstacle.outages.length === 0 ? lostNodeOf(record, tasks[0]) : undefined;
-    if (lostNode === undefined) return { ...taskDiagnosis, line };
+    if (lostNode === undefined) return { ...taskDraft, line };
     const waits = msg('about', record.taskName(tasks[0]), msg('tasksAwaitNode', 1));
-    return { ...taskDiagnosis, line: msg('because', summary, msg('asClause', waits, lostNode.reason)) };
+    return { ...taskDraft, line: msg('because', summary, msg('asClause', waits, lostNode.reason)) };
   }
   if (cause.kind === 'update stopped' && cause.loss !== undefined) {
-    const updateDiagnosis = update();
+    const updateDraft = update();
     // Say why the new task failed, unless the stopped update has left extra tasks running.
-    if (updateDiagnosis !== undefined && running.length <= cause.wanted) return { ...updateDiagnosis, line };
+    if (updateDraft !== undefined && running.length <= cause.wanted) return { ...updateDraft, line };
   }
   if (isUpdating(record, service)) {
-    const updateDiagnosis = update();
-    return updateDiagnosis && cause.kind === 'updating' && cause.lost
-      ? { ...updateDiagnosis, line }
-      : updateDiagnosis;
+    const updateDraft = update();
+    return updateDraft && cause.kind === 'updating' && cause.lost
+      ? { ...updateDraft, line }
+      : updateDraft;
   }
   if (cause.kind === 'surplus' && cause.why === 'one slot')
     return explainDuplicateSlot(record, service, cause.task, running, cause.running);
@@ -208,8 +208,8 @@ function isFailing({ loss }: Shortfall): boolean {
   return loss !== undefined && hasEndedByItself(loss.task);
 }
 
-function withLinks(diagnosis: Diagnosis | undefined, links: readonly ChainLink[]): Diagnosis | undefined {
-  return diagnosis && { ...diagnosis, chain: chainOf([...diagnosis.chain, ...links]) };
+function withLinks(draft: Draft | undefined, links: readonly ChainLink[]): Draft | undefined {
+  return draft && { ...draft, chain: chainOf([...draft.chain, ...links]) };
 }
 
 /** Explains a container that still runs although the managers have given up its task. */
@@ -218,7 +218,7 @@ function explainLeftover(
   name: string,
   summary: Message,
   { task, machine }: Surplus,
-): Diagnosis {
+): Draft {
   const slot = record.taskName(task);
   const revived = explainRevived(record, task);
   if (revived !== undefined)
@@ -247,7 +247,7 @@ function isUpdateComplete({ updateStatus }: Service): boolean {
 }
 
 /** Explains a service that wants no tasks: it is scaled to 0, or it is global and no node qualifies. */
-function explainNoTasks(record: RunRecord, service: Service): Omit<Diagnosis, 'line'> {
+function explainNoTasks(record: RunRecord, service: Service): Omit<Draft, 'line'> {
   const { name, mode } = service.spec;
   if (mode.kind === 'global') return explainGlobalService(record, service);
   const up = changeService(record, msg('scaleUp'), service, edits.replicas(1));
@@ -283,7 +283,7 @@ function explainNotReconciled(
   service: Service,
   summary: Message,
   missing: number,
-): Diagnosis {
+): Draft {
   const changed = record.changesOf('service').findLast(({ event }) => event.id === service.id);
   return {
     subject: service.spec.name,
@@ -302,7 +302,7 @@ function explainConverged(
   service: Service,
   summary: Message,
   running: readonly Task[],
-): Diagnosis {
+): Draft {
   // Skip changes to tasks that had already ended: they say nothing about the running tasks.
   const isRelevant = ({ event }: Change<'task'>) => {
     const { serviceId, status } = event.action === 'create' ? event.after : event.before;
@@ -328,7 +328,7 @@ function explainConverged(
 }
 
 /** Explains a removed service, looked up by its former name. */
-export function explainRemoved(record: RunRecord, name: string): Diagnosis | undefined {
+export function explainRemoved(record: RunRecord, name: string): Draft | undefined {
   const removed = record
     .changesOf('service')
     .findLast(({ event }) => event.action === 'remove' && event.before.spec.name === name);
@@ -360,7 +360,7 @@ function explainDuplicateSlot(
   duplicate: Task,
   running: readonly Task[],
   containers: number,
-): Diagnosis {
+): Draft {
   const { name } = service.spec;
   const slotName = record.taskName(duplicate);
   const creations = running

@@ -4,7 +4,7 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { allEdits, edits } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { rollBack } from '../future/release-advice.ts';
@@ -24,7 +24,7 @@ export function explainStuck(
   service: Service,
   recorded: RecordedUpdate,
   startLinks: readonly ChainLink[],
-): Diagnosis | undefined {
+): Draft | undefined {
   return (
     explainDeadlock(record, service, recorded, startLinks) ??
     explainPending(record, service, recorded, startLinks)
@@ -37,7 +37,7 @@ function explainPending(
   service: Service,
   { update }: RecordedUpdate,
   startLinks: readonly ChainLink[],
-): Diagnosis | undefined {
+): Draft | undefined {
   const state = record.state();
   const waiting = [...update.lanes.values()]
     .map(({ taskId }) => state?.get('task', taskId))
@@ -79,7 +79,7 @@ function explainDeadlock(
   service: Service,
   { update, at: seenAt, seq }: RecordedUpdate,
   startLinks: readonly ChainLink[],
-): Diagnosis | undefined {
+): Draft | undefined {
   const state = record.state();
   const leader = record.leader();
   const view = leader && schedulerViewOf(record.world, leader[0]);

@@ -8,7 +8,7 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import { changedSettings } from '../../observe/cause/settings.ts';
 import { shouldRun } from '../../observe/converged.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Fix } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Fix } from '../draft.ts';
 import { isUserCause, maxRoots } from '../explanation.ts';
 import { forceUpdateAdvice } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';

@@ -11,7 +11,7 @@ import { causeOf } from '../../observe/cause/cause-of.ts';
 import { changedSettings } from '../../observe/cause/settings.ts';
 import { hasEndedByItself } from '../../observe/cause/slots.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { releaseAdvice } from '../future/release-advice.ts';
 import { causesOf } from '../origins/causes.ts';
@@ -75,7 +75,7 @@ function taskOf(event: Change<'task'>['event']): Task {
  * updater, if a rollback that a command requested is over, or if its tasks have been replaced since a successful update.
  * @param summary the start of the line, which says how many tasks are running
  */
-export function explainUpdate(record: RunRecord, service: Service, summary: Message): Diagnosis | undefined {
+export function explainUpdate(record: RunRecord, service: Service, summary: Message): Draft | undefined {
   // Any change of the service clears its status, even one that lets the same updater continue.
   const state = service.updateStatus?.state ?? (isUpdating(record, service) ? 'updating' : undefined);
   const updater = updaterOf(record, service);
@@ -229,7 +229,7 @@ function explainCompleted(
   service: Service,
   progress: UpdateProgress,
   summary: Message,
-): Diagnosis {
+): Draft {
   const { name } = service.spec;
   const { crashes, counted, slots, updater } = progress;
   const { monitoringPeriod, config } = updater.update;
@@ -324,7 +324,7 @@ function isStopped(world: SwarmWorld, serviceId: string): boolean {
   return state === 'paused' || state === 'rollback_started' || state === 'rollback_paused';
 }
 
-function explainUpdating(record: RunRecord, service: Service, progress: UpdateProgress): Diagnosis {
+function explainUpdating(record: RunRecord, service: Service, progress: UpdateProgress): Draft {
   const stuck = explainStuck(record, service, progress.updater, startLinks(record, progress).slice(0, 1));
   if (stuck !== undefined) return stuck;
   const { name } = service.spec;
@@ -392,7 +392,7 @@ function explainStopped(
   service: Service,
   progress: UpdateProgress,
   action: Message,
-): Diagnosis {
+): Draft {
   const { updater, crashes, ratio, limit, counted, slots } = progress;
   const { update } = updater;
   const written = statusChange(record, service);

@@ -4,7 +4,7 @@ import { attachTimeout, attachTimeoutError, isPending } from '../../../simulatio
 import type { Container } from '../../../simulation/agent/container.ts';
 import { isRestarting } from '../../../simulation/agent/lifecycle.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, CitedRule, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, CitedRule, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { restoreAdvice, restoreHosts } from '../future/advice.ts';
 import { type Advice, verifiedAdvice } from '../future/trial.ts';
@@ -27,7 +27,7 @@ export function findStandalone(record: RunRecord, subject: string): StandaloneCo
   return named.findLast(({ transitions }) => transitions.at(-1)?.phase !== 'removed') ?? named.at(-1);
 }
 
-export function explainStandalone(record: RunRecord, found: StandaloneContainer): Diagnosis {
+export function explainStandalone(record: RunRecord, found: StandaloneContainer): Draft {
   const { host, container, transitions } = found;
   const { name } = container.config;
   // The creation, and the last changes.

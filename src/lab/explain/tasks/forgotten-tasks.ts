@@ -4,7 +4,7 @@
 import type { Task } from '../../../simulation/model/objects.ts';
 import { runsOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import { linkAt, rootLink } from '../origins/links.ts';
@@ -12,7 +12,7 @@ import { quantity } from '../phrases.ts';
 import type { RunRecord } from '../record.ts';
 
 /** How many tasks of a slot such as `web.1` are listed. Undefined if the slot never had one. */
-export function explainHistory(record: RunRecord, slot: string): Diagnosis | undefined {
+export function explainHistory(record: RunRecord, slot: string): Draft | undefined {
   const changes = record
     .changesOf('task')
     .filter(
@@ -44,7 +44,7 @@ export function explainHistory(record: RunRecord, slot: string): Diagnosis | und
  * created. Undefined for any other task.
  * @param seq the event of the task's last change
  */
-export function explainLostTask(record: RunRecord, task: Task, seq: number): Diagnosis | undefined {
+export function explainLostTask(record: RunRecord, task: Task, seq: number): Draft | undefined {
   const state = record.state();
   if (state === undefined || state.get('task', task.id) !== undefined) return undefined;
   const since = record.events.filter((event) => record.isBefore(seq, event.seq));

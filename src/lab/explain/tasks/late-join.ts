@@ -5,12 +5,12 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { readClock } from '../../../simulation/sim/clock.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { causesOf } from '../origins/causes.ts';
 import type { Change, RunRecord } from '../record.ts';
 
-export function explainLateJoin(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis | undefined {
+export function explainLateJoin(record: RunRecord, task: Task, last: Change<'task'>): Draft | undefined {
   const { world } = record;
   const node = record.nodeName(task.nodeId);
   const state = world.hostNames().includes(node) ? world.stateOf(node) : undefined;

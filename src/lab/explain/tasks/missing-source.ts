@@ -6,7 +6,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import type { Mount } from '../../../simulation/model/spec.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Fix } from '../diagnosis.ts';
+import type { Fix } from '../draft.ts';
 import { providePath } from '../future/advice.ts';
 import { refillAdvice } from '../future/release-advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';

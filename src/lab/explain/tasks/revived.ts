@@ -4,7 +4,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal } from '../../../simulation/model/state.ts';
 import { runsOn } from '../../observe/running.ts';
 import { msg } from '../catalogue/message.ts';
-import type { Diagnosis } from '../diagnosis.ts';
+import type { Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { verifiedAdvice } from '../future/trial.ts';
 import { isContainerRunning } from '../origins/availability.ts';
@@ -13,7 +13,7 @@ import { rootLink } from '../origins/links.ts';
 import { containerOf, type RunRecord } from '../record.ts';
 
 /** Undefined unless the task has ended, and its container runs after `docker restart` or `docker start`. */
-export function explainRevived(record: RunRecord, task: Task): Diagnosis | undefined {
+export function explainRevived(record: RunRecord, task: Task): Draft | undefined {
   const ended = record
     .changesOf('task')
     .find(

@@ -5,7 +5,7 @@ import type { Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import { formatTime } from '../../base/time.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { restoreAdvice } from '../future/advice.ts';
 import { failedUpdateAdvice } from '../future/release-advice.ts';
@@ -44,7 +44,7 @@ export function exitsText(ends: readonly Change<'task'>[]): Message {
 }
 
 /** Explains a running task in a crash loop: its predecessors ended repeatedly, the last one recently. */
-export function explainCrashLoop(record: RunRecord, task: Task): Diagnosis | undefined {
+export function explainCrashLoop(record: RunRecord, task: Task): Draft | undefined {
   const since = startOf(record, task.id, record.world.now)?.at ?? record.world.now;
   const ends = previousExits(record, task);
   const last = ends.at(-1);
@@ -116,7 +116,7 @@ function startOf(record: RunRecord, id: string, until: number): Change<'task'> |
 }
 
 /** Explains a task whose container has exited while the status report is still in flight. */
-export function explainUnreported(record: RunRecord, task: Task): Diagnosis | undefined {
+export function explainUnreported(record: RunRecord, task: Task): Draft | undefined {
   if (isContainerRunning(record, task)) return undefined;
   const name = record.taskName(task);
   const host = record.nodeName(task.nodeId);
@@ -129,7 +129,7 @@ export function explainUnreported(record: RunRecord, task: Task): Diagnosis | un
 }
 
 /** Explains a task that the managers list as running while its machine is unavailable. */
-export function explainOnUnavailableNode(record: RunRecord, task: Task): Diagnosis | undefined {
+export function explainOnUnavailableNode(record: RunRecord, task: Task): Draft | undefined {
   const host = record.nodeName(task.nodeId);
   const outage = record.world.hostNames().includes(host) ? currentOutage(record, host) : undefined;
   if (outage === undefined) return undefined;
@@ -152,13 +152,13 @@ export function explainOnUnavailableNode(record: RunRecord, task: Task): Diagnos
   };
 }
 
-function youCan(record: RunRecord, host: string, { serviceId }: Task): Pick<Diagnosis, 'youCan'> {
+function youCan(record: RunRecord, host: string, { serviceId }: Task): Pick<Draft, 'youCan'> {
   const advice = restoreAdvice(record, host, serviceId);
   return advice === undefined ? {} : { youCan: advice };
 }
 
 /** Explains a task whose slot a command removed, by scaling down or removing the service. */
-export function explainRemovedSlot(record: RunRecord, task: Task): Diagnosis | undefined {
+export function explainRemovedSlot(record: RunRecord, task: Task): Draft | undefined {
   const changes = record.changesOf('task').filter(({ event }) => event.id === task.id);
   const stopped = changes.find(
     ({ event }) =>

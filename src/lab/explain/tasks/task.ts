@@ -6,7 +6,7 @@ import { isTerminal, TaskState, taskStateName } from '../../../simulation/model/
 import { gapFacts } from '../../observe/cause/facts.ts';
 import { gapOf, slotsOf } from '../../observe/cause/slots.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis, Fix } from '../diagnosis.ts';
+import type { ChainLink, Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { failedUpdateAdvice, refillAdvice } from '../future/release-advice.ts';
 import { reconnectAdvice } from '../future/repairs.ts';
@@ -73,18 +73,18 @@ export function isWantedTask(task: Task | undefined): boolean {
 }
 
 /** Like `explainTask`. If no task of the slot serves, the chain starts at the origins of the facts behind that. */
-export function explainSlot(record: RunRecord, changes: readonly Change<'task'>[]): Diagnosis | undefined {
-  const [diagnosis, state] = [explainTask(record, changes), record.state()];
+export function explainSlot(record: RunRecord, changes: readonly Change<'task'>[]): Draft | undefined {
+  const [draft, state] = [explainTask(record, changes), record.state()];
   const task = state?.get('task', changes[0]?.event.id ?? '');
   const service = task && state?.get('service', task.serviceId);
-  if (!diagnosis || !state || !service || task.desiredState === TaskState.Remove) return diagnosis;
+  if (!draft || !state || !service || task.desiredState === TaskState.Remove) return draft;
   const scope = { swarm: record.swarm, state, service };
   const slot = slotsOf(scope).find(([newest]) => newest.id === task.id);
   const gap = slot && gapOf(scope, slot);
-  return gap ? withOrigins(record, diagnosis, gapFacts(scope, gap)) : diagnosis;
+  return gap ? withOrigins(record, draft, gapFacts(scope, gap)) : draft;
 }
 
-export function explainTask(record: RunRecord, changes: readonly Change<'task'>[]): Diagnosis | undefined {
+export function explainTask(record: RunRecord, changes: readonly Change<'task'>[]): Draft | undefined {
   const last = changes.at(-1);
   if (last === undefined) return undefined;
   const task = record.state()?.get('task', last.event.id) ?? taskOf(last);
@@ -102,7 +102,7 @@ export function explainTask(record: RunRecord, changes: readonly Change<'task'>[
 export function explainPlacement(
   record: RunRecord,
   changes: readonly Change<'task'>[],
-): Diagnosis | undefined {
+): Draft | undefined {
   const last = changes.at(-1);
   if (last === undefined) return undefined;
   const task = taskOf(last);
@@ -128,7 +128,7 @@ function explainByState(
   task: Task,
   changes: readonly Change<'task'>[],
   last: Change<'task'>,
-): Diagnosis {
+): Draft {
   const name = record.taskName(task);
   const { state } = task.status;
   if (isTerminal(state)) return explainEnded(record, task, last);
@@ -175,7 +175,7 @@ function explainByState(
 }
 
 /** Explains how a task ended and whether it is replaced. */
-function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis {
+function explainEnded(record: RunRecord, task: Task, last: Change<'task'>): Draft {
   const name = record.taskName(task);
   const { err, state } = task.status;
   const policy = task.spec.restart;
@@ -263,7 +263,7 @@ function whyNothingFollows(task: Task): Message | undefined {
 }
 
 /** Explains a task that is waiting for its delayed start. */
-function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis {
+function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>): Draft {
   const name = record.taskName(task);
   const created = record
     .changesOf('task')
@@ -309,7 +309,7 @@ function explainDelayedStart(record: RunRecord, task: Task, last: Change<'task'>
 /**
  * Explains a slot with two containers: an unreachable machine keeps the old one while the replacement runs.
  */
-function explainDuplicateContainers(record: RunRecord, task: Task): Diagnosis | undefined {
+function explainDuplicateContainers(record: RunRecord, task: Task): Draft | undefined {
   const name = record.taskName(task);
   const running =
     task.slot === 0 ? [] : runningContainers(record).filter((each) => record.taskName(each.task) === name);

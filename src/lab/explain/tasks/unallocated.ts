@@ -12,7 +12,7 @@ import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { NetworkSpec } from '../../../simulation/model/spec.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { type Advice, verifiedAdvice } from '../future/trial.ts';
@@ -20,7 +20,7 @@ import { causesOf } from '../origins/causes.ts';
 import { list, quantity } from '../phrases.ts';
 import { type Change, managerOn, type RunRecord } from '../record.ts';
 
-export function explainNew(record: RunRecord, task: Task, last: Change<'task'>): Diagnosis {
+export function explainNew(record: RunRecord, task: Task, last: Change<'task'>): Draft {
   const name = record.taskName(task);
   const links = causesOf(record, last);
   const leader = record.leader();

@@ -8,7 +8,7 @@ import type { Network, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import type { ChainLink, Diagnosis, Fix } from '../diagnosis.ts';
+import type { ChainLink, Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
@@ -31,7 +31,7 @@ export function explainUnattached(
   record: RunRecord,
   task: Task,
   last: Change<'task'>,
-): Diagnosis | undefined {
+): Draft | undefined {
   const network = awaitedNetwork(record, task);
   if (network === undefined) return undefined;
   const name = record.taskName(task);

@@ -11,7 +11,7 @@ import type {
 import { chinese } from '../../../../src/lab/explain/catalogue/chinese.ts';
 import { english } from '../../../../src/lab/explain/catalogue/english.ts';
 import { msg } from '../../../../src/lab/explain/catalogue/message.ts';
-import { type Diagnosis, localize } from '../../../../src/lab/explain/diagnosis.ts';
+import { type Draft, localize } from '../../../../src/lab/explain/draft.ts';
 import { duration, quantity, quote } from '../../../../src/lab/explain/phrases.ts';
 import type {
   Flight,
@@ -738,6 +738,6 @@ export const map = crowd(7, 4_993, (i) => i >= 2_600 && i < 2_700);
 
 export const scenes = { rest, requests, election, update, cut, compare, many, map };
 
-function explained(diagnosis: Diagnosis): PageExplanation {
-  return { en: localize(diagnosis, english), zh: localize(diagnosis, chinese) };
+function explained(draft: Draft): PageExplanation {
+  return { en: localize(draft, english), zh: localize(draft, chinese) };
 }

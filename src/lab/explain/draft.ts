@@ -13,7 +13,7 @@ export type CitedRule = Rule<Message>;
 /** `note` is a sentence that must be read with the command. It becomes the next suggestion. */
 export type Fix = Suggestion<Message> & { readonly note?: Message };
 
-export interface Diagnosis extends Omit<Explanation<Message>, 'nodes' | 'youCan' | 'suggestions'> {
+export interface Draft extends Omit<Explanation<Message>, 'nodes' | 'youCan' | 'suggestions'> {
   readonly nodes?: readonly NodeFindings[];
   /** What the subject waits for. Used as `next` only if nothing happens when the world is simulated ahead. */
   readonly ifQuiet?: Message | undefined;
@@ -27,10 +27,10 @@ export interface Diagnosis extends Omit<Explanation<Message>, 'nodes' | 'youCan'
   readonly youCan?: readonly Fix[];
 }
 
-/** Renders a diagnosis in the language of `catalogue`. */
-export function localize(diagnosis: Diagnosis, catalogue: Catalogue): Explanation {
-  const { subject, line, chain, faults, since, nodes, decidedBy, rule, next, ifOnly } = diagnosis;
-  const youCan = diagnosis.youCan?.flatMap(({ note, ...fix }): Fix[] =>
+/** Renders a draft in the language of `catalogue`. */
+export function localize(draft: Draft, catalogue: Catalogue): Explanation {
+  const { subject, line, chain, faults, since, nodes, decidedBy, rule, next, ifOnly } = draft;
+  const youCan = draft.youCan?.flatMap(({ note, ...fix }): Fix[] =>
     note ? [fix, { text: note }] : [fix],
   );
   const text = (value: Text) => render(value, catalogue);
@@ -45,13 +45,13 @@ export function localize(diagnosis: Diagnosis, catalogue: Catalogue): Explanatio
     chain: chain.map(link),
     ...(faults && { faults: faults.map(link) }),
     ...(since && { since: { at: since.at, what: text(since.what) } }),
-    ...(diagnosis.picture && { picture: text(diagnosis.picture) }),
+    ...(draft.picture && { picture: text(draft.picture) }),
     ...(nodes && { nodes: localizeRows(nodes, catalogue) }),
     ...(decidedBy && { decidedBy }),
     ...(rule && { rule: { ...rule, text: text(rule.text) } }),
     ...(next && { next: text(next) }),
     ...(ifOnly && { ifOnly: text(ifOnly) }),
-    ...(diagnosis.others && { others: diagnosis.others }),
+    ...(draft.others && { others: draft.others }),
     ...(youCan && {
       youCan: text(msg('sentences', youCan.map(sentenceOf))),
       suggestions: youCan.map((fix) => ({ ...fix, text: text(fix.text) })),
