@@ -1,6 +1,6 @@
 // The main entry point of the library: `createLab`, `runScenario`, and the types of scenarios and the lab object.
 
-export { type CreatedLab, createLab, type LabOptions } from './apps/testing/create-lab.ts';
+export { type CreatedLab, createLab, type LabOptions } from './apps/library/create-lab.ts';
 export type { LabProperty, MeasuredCondition } from './lab/api/custom-property.ts';
 export type { FaultTiming } from './lab/api/faults.ts';
 export type { Lab } from './lab/api/lab.ts';

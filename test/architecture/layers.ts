@@ -52,7 +52,7 @@ const groups: Readonly<Record<string, readonly string[]>> = {
     'lessons',
   ],
   // An entry point directly in src/ is a layer too; cli.ts and testing.ts share theirs with a folder.
-  apps: ['serve', 'client', 'web', 'server', 'testing', 'index', 'cli'],
+  apps: ['serve', 'client', 'web', 'server', 'library', 'testing', 'index', 'cli'],
 };
 
 export const layers: readonly string[] = Object.values(groups).flat();

@@ -1,6 +1,6 @@
 // Library benchmark: the cost of one `createLab`, and of listeners and an invariant.
 
-import { createLab } from '../../src/apps/testing/create-lab.ts';
+import { createLab } from '../../src/apps/library/create-lab.ts';
 import type { Lab } from '../../src/lab/api/lab.ts';
 import { eventKinds } from '../../src/lab/observe/events/lab-event.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';

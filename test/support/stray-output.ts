@@ -6,8 +6,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, afterEach, expect } from 'vitest';
 
 const sources = fileURLToPath(new URL('../../src/', import.meta.url));
-/** `swarmlab/testing` prints the caveats of a pass, as it does in users' tests. They are dropped. */
-const testingLibrary = join(sources, 'apps/testing/');
+/** The libraries print the caveats of a pass, as they do in users' tests. They are dropped. */
+const libraries = ['apps/library/', 'apps/testing/'].map((folder) => join(sources, folder));
 
 function guard(stream: NodeJS.WriteStream, stray: string[]): void {
   // The stream's own `write` may be the guard of the previous test file.
@@ -15,7 +15,7 @@ function guard(stream: NodeJS.WriteStream, stray: string[]): void {
   stream.write = (text: string | Uint8Array, ...rest: unknown[]): boolean => {
     const callers = new Error().stack ?? '';
     if (!callers.includes(sources)) return write.call(stream, text, ...rest);
-    if (!callers.includes(testingLibrary)) stray.push(Buffer.from(text).toString());
+    if (!libraries.some((folder) => callers.includes(folder))) stray.push(Buffer.from(text).toString());
     return true;
   };
 }

@@ -35,11 +35,11 @@ import {
 import type { RunOutcome } from '../../tools/sweep/outcome.ts';
 import { outcomeOf } from '../../tools/sweep/outcome.ts';
 import { type CaveatOptions, reviewed } from '../../tools/sweep/review.ts';
+import { printCaveats, problemsText } from '../library/review-text.ts';
 import { awaitedTest } from './awaited.ts';
 import { errorText, runReport, withPage } from './error-text.ts';
 import { type AbortOptions, checkSignal, namedTarget, openSystem, type TestTarget } from './open-system.ts';
 import { TestProgress } from './progress.ts';
-import { printCaveats, problemsText } from './review-text.ts';
 import type { Schedule } from './schedule.ts';
 import { readSchedule } from './schedule.ts';
 

@@ -14,7 +14,7 @@ import {
 } from '../../tools/project/system.ts';
 import { Deployments } from '../../tools/project/workload.ts';
 import { withSettings } from '../../tools/sweep/caveat-options.ts';
-import { type CreatedLab, type LabOptions, labChecks, startLab } from './create-lab.ts';
+import { type CreatedLab, type LabOptions, labChecks, startLab } from '../library/create-lab.ts';
 
 export interface ProjectLabOptions extends LabOptions, Omit<SystemOptions, 'cluster' | 'engine'> {}
 

@@ -1,7 +1,7 @@
 // A workload's fault that changes nothing gets one caveat. A repair gets none.
 
 import { expect, test } from 'vitest';
-import { createLab } from '../../../src/apps/testing/create-lab.ts';
+import { createLab } from '../../../src/apps/library/create-lab.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { folderWith } from '../../tools/project/folders.ts';

@@ -1,7 +1,7 @@
 // The Raft ticks of a daemon (R-R2, R-R3, R-R10), as options of a cluster and of a machine.
 
 import { expect, test } from 'vitest';
-import { createLab } from '../../../src/apps/testing/create-lab.ts';
+import { createLab } from '../../../src/apps/library/create-lab.ts';
 import { Lab } from '../../../src/lab/api/lab.ts';
 import { clusterLine } from '../../../src/lab/session/export/cluster-line.ts';
 import { Session } from '../../../src/lab/session/session.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type CreatedLab, createLab } from '../../../../src/index.ts';
-import { captured } from '../../cli/captured.ts';
+import { type CreatedLab, createLab } from '../../../src/index.ts';
+import { captured } from '../cli/captured.ts';
 import { deployed, thrownBy } from './labs.ts';
 
 const firstFrame = ({ stack = '' }: Error) => /^ {4}at .*/m.exec(stack)?.[0];

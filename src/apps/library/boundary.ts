@@ -1,10 +1,10 @@
 // The boundary between a user's code and a created lab. An error that crosses it gets the stack of the user's call:
 // JavaScript keeps ten frames, and a wait has more than ten of its own.
 
-import { Operator } from '../../../lab/api/operator.ts';
-import { Rejection, ScenarioFailure } from '../../../lab/base/failure.ts';
-import { Traffic } from '../../../lab/observe/traffic.ts';
-import { isRecord } from '../../../simulation/model/is-record.ts';
+import { Operator } from '../../lab/api/operator.ts';
+import { Rejection, ScenarioFailure } from '../../lab/base/failure.ts';
+import { Traffic } from '../../lab/observe/traffic.ts';
+import { isRecord } from '../../simulation/model/is-record.ts';
 
 /** The hooks are called only for the outermost call, not for the queries of an invariant or a listener. */
 export interface CallHooks {

@@ -1,11 +1,11 @@
 // Warns about the labs whose properties never got a verdict. Until the program ends, it may still call `finish`.
 
-import { listOf } from '../../../lab/base/wording.ts';
-import type { Properties } from '../../../lab/properties/properties.ts';
-import { masked } from '../../../tools/io/hiding/masks.ts';
-import { printError } from '../../../tools/io/output.ts';
-import { atProgramEnd } from '../../../tools/io/program-end.ts';
-import { atMost } from '../../../tools/report/report.ts';
+import { listOf } from '../../lab/base/wording.ts';
+import type { Properties } from '../../lab/properties/properties.ts';
+import { masked } from '../../tools/io/hiding/masks.ts';
+import { printError } from '../../tools/io/output.ts';
+import { atProgramEnd } from '../../tools/io/program-end.ts';
+import { atMost } from '../../tools/report/report.ts';
 
 /** For each warning, the number of labs to which it applies. No lab is kept. */
 const warnings = new Map<string, number>();

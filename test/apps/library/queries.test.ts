@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createLab } from '../../../../src/index.ts';
+import { createLab } from '../../../src/index.ts';
 import { deployed } from './labs.ts';
 
 test.each(['alive', 'tasks', 'running', 'nodes'] as const)(

@@ -28,10 +28,10 @@ import type { Workload } from '../../tools/run/workload.ts';
 import { caveatsMember, type WithCaveats } from '../../tools/sweep/caveats.ts';
 import { reviewSession } from '../../tools/sweep/judge-session.ts';
 import type { CaveatOptions } from '../../tools/sweep/review.ts';
-import { type CallHooks, withBoundary } from './created/boundary.ts';
-import { LabErrors } from './created/errors.ts';
-import { watchVerdicts } from './created/unfinished.ts';
+import { type CallHooks, withBoundary } from './boundary.ts';
+import { LabErrors } from './errors.ts';
 import { printNewCaveats } from './review-text.ts';
+import { watchVerdicts } from './unfinished.ts';
 
 /**
  * A scenario's `cluster`, and the settings of the run. Without `managers`, there are 3 managers and by

@@ -1,7 +1,7 @@
 import { deepStrictEqual } from 'node:assert';
 import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
-import { type CreatedLab, createLab, explanationText } from '../../../../src/index.ts';
+import { type CreatedLab, createLab, explanationText } from '../../../src/index.ts';
 import { deployed } from './labs.ts';
 
 function play(lab: CreatedLab): CreatedLab {

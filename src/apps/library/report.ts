@@ -1,31 +1,31 @@
 // The report in the error of a created lab: the cause, the faults in force and the last steps. It reads only the present
 // world and its journal, because fast-check provokes hundreds of failures while it shrinks.
 
-import { groupsOf } from '../../../lab/base/groups.ts';
-import { quoted } from '../../../lab/base/shell-words.ts';
-import { formatTime } from '../../../lab/base/time.ts';
-import { count, listOf } from '../../../lab/base/wording.ts';
-import { english } from '../../../lab/explain/catalogue/english.ts';
-import { msg, render } from '../../../lab/explain/catalogue/message.ts';
-import { causeText } from '../../../lab/explain/cause-text.ts';
-import { stillInForce } from '../../../lab/explain/origins/faults-in-force.ts';
-import type { Cause } from '../../../lab/observe/cause/cause.ts';
-import { causeAmong, causeOf } from '../../../lab/observe/cause/cause-of.ts';
-import { namesRead } from '../../../lab/observe/cause/reads.ts';
-import { quorumCause } from '../../../lab/observe/cause/votes.ts';
-import { ContainerTracker } from '../../../lab/observe/running.ts';
-import type { ProbedCondition } from '../../../lab/properties/properties.ts';
-import { harmText, racesMetIn } from '../../../lab/session/races.ts';
-import type { Session } from '../../../lab/session/session.ts';
-import type { Swarm } from '../../../simulation/cluster/swarm.ts';
-import { isRestarting } from '../../../simulation/faults/actions.ts';
-import { faultText, isFault } from '../../../simulation/faults/records.ts';
-import { races } from '../../../simulation/model/races.ts';
-import { masked } from '../../../tools/io/hiding/masks.ts';
-import { atMost, listRows, type Row, row } from '../../../tools/report/report.ts';
-import { entryText } from '../../../tools/report/text.ts';
-import { stepErrorText } from '../../../tools/run/optional-step.ts';
-import { violationCause } from '../../../tools/run/violation-causes.ts';
+import { groupsOf } from '../../lab/base/groups.ts';
+import { quoted } from '../../lab/base/shell-words.ts';
+import { formatTime } from '../../lab/base/time.ts';
+import { count, listOf } from '../../lab/base/wording.ts';
+import { english } from '../../lab/explain/catalogue/english.ts';
+import { msg, render } from '../../lab/explain/catalogue/message.ts';
+import { causeText } from '../../lab/explain/cause-text.ts';
+import { stillInForce } from '../../lab/explain/origins/faults-in-force.ts';
+import type { Cause } from '../../lab/observe/cause/cause.ts';
+import { causeAmong, causeOf } from '../../lab/observe/cause/cause-of.ts';
+import { namesRead } from '../../lab/observe/cause/reads.ts';
+import { quorumCause } from '../../lab/observe/cause/votes.ts';
+import { ContainerTracker } from '../../lab/observe/running.ts';
+import type { ProbedCondition } from '../../lab/properties/properties.ts';
+import { harmText, racesMetIn } from '../../lab/session/races.ts';
+import type { Session } from '../../lab/session/session.ts';
+import type { Swarm } from '../../simulation/cluster/swarm.ts';
+import { isRestarting } from '../../simulation/faults/actions.ts';
+import { faultText, isFault } from '../../simulation/faults/records.ts';
+import { races } from '../../simulation/model/races.ts';
+import { masked } from '../../tools/io/hiding/masks.ts';
+import { atMost, listRows, type Row, row } from '../../tools/report/report.ts';
+import { entryText } from '../../tools/report/text.ts';
+import { stepErrorText } from '../../tools/run/optional-step.ts';
+import { violationCause } from '../../tools/run/violation-causes.ts';
 
 const maxFaults = 6;
 const maxSteps = 3;

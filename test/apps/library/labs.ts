@@ -1,6 +1,6 @@
 // Labs in the states from which the tests of this folder start.
 
-import { type CreatedLab, createLab, type LabOptions, type ServiceOptions } from '../../../../src/index.ts';
+import { type CreatedLab, createLab, type LabOptions, type ServiceOptions } from '../../../src/index.ts';
 
 /** Three machines by default, each with one replica of `web`. */
 export function deployed(service: ServiceOptions = {}, options: LabOptions = {}): CreatedLab {

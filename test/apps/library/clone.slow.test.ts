@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type CreatedLab, createLab } from '../../../../src/index.ts';
-import { caseCount, cases, firstSeed } from '../../../support/cases.ts';
+import { type CreatedLab, createLab } from '../../../src/index.ts';
+import { caseCount, cases, firstSeed } from '../../support/cases.ts';
 import { deployed } from './labs.ts';
 
 const machine = fc.constantFrom('manager1', 'manager2', 'worker1', 'worker2');

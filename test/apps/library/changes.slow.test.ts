@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { test } from 'vitest';
-import { type ChangeEvent, createLab, type Lab } from '../../../../src/index.ts';
-import { caseCount } from '../../../support/cases.ts';
+import { type ChangeEvent, createLab, type Lab } from '../../../src/index.ts';
+import { caseCount } from '../../support/cases.ts';
 
 type Views = Map<string, string>;
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createLab as createPlainLab } from '../../../../src/index.ts';
-import { assertScenario, createLab } from '../../../../src/testing.ts';
-import { inFolderWith } from '../folder.ts';
+import { createLab as createPlainLab } from '../../../src/index.ts';
+import { assertScenario, createLab } from '../../../src/testing.ts';
+import { inFolderWith } from '../testing/folder.ts';
 
 inFolderWith({
   'shop.yml': 'services: { web: { image: "web:$TAG", deploy: { replicas: 2 } } }',

@@ -5,12 +5,12 @@ import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { chromium } from 'playwright-core';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
-import { codeBlocks } from '../../../../site/markdown.ts';
-import { root } from '../../../support/builds.ts';
-import { cli } from '../../../support/built.ts';
-import { isInstalled } from '../../../support/installed.ts';
-import { findChromium, serveFolder } from '../../web/page/browser.ts';
-import { inFolderWith } from '../folder.ts';
+import { codeBlocks } from '../../../site/markdown.ts';
+import { root } from '../../support/builds.ts';
+import { cli } from '../../support/built.ts';
+import { isInstalled } from '../../support/installed.ts';
+import { inFolderWith } from '../testing/folder.ts';
+import { findChromium, serveFolder } from '../web/page/browser.ts';
 
 const executablePath = findChromium();
 const hasBrowser = isInstalled('chromium (on the path, or named in CHROMIUM)', executablePath !== undefined);

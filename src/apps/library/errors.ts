@@ -6,13 +6,13 @@ import {
   Rejection,
   ScenarioFailure,
   WaitFailure,
-} from '../../../lab/base/failure.ts';
-import { unmetConditions } from '../../../lab/operations/conditions.ts';
-import { propertyFailureText } from '../../../lab/properties/failure.ts';
-import type { Session } from '../../../lab/session/session.ts';
-import { masked } from '../../../tools/io/hiding/masks.ts';
-import type { Row } from '../../../tools/report/report.ts';
-import { ViolationCauses } from '../../../tools/run/violation-causes.ts';
+} from '../../lab/base/failure.ts';
+import { unmetConditions } from '../../lab/operations/conditions.ts';
+import { propertyFailureText } from '../../lab/properties/failure.ts';
+import type { Session } from '../../lab/session/session.ts';
+import { masked } from '../../tools/io/hiding/masks.ts';
+import type { Row } from '../../tools/report/report.ts';
+import { ViolationCauses } from '../../tools/run/violation-causes.ts';
 import { causeRows, labReport, quorumRows } from './report.ts';
 
 export class LabErrors {

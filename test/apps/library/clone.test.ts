@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type CreatedLab, createLab } from '../../../../src/index.ts';
+import { type CreatedLab, createLab } from '../../../src/index.ts';
 import { deployed, thrownBy } from './labs.ts';
 
 test.each<[string, RegExp, (lab: CreatedLab) => unknown]>([

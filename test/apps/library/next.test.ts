@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { createLab, type Lab, type LabEvent } from '../../../../src/index.ts';
-import { EventStream } from '../../../../src/lab/api/event-stream.ts';
-import { Session } from '../../../../src/lab/session/session.ts';
+import { createLab, type Lab, type LabEvent } from '../../../src/index.ts';
+import { EventStream } from '../../../src/lab/api/event-stream.ts';
+import { Session } from '../../../src/lab/session/session.ts';
 import { deployed } from './labs.ts';
 
 test.each<[string, (lab: Lab) => unknown]>([
