@@ -54,24 +54,25 @@ export const scheduler: readonly Mutant[] = [
   },
   {
     id: 'S-8',
-    title: 'an explanation swaps two filters',
+    title: 'an explanation names the wrong filter',
     file: 'src/simulation/manager/scheduler/filter.ts',
-    anchor: "'resources',\n  'plugins',",
-    replacement: "'plugins',\n  'resources',",
+    anchor: 'describe(filter, nodes))',
+    replacement: "describe(filter === 'resources' ? 'plugins' : filter, nodes))",
   },
   {
     id: 'S-9',
     title: 'a node that passes does not reset the counters of an explanation',
     file: 'src/simulation/manager/scheduler/spread.ts',
-    anchor: 'before.fill(0);',
+    anchor: 'before.clear();',
     replacement: '',
   },
   {
     id: 'S-10',
     title: 'a rejection counts for all filters that follow, too',
-    file: 'src/simulation/manager/scheduler/spread.ts',
-    anchor: 'before[rejection] = (before[rejection] ?? 0) + 1;',
-    replacement: 'for (let filter = rejection; filter < before.length; filter++) before[filter] += 1;',
+    file: 'src/simulation/manager/scheduler/filter.ts',
+    anchor: 'tally.set(filter, (tally.get(filter) ?? 0) + nodes);',
+    replacement:
+      'for (const later of filterNames.slice(filterNames.indexOf(filter))) tally.set(later, (tally.get(later) ?? 0) + nodes);',
   },
   {
     id: 'S-11',

@@ -38,8 +38,8 @@ export interface Demand {
   /** 0 = no limit. */
   readonly maxReplicas: number;
   readonly volumes: VolumeDemand | undefined;
-  /** The active filters whose result can change with the tasks on a node, as indexes in `filterNames`. */
-  readonly changing: readonly number[];
+  /** The active filters whose result can change with the tasks on a node. */
+  readonly changing: readonly FilterName[];
 }
 
 interface PluginDemand {
@@ -52,7 +52,7 @@ interface PluginDemand {
 /**
  * For each filter, how many nodes it was the first to reject since a node last passed all filters (R-S24).
  */
-export type Tally = number[];
+export type Tally = Map<FilterName, number>;
 
 /**
  * Computes the requirements of `task`. The store provides the drivers of its networks. `volumes` are those
@@ -64,11 +64,11 @@ export function demandOf(task: Task, store: Reader, volumes?: Volumes): Demand {
     reservations.nanoCpus !== 0 || reservations.memoryBytes !== 0 || reservations.generic.length > 0;
   const hostPorts = hostPortsOf(task);
   const volumeDemand = volumeDemandOf(task, store, volumes);
-  const changing: number[] = [];
-  if (reserves) changing.push(1);
-  if (hostPorts.length > 0) changing.push(5);
-  if (placement.maxReplicas !== 0) changing.push(6);
-  if (volumeDemand !== undefined) changing.push(7);
+  const changing: FilterName[] = [];
+  if (reserves) changing.push('resources');
+  if (hostPorts.length > 0) changing.push('host ports');
+  if (placement.maxReplicas !== 0) changing.push('max replicas');
+  if (volumeDemand !== undefined) changing.push('volumes');
   return {
     serviceId: task.serviceId,
     reservations: reserves ? reservations : undefined,
@@ -82,29 +82,23 @@ export function demandOf(task: Task, store: Reader, volumes?: Volumes): Demand {
   };
 }
 
-export function newTally(): Tally {
-  return new Array<number>(filterNames.length).fill(0);
+export function countRejections(tally: Tally, filter: FilterName, nodes: number): void {
+  tally.set(filter, (tally.get(filter) ?? 0) + nodes);
 }
 
-/**
- * Runs the pipeline.
- * @returns the index in `filterNames` of the first filter that rejects the node; -1 when the node can take
- * the task
- */
-export function firstRejection(demand: Demand, info: NodeInfo): number {
-  for (let filter = 0; filter < filterNames.length; filter++) {
-    if (!accepts(filter, demand, info)) return filter;
-  }
-  return -1;
+/** Runs the pipeline, and returns the first filter that rejects the node; undefined if it can take the task. */
+export function firstRejection(demand: Demand, info: NodeInfo): FilterName | undefined {
+  for (const filter of filterNames) if (!accepts(filter, demand, info)) return filter;
+  return undefined;
 }
 
 /**
  * Like `firstRejection`, for a node that has passed in this pass already: only the filters whose result
  * depends on the tasks on the node run again.
  */
-export function laterRejection(demand: Demand, info: NodeInfo): number {
+export function laterRejection(demand: Demand, info: NodeInfo): FilterName | undefined {
   for (const filter of demand.changing) if (!accepts(filter, demand, info)) return filter;
-  return -1;
+  return undefined;
 }
 
 /**
@@ -116,8 +110,7 @@ export function passesStaticFilters(demand: Demand, info: NodeInfo): boolean {
   return true;
 }
 
-/** The filters that look only at the node: ready, plugins, constraints, platform. */
-const staticFilters: readonly number[] = [0, 2, 3, 4];
+const staticFilters: readonly FilterName[] = ['ready', 'plugins', 'constraints', 'platform'];
 
 export function staticFilterKey({ plugins, constraints, platforms }: Demand): string {
   // No key or value of a constraint contains a `=`, and no key contains a space, so the parts cannot be
@@ -129,16 +122,16 @@ export function staticFilterKey({ plugins, constraints, platforms }: Demand): st
 
 /** Every filter that rejects the node, in pipeline order; `firstRejection` gives only the first. */
 export function rejections(demand: Demand, info: NodeInfo): readonly FilterName[] {
-  return filterNames.filter((_, filter) => !accepts(filter, demand, info));
+  return filterNames.filter((filter) => !accepts(filter, demand, info));
 }
 
-/** The text for `Status.Err`; empty when no node was rejected (R-S24). */
+/** The text for `Status.Err`: the highest count first, and equal counts in pipeline order (R-S24). */
 export function explain(tally: Tally): string {
-  return tally
-    .map((nodes, filter) => ({ nodes, filter }))
+  return filterNames
+    .map((filter) => ({ filter, nodes: tally.get(filter) ?? 0 }))
     .filter(({ nodes }) => nodes > 0)
-    .sort((a, b) => b.nodes - a.nodes || a.filter - b.filter)
-    .map(({ nodes, filter }) => describe(filterNames[filter] ?? 'ready', nodes))
+    .sort((a, b) => b.nodes - a.nodes)
+    .map(({ filter, nodes }) => describe(filter, nodes))
     .join('; ');
 }
 
@@ -180,27 +173,23 @@ function describe(filter: FilterName, nodes: number): string {
   }
 }
 
-/**
- * `filter` is an index in `filterNames`. A switch on small integers, because a large pass spends most of its
- * time here.
- */
-function accepts(filter: number, demand: Demand, info: NodeInfo): boolean {
+function accepts(filter: FilterName, demand: Demand, info: NodeInfo): boolean {
   switch (filter) {
-    case 0:
+    case 'ready':
       return info.node.status.state === 'ready' && info.node.spec.availability === 'active';
-    case 1:
+    case 'resources':
       return demand.reservations === undefined || hasRoom(demand.reservations, info);
-    case 2:
+    case 'plugins':
       return demand.plugins === undefined || hasPlugins(demand.plugins, info.node.description);
-    case 3:
+    case 'constraints':
       return demand.constraints.length === 0 || matches(demand.constraints, info.node);
-    case 4:
+    case 'platform':
       return demand.platforms.length === 0 || supports(demand.platforms, info.node.description?.platform);
-    case 5:
+    case 'host ports':
       return demand.hostPorts.length === 0 || !demand.hostPorts.some((port) => info.hostPorts.has(port));
-    case 6:
+    case 'max replicas':
       return demand.maxReplicas === 0 || activeOf(info, demand.serviceId) < demand.maxReplicas;
-    default:
+    case 'volumes':
       return demand.volumes === undefined || hasVolume(demand.volumes, info.node);
   }
 }

@@ -7,7 +7,7 @@ import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import { inMapOrder, type MapOrder } from '../map-order.ts';
 import type { Decision } from './decision.ts';
-import { demandOf, explain, firstRejection, newTally } from './filter.ts';
+import { demandOf, explain, firstRejection } from './filter.ts';
 import { failureKey, inOrder, trackTask, untrackTask } from './nodes.ts';
 import type { Ranking } from './rank.ts';
 import { placeGroup, tallyOf } from './spread.ts';
@@ -90,19 +90,17 @@ function decidePreassigned(state: SchedulerState, store: Reader, now: number, or
     const demand = demandOf(task, store, state.volumes);
     const rejection = firstRejection(demand, info);
     const chosen = chooseVolumes(demand.volumes, task, info.node, order);
-    if (rejection < 0 && 'missing' in chosen) {
+    if (rejection !== undefined) {
+      decisions.push(keepWaiting(task, explain(new Map([[rejection, 1]])), now));
+    } else if ('missing' in chosen) {
       const err = `cannot find volume to satisfy mount with source ${chosen.missing}`;
       decisions.push(keepWaiting(task, err, now));
-    } else if (rejection < 0 && 'attachments' in chosen) {
+    } else {
       const status = assigned('scheduler confirmed task can run on preassigned node', now);
       rememberTask(state, task.id, task.nodeId, TaskState.Assigned);
       // As in SwarmKit, the task does not count as a user of its volumes (R-S44).
       const { attachments: volumes } = chosen;
       decisions.push({ task, nodeId: task.nodeId, status, held: trackTask(info, task), volumes });
-    } else {
-      const tally = newTally();
-      tally[rejection] = 1;
-      decisions.push(keepWaiting(task, explain(tally), now));
     }
   }
   return decisions;

@@ -101,7 +101,7 @@ function startsBeforeDispatcher(context: SchedulerContext, state: SchedulerState
   const nodes = [...state.nodes.values()];
   const hasPlaceableTask = [...state.queue.values()].some((task) => {
     const demand = demandOf(task, store, state.volumes);
-    return nodes.some((node) => firstRejection(demand, node) < 0);
+    return nodes.some((node) => firstRejection(demand, node) === undefined);
   });
   // If no queued task fits anywhere, the order cannot send one to a lost node, so a search need not try both.
   if (!hasPlaceableTask) return context.random(race.stream, race.odds.den) < race.odds.num;

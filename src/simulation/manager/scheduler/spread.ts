@@ -5,7 +5,7 @@
 import type { Task, TaskStatus } from '../../model/objects.ts';
 import { inMapOrder } from '../map-order.ts';
 import type { Decision } from './decision.ts';
-import { type Demand, firstRejection, laterRejection, newTally, type Tally } from './filter.ts';
+import { countRejections, type Demand, firstRejection, laterRejection, type Tally } from './filter.ts';
 import { activeOf, type NodeInfo, trackTask } from './nodes.ts';
 import { compareNodes, isBetter, type RankedNode, type Ranking, rankNode } from './rank.ts';
 import { type Branch, leafOf, type NodeSurvey, type Tree, takeNext } from './tree.ts';
@@ -22,8 +22,6 @@ export interface GroupPlacement {
   readonly status: TaskStatus;
   /** The rejections since the first task was placed, or since a node last passed a test after that. */
   readonly tally: Tally;
-  /** Whether `tally` contains any. */
-  tallied: boolean;
   /** Whether a node has passed a test since the first task was placed. */
   passed: boolean;
   /** Whether a round over some branches changed nothing, which the scheduler of 28.2.2 repeats forever. */
@@ -43,8 +41,7 @@ export function placeGroup(
     tasks,
     placed: [],
     status,
-    tally: newTally(),
-    tallied: false,
+    tally: new Map(),
     passed: false,
     wouldHang: false,
   };
@@ -65,7 +62,7 @@ export function tallyOf(
   if (passed) return tally;
   const taken = new Map(tree.taken.map((ranked) => [ranked.order, ranked]));
   const best = new Map<Branch, RankedNode[]>();
-  const before = newTally();
+  const before: Tally = new Map();
   // If no node fits, every order gives the same counters.
   const tested = placed.length === 0 ? nodes.entries() : inMapOrder(nodes.entries(), tree.mapOrder);
   for (const [order, info] of tested) {
@@ -75,18 +72,19 @@ export function tallyOf(
     const good = best.get(leaf) ?? [];
     const worst = good[tasks.length - 1];
     if (worst !== undefined && !isBetter(ranked, worst)) continue;
-    const rejection = ranked.fits ? -1 : firstRejection(demand, info);
-    if (rejection < 0) {
-      before.fill(0);
+    const rejection = ranked.fits ? undefined : firstRejection(demand, info);
+    if (rejection === undefined) {
+      before.clear();
       good.push(ranked);
       good.sort(compareNodes);
       if (good.length > tasks.length) good.pop();
       best.set(leaf, good);
     } else {
-      before[rejection] = (before[rejection] ?? 0) + 1;
+      countRejections(before, rejection, 1);
     }
   }
-  return before.map((nodesBefore, filter) => nodesBefore + (tally[filter] ?? 0));
+  for (const [filter, rejected] of tally) countRejections(before, filter, rejected);
+  return before;
 }
 
 function rankBeforePlacement(ranked: RankedNode): RankedNode {
@@ -198,7 +196,7 @@ function hasCandidate({ tree, demand, tasks }: GroupPlacement, leaf: Branch, at:
   while (candidates.length <= at && candidates.length < tasks.length) {
     const ranked = takeNext(tree, leaf);
     if (ranked === undefined) break;
-    ranked.fits = firstRejection(demand, ranked.info) < 0;
+    ranked.fits = firstRejection(demand, ranked.info) === undefined;
     if (ranked.fits) candidates.push(ranked);
   }
   leaf.complete = candidates.length <= at;
@@ -215,13 +213,12 @@ function isFull(deal: GroupPlacement, contender: RankedNode | undefined, full: S
 /** Tests a candidate again, for the explanation too: a node that passes resets all counters (R-S24). */
 function passes(placement: GroupPlacement, info: NodeInfo): boolean {
   const rejection = laterRejection(placement.demand, info);
-  if (rejection < 0) {
-    if (placement.tallied) placement.tally.fill(0);
-    placement.tallied = false;
+  if (rejection === undefined) {
+    // Clearing a Map allocates, even if it is empty.
+    if (placement.tally.size > 0) placement.tally.clear();
     placement.passed = true;
     return true;
   }
-  placement.tallied = true;
-  placement.tally[rejection] = (placement.tally[rejection] ?? 0) + 1;
+  countRejections(placement.tally, rejection, 1);
   return false;
 }
