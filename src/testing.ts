@@ -5,8 +5,8 @@ import type { FaultKind } from './simulation/faults/kinds.ts';
 import type { HostProgram } from './tools/run/client.ts';
 import type { FaultOptions } from './tools/search/fault-options.ts';
 
-export { assertScenario, type ScenarioOptions } from './apps/testing/assert-scenario.ts';
 export type { CreatedLab } from './apps/library/create-lab.ts';
+export { assertScenario, type ScenarioOptions } from './apps/testing/assert-scenario.ts';
 export { clusters, faults, planOf, services } from './apps/testing/generators.ts';
 export { type HoldsOptions, holds, keeps, type PlanPredicate } from './apps/testing/holds.ts';
 export { type CommandKind, type CommandOptions, swarmCommands } from './apps/testing/model/commands.ts';

@@ -30,9 +30,7 @@ export interface Draft extends Omit<Explanation<Message>, 'nodes' | 'youCan' | '
 /** Renders a draft in the language of `catalogue`. */
 export function localize(draft: Draft, catalogue: Catalogue): Explanation {
   const { subject, line, chain, faults, since, nodes, decidedBy, rule, next, ifOnly } = draft;
-  const youCan = draft.youCan?.flatMap(({ note, ...fix }): Fix[] =>
-    note ? [fix, { text: note }] : [fix],
-  );
+  const youCan = draft.youCan?.flatMap(({ note, ...fix }): Fix[] => (note ? [fix, { text: note }] : [fix]));
   const text = (value: Text) => render(value, catalogue);
   const link = (step: ChainLink) => ({
     ...step,

@@ -294,11 +294,7 @@ export function networkAdvice(
  * Explains why a service whose tasks are all running is not reachable from everywhere.
  * @param summary the start of the line, which says how many tasks are running
  */
-export function explainUnreachable(
-  record: RunRecord,
-  service: Service,
-  summary: Message,
-): Draft | undefined {
+export function explainUnreachable(record: RunRecord, service: Service, summary: Message): Draft | undefined {
   if (activeNetworkFaults(record).length === 0) return undefined;
   const tasks = (record.state()?.tasksOfService(service.id) ?? []).filter(isRunning);
   const clients = clientsOf(record, service);

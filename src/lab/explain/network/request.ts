@@ -244,11 +244,7 @@ function chainAround(
 }
 
 /** Names the hop at which the request failed, and adds what was wrong with the service or network there. */
-function explainHop(
-  incident: Incident,
-  { hop, reason, links, rule }: BrokenHop,
-  outcome: Message,
-): Draft {
+function explainHop(incident: Incident, { hop, reason, links, rule }: BrokenHop, outcome: Message): Draft {
   const { past, request } = incident;
   const service = serviceAnswering(past.state(), hop.service);
   const trouble = service && incident.troubleOf(service);

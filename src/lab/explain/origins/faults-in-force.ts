@@ -13,11 +13,7 @@ import type { Event, RunRecord } from '../record.ts';
 import { rootLink } from './links.ts';
 
 /** @param focus undefined for a subject in the past. Faults after the end of the chain are then left out. */
-export function withFaultsInForce(
-  record: RunRecord,
-  focus: Focus | undefined,
-  draft: Draft,
-): Draft {
+export function withFaultsInForce(record: RunRecord, focus: Focus | undefined, draft: Draft): Draft {
   const isBeforeChainEnds = ({ at, seq }: Event) =>
     draft.chain.some((link) => at < link.at || (at === link.at && !record.isBefore(link.event, seq)));
   const all = faultsInForce(record).filter((event) => focus !== undefined || isBeforeChainEnds(event));

@@ -64,11 +64,7 @@ export function explainRemark(record: RunRecord, subject: string, base?: Draft):
  * Explains a service that the last deploy of its stack did not reach, because it ended with an error.
  * @param well the explanation of the service without remarks. A later cause in it takes precedence.
  */
-export function explainUndeployed(
-  record: RunRecord,
-  service: Service,
-  well: Draft,
-): Draft | undefined {
+export function explainUndeployed(record: RunRecord, service: Service, well: Draft): Draft | undefined {
   const sender = lastDeployOf(record, service);
   const error = sender?.remarks?.find(({ kind, at }) => kind === 'error' && at <= record.world.now);
   if (sender === undefined || error === undefined) return undefined;

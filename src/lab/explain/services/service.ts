@@ -137,8 +137,7 @@ function withFacts(record: RunRecord, scope: ServiceScope, cause: ServiceCause, 
   if (!failed) return withOrigins(record, draft, facts);
   const link = linkAt(record.last, 'updater', noRollbackText(service, noRollback));
   // The chain of a paused update already names the failure action.
-  const chain =
-    service.updateStatus?.state === 'paused' ? draft.chain : chainOf([...draft.chain, link]);
+  const chain = service.updateStatus?.state === 'paused' ? draft.chain : chainOf([...draft.chain, link]);
   return withOrigins(record, { ...draft, chain }, [
     { kind: 'task ended', task: failed },
     noRollbackFact(service, noRollback),
@@ -186,9 +185,7 @@ function explainCause(
   }
   if (isUpdating(record, service)) {
     const updateDraft = update();
-    return updateDraft && cause.kind === 'updating' && cause.lost
-      ? { ...updateDraft, line }
-      : updateDraft;
+    return updateDraft && cause.kind === 'updating' && cause.lost ? { ...updateDraft, line } : updateDraft;
   }
   if (cause.kind === 'surplus' && cause.why === 'one slot')
     return explainDuplicateSlot(record, service, cause.task, running, cause.running);
@@ -278,12 +275,7 @@ function explainCrashLoops(record: RunRecord, name: string, summary: Message, ru
 }
 
 /** Explains a new or changed service whose tasks the orchestrator has not yet created or removed. */
-function explainNotReconciled(
-  record: RunRecord,
-  service: Service,
-  summary: Message,
-  missing: number,
-): Draft {
+function explainNotReconciled(record: RunRecord, service: Service, summary: Message, missing: number): Draft {
   const changed = record.changesOf('service').findLast(({ event }) => event.id === service.id);
   return {
     subject: service.spec.name,

@@ -99,10 +99,7 @@ export function explainTask(record: RunRecord, changes: readonly Change<'task'>[
 }
 
 /** Explains why a task was assigned to its node, whatever happened to it since, or why it is pending. */
-export function explainPlacement(
-  record: RunRecord,
-  changes: readonly Change<'task'>[],
-): Draft | undefined {
+export function explainPlacement(record: RunRecord, changes: readonly Change<'task'>[]): Draft | undefined {
   const last = changes.at(-1);
   if (last === undefined) return undefined;
   const task = taskOf(last);

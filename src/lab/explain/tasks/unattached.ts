@@ -27,11 +27,7 @@ function awaitedNetwork(record: RunRecord, task: Task): Network | undefined {
   return first && record.state()?.get('network', first.networkId);
 }
 
-export function explainUnattached(
-  record: RunRecord,
-  task: Task,
-  last: Change<'task'>,
-): Draft | undefined {
+export function explainUnattached(record: RunRecord, task: Task, last: Change<'task'>): Draft | undefined {
   const network = awaitedNetwork(record, task);
   if (network === undefined) return undefined;
   const name = record.taskName(task);
