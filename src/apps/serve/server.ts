@@ -16,6 +16,7 @@ import {
 } from '../../simulation/engine/http.ts';
 import type { View } from '../../simulation/engine/view.ts';
 import { textOfBytes } from '../../simulation/model/encoding/bytes.ts';
+import { messageOf } from '../../tools/io/session-file.ts';
 import { rejectionOf } from './guard.ts';
 import { createOutput, readUpgradeBody, respond, withoutUpgrade } from './hijack.ts';
 import { LabRoutes } from './lab-routes.ts';
@@ -293,10 +294,6 @@ function readBody(request: IncomingMessage, onBody: (body: string | undefined) =
     // Only an archive is binary. In JSON, Docker too replaces the bytes that are not UTF-8.
     onBody(/\/archive\?/.test(request.url ?? '') ? textOfBytes(bytes) : bytes.toString('utf8'));
   });
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }
 
 function refuse(response: ServerResponse, status: number, message: string): void {

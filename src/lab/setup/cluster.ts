@@ -277,3 +277,7 @@ function pluginOf(machine: string, text: string): { readonly type: string; reado
     `cluster.nodes.${machine}.plugins must be like Volume/rexray, not ${JSON.stringify(text)}`,
   );
 }
+
+export function isCluster(data: unknown): data is ClusterRequest {
+  return isRecord(data) && typeof data.managers === 'number';
+}

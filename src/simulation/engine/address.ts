@@ -3,7 +3,7 @@
 
 import { defaultListenPort } from '../model/defaults.ts';
 import { isLoopback, parseIp } from '../model/networking/ip.ts';
-import { NotSimulatedRequest, RequestFailure } from './failure.ts';
+import { invalid, NotSimulatedRequest } from './failure.ts';
 
 /**
  * The address of the named interface on the machine whose IP is `own`; undefined if there is no such
@@ -89,8 +89,4 @@ export function hostOf(address: string): string | undefined {
 /** The port of `host:port`. */
 function portOf(address: string): string {
   return address.slice(address.lastIndexOf(':') + 1);
-}
-
-function invalid(message: string): RequestFailure {
-  return new RequestFailure(400, message);
 }

@@ -16,6 +16,11 @@ export class RequestFailure extends Error {
   }
 }
 
+/** The rejection of a malformed request. */
+export function invalid(message: string): RequestFailure {
+  return new RequestFailure(400, message);
+}
+
 /** An error returned by a manager, formatted as a gRPC error (R-R206). */
 export function managerFailure({ code, message }: CallError): RequestFailure {
   return new RequestFailure(statusOf(code), `rpc error: code = ${code} desc = ${message}`);

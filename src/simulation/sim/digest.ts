@@ -46,10 +46,6 @@ export class Digest {
     this.#b = ((b ^ (b >>> 13)) + a) | 0;
   }
 
-  mixText(text: string): void {
-    this.#mixWord(hashText(text));
-  }
-
   /**
    * Mixes plain data down to `depth` levels. Below that, containers count only with their kind and size, and
    * objects only with their presence.

@@ -71,7 +71,7 @@ test('it continues from a saved state', () => {
   whole.mix(1);
   const rest = new Digest();
   rest.load(whole.save());
-  for (const digest of [whole, rest]) digest.mixText('x');
+  for (const digest of [whole, rest]) digest.mixData('x', 0);
   expect(rest.toString()).toBe(whole.toString());
 });
 

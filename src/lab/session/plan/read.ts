@@ -10,7 +10,7 @@ import { bareJson } from '../../base/json-text.ts';
 import { release } from '../../base/release.ts';
 import { boolean, duration, list, oneOf, options, type Shape, text, time } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
-import { type ClusterRequest, clusterShape } from '../../setup/cluster.ts';
+import { type ClusterRequest, clusterShape, isCluster } from '../../setup/cluster.ts';
 import { isInspectOutput } from '../../setup/real-swarm/read.ts';
 import type { Plan, PlanLine } from './plan.ts';
 import { readNarration } from './read-narration.ts';
@@ -207,10 +207,6 @@ function linesOf(data: unknown): readonly PlanLine[] {
 
 function isLine(data: unknown): data is PlanLine {
   return isRecord(data) && typeof data.at === 'string' && typeof data.type === 'string';
-}
-
-export function isCluster(data: unknown): data is ClusterRequest {
-  return isRecord(data) && typeof data.managers === 'number';
 }
 
 /** Commands that can change the set of machines. */

@@ -3,11 +3,16 @@
 import { describeMachine } from '../../../simulation/cluster/shape.ts';
 import type * as api from '../../../simulation/engine/api.ts';
 import { defaultEngine, isOlder, newestEngine } from '../../../simulation/model/engine-versions.ts';
-import { isRecord } from '../../../simulation/model/is-record.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
 import { bareJson } from '../../base/json-text.ts';
 import { listOf } from '../../base/wording.ts';
-import { type ClusterRequest, clusterShape, type MachineRequest, reservedNames } from '../cluster.ts';
+import {
+  type ClusterRequest,
+  clusterShape,
+  isCluster,
+  type MachineRequest,
+  reservedNames,
+} from '../cluster.ts';
 import { contentOf } from './content.ts';
 import { howToCollect, type InspectOutput, readInspectOutput } from './read.ts';
 
@@ -66,10 +71,6 @@ function parseClusterRequest(file: string): ClusterRequest | undefined {
   if (!isCluster(data)) throw new ScenarioFailure('a cluster must be like { "managers": 3, "workers": 3 }');
   clusterShape(data);
   return data;
-}
-
-function isCluster(data: unknown): data is ClusterRequest {
-  return isRecord(data) && typeof data.managers === 'number';
 }
 
 const isDown = ({ Status }: api.Node) => Status.State === 'down';

@@ -11,7 +11,7 @@ import { quote } from '../../model/encoding/quote.ts';
 import type { ImageConfig } from '../../model/images/image-config.ts';
 import { parseIp } from '../../model/networking/ip.ts';
 import type * as api from '../api.ts';
-import { NotSimulatedRequest, notSimulatedOption, RequestFailure } from '../failure.ts';
+import { invalid, NotSimulatedRequest, notSimulatedOption } from '../failure.ts';
 import type { Engine } from '../node.ts';
 import { fromMap } from '../wire/common.ts';
 import { fromContainerSpec } from '../wire/container-spec.ts';
@@ -83,10 +83,6 @@ function commandOf(
   if (Entrypoint?.length === 0 && image.entrypoint.length > 0)
     return { entrypoint: [''], cmd: Cmd?.length ? Cmd : image.cmd };
   return { entrypoint: Entrypoint ?? [], cmd: Cmd ?? [] };
-}
-
-function invalid(message: string): RequestFailure {
-  return new RequestFailure(400, message);
 }
 
 /** Options that would change what a container does. Limits, capabilities and the like are stored and shown. */

@@ -6,7 +6,7 @@ import { isOlder } from '../../model/engine-versions.ts';
 import { endpointSettings } from '../api/container.ts';
 import { hostConfig } from '../api/host-config.ts';
 import type * as api from '../api.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid, RequestFailure } from '../failure.ts';
 import { type CreateRequest, requestedNetworkMode } from './request.ts';
 
 type Endpoints = Readonly<Record<string, api.ContainerEndpoint>>;
@@ -123,8 +123,4 @@ function withContainerMac(endpoints: Endpoints, mode: string, mac: string, befor
     );
   }
   return { ...endpoints, [name]: { ...endpoint, MacAddress: mac } };
-}
-
-function invalid(message: string): RequestFailure {
-  return new RequestFailure(400, message);
 }

@@ -3,7 +3,7 @@
 import type { ContainerSpec, FileReference, HealthCheck, Mount, Settings } from '../../model/spec.ts';
 import { containerSpec } from '../api/container-spec.ts';
 import type * as api from '../api.ts';
-import { RequestFailure } from '../failure.ts';
+import { invalid } from '../failure.ts';
 import { fromMap, fromOptionalMap, toMap } from './common.ts';
 import {
   fromNanoseconds,
@@ -255,8 +255,4 @@ function fromConfigReference({ File, Runtime, ConfigID, ConfigName }: api.Config
     throw invalid('invalid Config: cannot specify both File and Runtime');
   }
   return { id: ConfigID, name: ConfigName, ...fromFile(File), ...(Runtime && { runtime: true }) };
-}
-
-function invalid(message: string): RequestFailure {
-  return new RequestFailure(400, message);
 }

@@ -18,7 +18,7 @@ import type {
 } from '../../model/spec.ts';
 import { taskSpec, updateConfig } from '../api/service.ts';
 import type * as api from '../api.ts';
-import { NotSimulatedRequest, RequestFailure } from '../failure.ts';
+import { invalid, NotSimulatedRequest } from '../failure.ts';
 import {
   fromDriver,
   fromGenericResources,
@@ -378,8 +378,4 @@ function countOfTasks(count: Integer): number {
     );
   }
   return Number(count);
-}
-
-function invalid(message: string): RequestFailure {
-  return new RequestFailure(400, message);
 }
