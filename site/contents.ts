@@ -28,6 +28,9 @@ export const entryPoints: ReadonlyMap<string, string> = new Map([
 /** The folder of the API reference, which `npm run docs:api` writes. */
 export const apiFolder = 'docs/reference/api/';
 
+/** The page of the types that exports mention, and that are not exported. */
+export const supportingTypesPath = `${apiFolder}types.md`;
+
 /** @param name under which the entry point is imported */
 export function apiPagePath(name: string): string {
   return `${apiFolder}${posix.basename(name)}.md`;

@@ -49,7 +49,13 @@ const checkOn = options<{ readonly on?: string }>({ on: text });
  */
 type SayOptionsOrKey = SayOptions & Record<never, never>;
 
-/** Runs commands, injects faults, advances virtual time and checks assertions in one simulated swarm. */
+/**
+ * Runs commands, injects faults, advances virtual time and checks assertions in one simulated swarm.
+ *
+ * Most tests need only `docker`, `service`, `atLeader`, `image`, `crash`, `repair`, `wait`, `untilConverged`,
+ * `expect`, `property`, `alive` and `explain`. `running` is the managers' view of the tasks, while `alive` and
+ * the condition `SERVICE.running` are the truth.
+ */
 export class Lab extends LabAssertions {
   readonly #operators = new Map<string, Operator>();
   readonly #traffic: Traffic[] = [];

@@ -438,4 +438,5 @@ export interface SwarmTypes {
   note: ManagerNote | NodeAnswer | LinesNote | RequestsNote | AgentNote | ImageNote | PruneNote;
 }
 
+/** The whole simulated state. `now` is its time in microseconds, and `digest` its hash; the rest is internal. */
 export type SwarmWorld = World<SwarmTypes>;
