@@ -68,6 +68,15 @@ test('the contents pages list every page', () => {
   expect(inDocs.filter((page) => !page.startsWith('docs/lessons/') && !listed.includes(page))).toEqual([]);
 });
 
+test('the README quotes only figures of data that was not used in development', () => {
+  const [unseen = ''] = readFileSync('docs/fidelity.md', 'utf8').split(
+    '### Data that was used in development',
+  );
+  const quoted = proseOf('README.md').match(/\d+ of \d+/g) ?? [];
+  expect(quoted.length).toBeGreaterThan(3);
+  expect(quoted.filter((figure) => !unseen.includes(`| ${figure}`))).toEqual([]);
+});
+
 test('the guide installs the tarball of this version', () => {
   expect(readFileSync('docs/getting-started/install.md', 'utf8')).toContain(`swarmlab-${release}.tgz`);
 });

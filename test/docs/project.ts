@@ -33,6 +33,17 @@ export class Project {
     symlinkSync(join(root, 'sim-scenarios'), join(this.folder, 'sim-scenarios'), 'junction');
     for (const name of ['dockerode', 'fast-check', 'vitest', '.bin/vitest', '.bin/tsx'])
       symlinkSync(join(root, 'node_modules', name), join(installed, name), 'junction');
+    // vitest would compile a linked package again, and the time limits of examples suit only an idle computer.
+    copyFileSync(
+      join(root, 'test/support/without-time-limits.ts'),
+      join(this.folder, 'without-time-limits.ts'),
+    );
+    this.write(
+      'vitest.config.js',
+      `import { withoutTimeLimits } from './without-time-limits.ts';
+      const server = { deps: { external: [/\\.js$/] } };
+      export default { plugins: [withoutTimeLimits], test: { server, testTimeout: 0 } };`,
+    );
     this.write('package.json', '{ "type": "module", "scripts": { "start": "swarmlab" } }\n');
   }
 
