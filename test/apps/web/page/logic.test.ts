@@ -2,7 +2,7 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { rulesIn } from '../../../../bundling/rule-texts.ts';
+import { citedRules, rulesIn } from '../../../../bundling/rule-texts.ts';
 import { marksOf } from '../../../../src/apps/web/page/diagram/service-colours.ts';
 import { breakRows, wrapProse } from '../../../../src/apps/web/page/terminal/layout.ts';
 import {
@@ -126,4 +126,10 @@ test('every rule can be extracted from its page, without markup or source refere
   expect(rules).toHaveLength(pages.join().split('<a id="r-').length - 1);
   expect(rules).toContain("Raft's clock ticks once a second.");
   expect(rules.filter((text) => !text || /<a id|<br>|\[swarmkit\//.test(text))).toEqual([]);
+});
+
+test('the page has the rules that explanations cite, and few others', () => {
+  const cited = citedRules();
+  for (const reference of ['R-R156', 'R-O88', 'R-N12']) expect(cited).toContain(reference);
+  expect(cited.size).toBeLessThan(200);
 });

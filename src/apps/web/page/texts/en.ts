@@ -9,7 +9,6 @@ import { compareTexts } from './en/compare.ts';
 import { diagramTexts } from './en/diagram.ts';
 import { editorTexts } from './en/editor.ts';
 import { headlineTexts } from './en/headline.ts';
-import { lessonTexts } from './en/lessons.ts';
 import { network } from './en/network.ts';
 import { pageTexts } from './en/page.ts';
 import { propertyTexts } from './en/properties.ts';
@@ -43,5 +42,4 @@ export const en = {
   ...whatIfTexts,
   ...terminalTexts,
   captions,
-  lessonPanel: lessonTexts,
 };

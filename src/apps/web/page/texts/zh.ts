@@ -10,7 +10,6 @@ import { compareTexts } from './zh/compare.ts';
 import { diagramTexts } from './zh/diagram.ts';
 import { editorTexts } from './zh/editor.ts';
 import { headlineTexts } from './zh/headline.ts';
-import { lessonTexts } from './zh/lessons.ts';
 import { network } from './zh/network.ts';
 import { pageTexts } from './zh/page.ts';
 import { propertyTexts } from './zh/properties.ts';
@@ -44,5 +43,4 @@ export const zh: Texts = {
   ...whatIfTexts,
   ...terminalTexts,
   captions,
-  lessonPanel: lessonTexts,
 };
