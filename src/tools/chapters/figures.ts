@@ -101,7 +101,7 @@ function keepsRunning(state: TaskViewModel['state'], belief: MachineViewModel['b
   return state === 'running' || (state === 'stopping' && belief === 'down');
 }
 
-/** Counts what the cells show. The view model counts only the tasks that should run. */
+/** Counts what the cells show, which mark a task that is stopping. The view model counts that task too. */
 function runningCount({ machines }: Picture, { id }: ServiceViewModel, swarm: number): number {
   return machines
     .filter((machine) => machine.swarm === swarm)

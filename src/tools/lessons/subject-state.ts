@@ -3,15 +3,16 @@
 
 import type { RequestTrace } from '../../lab/observe/view-model/network/network-view.ts';
 import type { DiagramSubject, SubjectKind } from '../../lab/observe/view-model/subject.ts';
-import type {
-  MachineViewModel,
-  ObjectViewModel,
-  OldNodeViewModel,
-  ServiceViewModel,
-  TaskRecord,
-  TaskViewModel,
-  ViewModel,
-  VolumeViewModel,
+import {
+  isRunning,
+  type MachineViewModel,
+  type ObjectViewModel,
+  type OldNodeViewModel,
+  type ServiceViewModel,
+  type TaskRecord,
+  type TaskViewModel,
+  type ViewModel,
+  type VolumeViewModel,
 } from '../../lab/observe/view-model/view-model.ts';
 import { type NetworkState, networkState, type RequestState, requestState } from './subject-network.ts';
 import { type EntryState, entryState, type RaftEvent, type VoteState, voteState } from './subject-raft.ts';
@@ -154,7 +155,7 @@ function serviceNamed(name: string, { services }: ViewModel): ServiceViewModel |
 }
 
 function runningOn({ tasks }: MachineViewModel, service: string): TaskViewModel[] {
-  return tasks.filter((task) => task.state === 'running' && isTaskOf(service, task));
+  return tasks.filter((task) => isRunning(task) && isTaskOf(service, task));
 }
 
 function placementsOf(service: string, { machines }: ViewModel): Placement[] {

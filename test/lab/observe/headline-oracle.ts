@@ -51,7 +51,7 @@ function factsOf(swarm: Swarm) {
   const countOf = ({ id, spec: { mode } }: Service) => {
     const tasks = state.tasksOfService(id).filter(isWanted);
     return {
-      running: tasks.filter((task) => serving.some((each) => each.task.id === task.id)).length,
+      running: serving.filter(({ task }) => task.serviceId === id).length,
       wanted: mode.kind === 'replicated' ? mode.replicas : new Set(tasks.map(({ nodeId }) => nodeId)).size,
     };
   };
@@ -117,8 +117,11 @@ function isCount(facts: Facts, about: readonly Service[], running: number, wante
   const counts = about.map(facts.countOf);
   const sum = (of: (count: (typeof counts)[number]) => number) =>
     counts.reduce((all, each) => all + of(each), 0);
+  // Only the headline of one service counts surplus tasks, which would otherwise hide those that another one lacks.
+  const hasSurplus = about.length === 1 && running > wanted;
   return (
-    sum((each) => Math.min(each.running, each.wanted)) === running && sum((each) => each.wanted) === wanted
+    sum((each) => (hasSurplus ? each.running : Math.min(each.running, each.wanted))) === running &&
+    sum((each) => each.wanted) === wanted
   );
 }
 

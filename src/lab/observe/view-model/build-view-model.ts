@@ -29,6 +29,7 @@ import { taskHistory } from './task-history.ts';
 import { shouldRun, taskView, wholeSeconds } from './task-view.ts';
 import {
   type EntryMeaning,
+  isRunning,
   type MachineViewModel,
   maxDetailedMachines,
   type ObjectViewModel,
@@ -229,10 +230,7 @@ export class ViewModelBuilder {
     const waiting = [...services.flatMap(({ unscheduled }) => unscheduled), ...stranded];
     const running = new Map(services.map(({ view }): [string, string[]] => [view.id, []]));
     for (const machine of machines) {
-      for (const task of machine.tasks) {
-        if (task.wanted === 'stop') continue;
-        if (task.state === 'running') running.get(task.service)?.push(task.id);
-      }
+      for (const task of machine.tasks) if (isRunning(task)) running.get(task.service)?.push(task.id);
     }
     // A node that is still joining has a record without a description.
     const oldNodes = departed.flatMap(({ id, description, role, status }) =>

@@ -33,7 +33,7 @@ export function stackOf({ name, labels }: Task['serviceAnnotations']): string | 
   return stack !== undefined && name.startsWith(`${stack}_`) ? stack : undefined;
 }
 
-/** @param running the IDs of the service's tasks that should run and really do */
+/** @param running the IDs of the service's tasks that really run */
 export function serviceView(
   { view, believed, updatedTasks }: StoredService,
   running: readonly string[],

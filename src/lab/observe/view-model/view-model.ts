@@ -100,6 +100,11 @@ export function swarmsOf(picture: Omit<ViewModel, 'machines'> | undefined): read
   return picture === undefined || picture.managers.length === 0 ? [] : [picture, ...picture.otherSwarms];
 }
 
+/** Whether a task's container runs and is healthy. Every count of the page uses this. */
+export function isRunning({ state }: TaskViewModel): boolean {
+  return state === 'running' || state === 'stopping';
+}
+
 /** The running and wanted tasks of all swarms. Jobs are left out, because their tasks are meant to end. */
 export function totalTasks(picture: Omit<ViewModel, 'machines'>): { running: number; wanted: number } {
   const services = swarmsOf(picture).flatMap((swarm) =>
@@ -376,7 +381,7 @@ export interface ServiceViewModel {
   /** The stack that it was deployed with. */
   readonly stack?: string;
   readonly mode: 'replicated' | 'global' | 'replicated-job' | 'global-job';
-  /** Tasks that should run, and whose containers run and are healthy. */
+  /** Its tasks that run, as properties count them: also those that are told to stop, or have been given up. */
   readonly running: number;
   readonly wanted: number;
   /** The replica counts that `docker service ls` prints; absent if they equal `running` and `wanted`. */

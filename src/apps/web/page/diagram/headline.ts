@@ -4,6 +4,7 @@
 
 import {
   hasQuorum,
+  isRunning,
   type MachineViewModel,
   type OutageView,
   outagesOf,
@@ -189,11 +190,7 @@ function serviceHeadline(
   const paused = services.find(({ update }) => update === 'paused' || update === 'rollback_paused');
   if (paused !== undefined) return { what: 'paused', ...updateFacts(paused), shortage: paused.shortage };
   const troubled = services.filter(({ shortage }) => shortage !== undefined && !isStarting(shortage));
-  const down = troubled.filter(
-    ({ id, running }) =>
-      running === 0 &&
-      !machines.some(({ tasks }) => tasks.some((task) => task.service === id && isRunning(task))),
-  );
+  const down = troubled.filter(({ running }) => running === 0);
   const cause = down[0]?.shortage;
   if (cause !== undefined)
     return { what: 'down', services: down.map(({ name }) => name), shortage: cause, ...count };
@@ -217,10 +214,6 @@ function serviceHeadline(
   return shortage && { what: 'missing', shortage, ...count };
 }
 
-function isRunning({ state }: MachineViewModel['tasks'][number]): boolean {
-  return state === 'running' || state === 'stopping';
-}
-
 function isStarting({ why }: Shortage): boolean {
   return why === 'starting' || why === 'checking';
 }
@@ -240,16 +233,6 @@ function timeWithoutLeader({ terms }: Pick<Marks, 'terms'>, now: number): number
 /** The tasks that still run on a machine that cannot be told to stop them. */
 function givenUpOn({ truth, tasks }: MachineViewModel): MachineViewModel['tasks'] {
   return truth === 'cut' ? tasks.filter(({ state, wanted }) => state === 'running' && wanted === 'stop') : [];
-}
-
-/** Counts the running containers of a service, including tasks that the managers have given up. */
-export function containersOf(
-  { id, running }: ServiceViewModel,
-  machines: readonly MachineViewModel[],
-): number {
-  if (!machines.some((machine) => givenUpOn(machine).some(({ service }) => service === id))) return running;
-  return machines.flatMap(({ tasks }) => tasks).filter((task) => task.service === id && isRunning(task))
-    .length;
 }
 
 function runningTwice(machines: readonly MachineViewModel[]): readonly string[] {

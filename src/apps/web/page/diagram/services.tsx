@@ -1,6 +1,5 @@
 // The services: how many tasks really run, what Docker reports where it differs, and the progress of updates.
 
-import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
 import type { ServiceViewModel } from '../../../../lab/observe/view-model/view-model.ts';
 import { serviceActions } from '../panels/actions.ts';
@@ -8,10 +7,9 @@ import { openMenu } from '../panels/menu.tsx';
 import { Term } from '../panels/term.tsx';
 import { lessonView, namedClass } from '../state/lesson.ts';
 import { phone } from '../state/preferences.ts';
-import { machines, marks, now } from '../state/world.ts';
+import { marks, now } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
-import { containersOf } from './headline.ts';
 import { Name, withoutStack } from './name.tsx';
 import { NetworkButton } from './network/open.tsx';
 import { Version } from './registry.tsx';
@@ -108,13 +106,9 @@ export function ServiceButton({ service, showsMode, showsImage }: ServiceProps):
   );
 }
 
-/** Counts are drawn in every frame, so this saves a search of all machines for each service. */
-const isAnyCutOff = computed(() => machines.value.some(({ truth }) => truth === 'cut'));
-
 function Count({ service }: { readonly service: ServiceViewModel }): JSX.Element {
   const t = texts.value;
-  const { wanted, believed, completed } = service;
-  const running = isAnyCutOff.value ? containersOf(service, machines.value) : service.running;
+  const { running, wanted, believed, completed } = service;
   if (completed !== undefined) return <span>{t.completed(...completed)}</span>;
   return (
     <>
