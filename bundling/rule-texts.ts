@@ -28,28 +28,20 @@ function textsIn(folder: string, extension: string): readonly string[] {
     .map((name) => readFileSync(join(path, name), 'utf8'));
 }
 
-/** The numbers that are string literals in the source, and the numbers in the texts of those rules. */
-export function citedRules(): ReadonlySet<string> {
+/** The rules whose numbers are string literals in the source, and the rules that their texts cite. */
+export function citedRules(): Readonly<Record<string, string>> {
   const rules = rulesIn(textsIn('../docs/rules', '.md').join('\n'));
-  const cited = new Set(textsIn('../src', '.ts').flatMap((code) => code.match(/(?<=')R-[A-Z]\d+(?=')/g) ?? []));
+  const literals = textsIn('../src', '.ts').flatMap((code) => code.match(/(?<=')R-[A-Z]\d+(?=')/g) ?? []);
+  const cited = new Set(literals);
   // The loop also visits what it adds.
-  for (const reference of cited) for (const next of rules[reference]?.match(/R-[A-Z]\d+/g) ?? []) cited.add(next);
-  return cited;
+  for (const number of cited) for (const next of rules[number]?.match(/R-[A-Z]\d+/g) ?? []) cited.add(next);
+  return Object.fromEntries(Object.entries(rules).filter(([number]) => cited.has(number)));
 }
 
 export function ruleTexts(): Plugin {
-  let cited: ReadonlySet<string>;
   return {
     name: 'rule-texts',
     enforce: 'pre',
-    buildStart() {
-      cited = citedRules();
-    },
-    load(id) {
-      const [, path] = /^(.*\.md)\?rules$/.exec(id) ?? [];
-      if (path === undefined) return undefined;
-      const rules = Object.entries(rulesIn(readFileSync(path, 'utf8')));
-      return `export default ${JSON.stringify(Object.fromEntries(rules.filter(([number]) => cited.has(number))))};`;
-    },
+    load: (id) => (id.endsWith('.md?rules') ? `export default ${JSON.stringify(citedRules())};` : undefined),
   };
 }

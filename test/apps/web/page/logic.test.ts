@@ -129,7 +129,7 @@ test('every rule can be extracted from its page, without markup or source refere
 });
 
 test('the page has the rules that explanations cite, and few others', () => {
-  const cited = citedRules();
+  const cited = Object.keys(citedRules());
   for (const reference of ['R-R156', 'R-O88', 'R-N12']) expect(cited).toContain(reference);
-  expect(cited.size).toBeLessThan(200);
+  expect(cited.length).toBeLessThan(200);
 });

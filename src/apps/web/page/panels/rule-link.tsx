@@ -3,15 +3,15 @@
 
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import { pageOf } from '../../../../lab/explain/rule-page.ts';
 import { texts } from '../texts/texts.ts';
 
-const repository = '../../../../../';
-/** A loader for each rule page. `?rules` maps its rule IDs to their texts (see bundling/rule-texts.ts). */
-const pages = import.meta.glob<Readonly<Record<string, string>>>('../../../../../docs/rules/[a-z]*.md', {
-  query: '?rules',
-  import: 'default',
-});
+/** `?rules` maps the IDs of all pages' rules to their texts (see bundling/rule-texts.ts). */
+const [loadRules] = Object.values(
+  import.meta.glob<Readonly<Record<string, string>>>('../../../../../docs/rules/README.md', {
+    query: '?rules',
+    import: 'default',
+  }),
+);
 
 export function RuleLink({ reference }: { readonly reference: string }): JSX.Element {
   const [text, setText] = useState<string>();
@@ -41,9 +41,8 @@ export function RuleLink({ reference }: { readonly reference: string }): JSX.Ele
   );
 }
 
-/** The text of a rule. Undefined if the rule does not exist or its page cannot be loaded. */
+/** The text of a rule. Undefined if the rule does not exist or the download fails. */
 async function loadRule(reference: string): Promise<string | undefined> {
-  const [path] = pageOf(reference).split('#');
-  const rules = await pages[`${repository}${path}`]?.().catch(() => undefined);
+  const rules = await loadRules?.().catch(() => undefined);
   return rules?.[reference];
 }
