@@ -40,9 +40,9 @@ export class UpdateHistory implements Watcher<SwarmTypes> {
     }
   }
 
-  /** Every update that has begun by a moment, oldest first. A paused update includes the crashes that follow it. */
+  /** Every update that has begun by a moment, oldest first. */
   until(now: number): readonly UpdateViewModel[] {
-    return this.#records.filter(({ from }) => from <= now).map((record) => record.at(now, true));
+    return this.#records.filter(({ from }) => from <= now).map((record) => record.at(now));
   }
 
   /** The latest update of each service at a moment, newest first. */

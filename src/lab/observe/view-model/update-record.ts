@@ -175,11 +175,8 @@ export class UpdateRecord {
     return { id, image: shortImage(spec.container.image), isNew, created };
   }
 
-  /**
-   * The update as it was at `now`, which is not before its start.
-   * @param followsPause whether the time axis of a paused update goes on for as long as its tasks are recorded
-   */
-  at(now: number, followsPause = false): UpdateViewModel {
+  /** The update as it was at `now`, which is not before its start. A pause includes the crashes that follow it. */
+  at(now: number): UpdateViewModel {
     const transitions = this.#transitions.filter(({ at }) => at <= now);
     const last = transitions.at(-1);
     // In the order in which the updater takes the slots, the batches form a staircase.
@@ -193,7 +190,7 @@ export class UpdateRecord {
     const settled = Math.max(this.from, ...transitions.flatMap(({ at, to }) => (to ? [at] : [])), ...ends);
     const cleared = last?.to === undefined ? (last?.at ?? now) : now;
     const status = transitions.findLast(({ to }) => to !== undefined);
-    const limit = followsPause && status?.to?.endsWith('paused') ? status.at + aftermath : settled + margin;
+    const limit = status?.to?.endsWith('paused') ? status.at + aftermath : settled + margin;
     const to = isInProgress(last?.to) ? now : Math.min(cleared, limit);
     const started = this.#passes.filter(({ from, update }) => from <= now && update.slots.length > 0);
     return {
