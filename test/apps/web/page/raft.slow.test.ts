@@ -42,6 +42,34 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     expect(story).not.toContain('manager3 refuses');
   });
 
+  test('while time is paused, the dots are the messages that the list counts', async () => {
+    const page = await open('/', laptop);
+    await press(page, 'Raft');
+    const dots = '.ring circle:is(.ask, .reply, .doomed)';
+    /** Reads both in one task of the page, as soon as the list counts. */
+    const counts = async () =>
+      (
+        await page.waitForFunction((selector) => {
+          const text = document.querySelector('.in-flight p')?.textContent ?? '';
+          const listed = document.querySelectorAll('.in-flight li').length;
+          const lost = ['one', 'two'].indexOf(/and (\w+) lost/.exec(text)?.[1] ?? '') + 1;
+          return (
+            text.includes('in flight') && { drawn: document.querySelectorAll(selector).length, listed, lost }
+          );
+        }, dots)
+      ).jsonValue();
+    // At 1×, a message is drawn long after it has arrived.
+    await page.locator('.ring circle.ask').first().waitFor();
+    await page.locator('body').dispatchEvent('keydown', { key: ' ' });
+    const seen = [await counts()];
+    await choose(page, /^manager2: /, /^Lose power/);
+    for (let i = 0; i < 6; i++) {
+      await press(page, 'Next message');
+      seen.push(await counts());
+    }
+    expect(seen.filter((each) => !each || each.drawn !== each.listed + each.lost)).toEqual([]);
+  });
+
   test('an entry conflicts, stays in view, and is overwritten', async () => {
     const page = await open('/', { ...laptop, colorScheme: 'dark' });
     await openRaftView(page);

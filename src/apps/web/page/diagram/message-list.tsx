@@ -7,7 +7,7 @@ import { previewedLine, typeLine } from '../state/typing.ts';
 import { tell } from '../state/worker-link.ts';
 import { now, speed } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
-import { isAnswer, kindOf, slowSpeed } from './messages.tsx';
+import { isAnswer, kindOf, lostMessages, slowSpeed } from './messages.tsx';
 
 export function MessageList({ swarm }: { readonly swarm: SwarmView }): JSX.Element {
   const t = texts.value;
@@ -18,7 +18,7 @@ export function MessageList({ swarm }: { readonly swarm: SwarmView }): JSX.Eleme
         <button type="button" class="button second" onClick={() => tell({ kind: 'step', by: 'message' })}>
           {t.nextMessage}
         </button>
-        <p>{speed.value < slowSpeed ? t.inFlight(messages.length) : t.tooFast}</p>
+        <p>{speed.value < slowSpeed ? t.inFlight(messages.length, lostMessages(swarm)) : t.tooFast}</p>
       </div>
       {messages.length > 0 && (
         <ol aria-label={t.underWay}>

@@ -60,7 +60,14 @@ export function takeFlights({ now, speed, flights }: Frame, at: number, isBack: 
   } else {
     counts.value = noCounts;
     const before = isBack ? [] : shownFlights.value.filter((each) => isUnderWay(each, { now, at }));
-    shownFlights.value = withFlights(before, flights, { speed, at });
+    const all = withFlights(before, flights, { speed, at });
+    // While time is paused or slow, a message is drawn at its real position, and only until it has arrived.
+    shownFlights.value =
+      speed < slowSpeed
+        ? all
+            .map(({ flight }) => ({ flight, begins: undefined }))
+            .filter((each) => isUnderWay(each, { now, at }))
+        : all;
   }
 }
 
@@ -73,7 +80,7 @@ effect(() => {
   }
 });
 
-function countAll(flights: readonly Flight[], before: Counts): Counts {
+function countAll(flights: readonly Dot['flight'][], before: Counts): Counts {
   const counts = new Map(before);
   for (const { from, to } of flights) {
     const link = from < to ? `${from}/${to}` : `${to}/${from}`;
@@ -100,9 +107,7 @@ function withFlights(
     if (byId.has(flight.id)) continue;
     const request = lastBySender.get(flight.to)?.get(flight.from);
     const begins = Math.max(at, request?.begins === undefined ? 0 : request.begins + stretchedDuration);
-    // While time is paused or slow, a message is drawn at its real position.
-    if (speed < slowSpeed) add({ flight, begins: undefined });
-    else if (begins - at <= longestWait) add({ flight, begins });
+    if (speed < slowSpeed || begins - at <= longestWait) add({ flight, begins });
   }
   return [...byId.values()];
 }
@@ -182,22 +187,32 @@ function dotsOf(flights: readonly ShownFlight[], { managers, messages }: SwarmVi
     const { flight, begins } = each;
     const isLost = flight.due === undefined || dead.includes(flight.to);
     const isSlow = begins === undefined;
-    // Skip a flight that `listed` covers. A flight at its real position counts as covered if it has a label
-    // (only Raft messages do) and is not lost. A stretched flight is covered only if it is in `pending`.
-    const isListed = isSlow
-      ? !isLost && !unlabelledKinds.has(flight.kind)
-      : pending.some((one) => isSame(each, one));
+    // Skip a flight that `listed` covers: one at its real position that has a label (only Raft messages do), and
+    // is not lost.
+    const isListed = isSlow && !isLost && isRaft(flight);
     return isListed
       ? []
       : [{ flight, key: `${flight.id}`, progress: progressOf(each, drawn.value), isSlow, isLost }];
   });
   const listed = pending.map((message, i): Dot => {
-    const sent = flights.find((each) => each.begins === undefined && isSame(each, message));
+    const sent = flights.find((each) => isSame(each, message));
     const progress = sent === undefined ? 0.5 : Math.min(1, progressOf(sent, drawn.value));
     const flight = { ...message, kind: kindOf(message) };
     return { flight, key: `raft ${message.seq}`, progress, isSlow: true, isLost: false, number: i + 1 };
   });
   return [...others, ...listed];
+}
+
+/** The Raft messages between these managers that are drawn as lost. The swarm's list does not have them. */
+export function lostMessages(swarm: SwarmView): number {
+  const isManager = (host: string) => swarm.managers.some(({ name }) => name === host);
+  return dotsOf(shownFlights.value, swarm).filter(
+    ({ flight, isLost }) => isLost && isRaft(flight) && isManager(flight.from) && isManager(flight.to),
+  ).length;
+}
+
+function isRaft({ kind }: Dot['flight']): boolean {
+  return !unlabelledKinds.has(kind);
 }
 
 interface MessagesProps {
@@ -213,10 +228,13 @@ export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Eleme
   const placeOf = (name: string) =>
     shape.places[swarm.managers.findIndex((manager) => manager.name === name)];
   const middle = shape.places.reduce((sum, { x }) => sum + x, 0) / shape.places.length;
-  const dots = dotsOf(flights, swarm);
+  // Beside the list of Raft messages, any other message would look like one that the list lacks.
+  const dots = dotsOf(flights, swarm).filter(
+    ({ flight, number }) => !isNumbered || number !== undefined || isRaft(flight),
+  );
   // Reduced motion shows counts instead of dots, except for numbered dots while time is paused.
   if ((prefersReducedMotion.value && !(isNumbered && speed.value === 0)) || dots.length === 0)
-    return <Counted placeOf={placeOf} flights={flights} radius={shape.radius} />;
+    return <Counted placeOf={placeOf} flights={dots.map(({ flight }) => flight)} radius={shape.radius} />;
   return (
     <>
       {dots.map(({ flight, key, progress, isSlow, isLost, number }) => {
@@ -249,7 +267,7 @@ export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Eleme
                 {number}
               </text>
             )}
-            {isSlow && !shape.small && !isNumbered && !unlabelledKinds.has(flight.kind) && (
+            {isSlow && !shape.small && !isNumbered && isRaft(flight) && (
               <Pill
                 x={x}
                 y={isHorizontal ? y - 24 : y + 4}
@@ -340,16 +358,13 @@ const mostListed = 12;
 
 interface CountedProps {
   readonly placeOf: (name: string) => Place | undefined;
-  readonly flights: readonly ShownFlight[];
+  readonly flights: readonly Dot['flight'][];
   readonly radius: number;
 }
 
 /** Links with message counts, for high speeds and reduced motion. */
 function Counted({ placeOf, flights, radius }: CountedProps): JSX.Element {
-  const messages = countAll(
-    flights.map(({ flight }) => flight),
-    counts.value,
-  );
+  const messages = countAll(flights, counts.value);
   return (
     <>
       {[...messages].map(([link, count]) => {

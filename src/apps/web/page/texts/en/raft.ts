@@ -1,6 +1,6 @@
 // English texts of the Raft view.
 
-import { capital, list, many } from '../../../../../lab/observe/catalogue/en/format.ts';
+import { capital, few, list, many } from '../../../../../lab/observe/catalogue/en/format.ts';
 import { fieldsText, isIgnored, refusalReason } from '../../../../../lab/observe/raft/text.ts';
 import type { RaftMessageFields } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { VoteRefusal } from '../../../../../simulation/manager/context.ts';
@@ -50,7 +50,8 @@ export const raftTexts = {
 
   nextMessage: 'Next message',
   tooFast: 'Step through the messages to read, drop or delay them.',
-  inFlight: (count: number) => `${capital(many(count, 'Raft message'))} in flight.`,
+  inFlight: (count: number, lost: number) =>
+    `${capital(many(count, 'Raft message'))} in flight${lost === 0 ? '' : `, and ${few(lost)} lost`}.`,
   messageTypes: {
     'vote-request': 'vote request',
     'vote-response': 'vote',

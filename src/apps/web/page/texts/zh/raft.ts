@@ -72,7 +72,8 @@ export const raftTexts: typeof english = {
 
   nextMessage: '下一条消息',
   tooFast: '逐条查看消息，可以阅读、丢弃或延迟它们。',
-  inFlight: (count) => (count === 0 ? '没有 Raft 消息在途中。' : `有 ${count} 条 Raft 消息在途中。`),
+  inFlight: (count, lost) =>
+    `${count === 0 ? '没有' : `有 ${count} 条`} Raft 消息在途中${lost === 0 ? '' : `，另有 ${lost} 条丢失`}。`,
   messageTypes: {
     'vote-request': '投票请求',
     'vote-response': '投票',
