@@ -28,7 +28,7 @@ const keys: Readonly<Record<string, () => void>> = {
   '?': showKeys,
 };
 
-/** Only while a scenario is shown. A presenter's remote control sends the last two. */
+/** Only in a scenario or a lesson. A presenter's remote control sends the last two. */
 const chapterKeys: Readonly<Record<string, 'next' | 'back'>> = {
   ArrowRight: 'next',
   ArrowLeft: 'back',
@@ -36,12 +36,21 @@ const chapterKeys: Readonly<Record<string, 'next' | 'back'>> = {
   PageUp: 'back',
 };
 
-function actionOf({ key, target }: KeyboardEvent): (() => void) | undefined {
+/** The buttons of the lesson panel name their keys. A key that is held down must not skip steps. */
+function lessonAction({ key, repeat, shiftKey }: KeyboardEvent): (() => void) | undefined {
+  const button = document.querySelector<HTMLElement>(`.lesson [aria-keyshortcuts="${key}"]`);
+  return button === null || repeat || shiftKey ? undefined : () => button.click();
+}
+
+function actionOf(event: KeyboardEvent): (() => void) | undefined {
+  const { key, target } = event;
   const direction = chapterKeys[key];
-  if (direction === undefined || narration.value === undefined) return keys[key];
+  if (direction === undefined) return keys[key];
   const hasOwnKeys =
-    target instanceof Element && target.closest('[role="slider"], [role="tab"], [role="separator"]') !== null;
-  return hasOwnKeys ? undefined : () => goToChapter(direction);
+    target instanceof Element &&
+    target.closest('[role="slider"], [role="tab"], [role="separator"], pre') !== null;
+  if (hasOwnKeys) return undefined;
+  return narration.value === undefined ? lessonAction(event) : () => goToChapter(direction);
 }
 
 export function listenToKeys(): void {

@@ -68,6 +68,22 @@ describePage('scenarios', 'vite.web.config.ts', (open) => {
     expect(await barriers(page)).toEqual([]);
   });
 
+  test.each([
+    ['a laptop', {}],
+    ['a phone', phone],
+  ])('on %s, the first screen offers the tour, and its end offers the lessons', async (_, options) => {
+    const page = await open('', { reducedMotion: 'reduce', ...options });
+    await button(page, t.scenarios.watchTour).click();
+    await shows(page, t.scenarios.howToStart);
+    expect(await page.locator('.chapter h2').textContent()).toMatch(/^The tour/);
+    expect(await button(page, t.scenarios.toLessons).count()).toBe(0);
+    await page.getByRole('slider').press('End');
+    await button(page, t.scenarios.more).waitFor();
+    expect(await barriers(page)).toEqual([]);
+    await button(page, t.scenarios.toLessons).click();
+    await page.locator('.course .next').waitFor();
+  });
+
   test('a figure of the Raft paper has its logs in place of the swarm, and its picture has the caption', async () => {
     const { page, texts } = await playAll('figure-8', clickNext);
     const stage = await page.locator('#stage').textContent();

@@ -118,6 +118,16 @@ function Scrollable({ text }: { readonly text: string }): JSX.Element {
   return <pre tabIndex={0}>{text}</pre>;
 }
 
+/** With these keys and Enter, a question needs no pointer either. */
+function moveFocus(event: KeyboardEvent): void {
+  const { key, target } = event;
+  if (!(target instanceof Element) || (key !== 'ArrowDown' && key !== 'ArrowUp')) return;
+  const other = key === 'ArrowDown' ? target.nextElementSibling : target.previousElementSibling;
+  if (!(other instanceof HTMLButtonElement)) return;
+  event.preventDefault();
+  other.focus();
+}
+
 function Choices({
   question,
   view,
@@ -130,7 +140,7 @@ function Choices({
   const grade = phase === 'differs' ? undefined : view.state.grade;
   const isOpen = view.isQuestionOpen;
   return (
-    <fieldset class="choices">
+    <fieldset class="choices" onKeyDown={moveFocus}>
       <legend class="label">{w.predict}</legend>
       {question.choices.map(({ content }, choice) => {
         const isRight = grade?.right.includes(choice) === true;

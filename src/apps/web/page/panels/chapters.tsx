@@ -16,8 +16,10 @@ import {
   showScenario,
   textOf,
 } from '../state/chapters.ts';
+import { showLessons } from '../state/lesson.ts';
 import { branches, marks, now, shown } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
+import { showScenarios } from './dialogs.tsx';
 
 const entries = computed(() =>
   chapter.value === undefined
@@ -85,6 +87,7 @@ export function ChapterCard(): JSX.Element | null {
   const title = t.generated.translated(narration.value) ?? narration.value.title;
   const index = chapterIndex.value;
   const text = chapterText.value ?? t.howToStart;
+  const isOver = index + 1 === chapters.length && nextScenario.value === undefined;
   return (
     <section class="chapter" aria-label={title}>
       <h2>{title}</h2>
@@ -98,18 +101,23 @@ export function ChapterCard(): JSX.Element | null {
           {t.back}
         </button>
         <span>{t.position(index + 1, chapters.length)}</span>
-        <button
-          type="button"
-          class="button"
-          aria-disabled={index + 1 === chapters.length && nextScenario.value === undefined}
-          onClick={() => goToChapter('next')}
-        >
+        <button type="button" class="button" aria-disabled={isOver} onClick={() => goToChapter('next')}>
           {nextScenario.value === undefined ? t.next : t.nextScenario}
         </button>
       </div>
       <p class="chapter-text" aria-live="polite">
         {text}
       </p>
+      {isOver && (
+        <div class="row chapter-end">
+          <button type="button" class="button" onClick={showLessons}>
+            {t.toLessons}
+          </button>
+          <button type="button" class="button second" onClick={showScenarios}>
+            {t.more}
+          </button>
+        </div>
+      )}
     </section>
   );
 }

@@ -17,7 +17,7 @@ import { ScenarioList } from './scenario-list.tsx';
 
 type Dialog =
   | { readonly what: 'keys' }
-  | { readonly what: 'scenarios' }
+  | { readonly what: 'scenarios'; readonly chosen?: string }
   | { readonly what: 'start over'; readonly world: WorldSource }
   | { readonly what: 'link'; readonly link: string; readonly lesson: string | undefined }
   | { readonly what: 'rename'; readonly branch: Branch };
@@ -32,7 +32,11 @@ export function showScenarios(): void {
   dialog.value = { what: 'scenarios' };
 }
 
-function openScenario(world: WorldSource): void {
+export function showTour(): void {
+  dialog.value = { what: 'scenarios', chosen: 'tour' };
+}
+
+export function openScenario(world: WorldSource): void {
   close();
   tab.value = 'story';
   part.value = 'picture';
@@ -90,7 +94,7 @@ export function Dialogs(): JSX.Element | null {
           <Licenses />
         </>
       ) : open.what === 'scenarios' ? (
-        <ScenarioList onChoose={openScenario} />
+        <ScenarioList chosen={open.chosen} onChoose={openScenario} />
       ) : open.what === 'start over' ? (
         <StartOver world={open.world} />
       ) : open.what === 'link' ? (

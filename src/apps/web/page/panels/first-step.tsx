@@ -2,8 +2,10 @@
 
 import type { JSX } from 'preact';
 import { isFirstScreen } from '../state/first-world.ts';
+import { part, phone } from '../state/preferences.ts';
 import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
+import { showTour } from './dialogs.tsx';
 import { ActionButton } from './menu.tsx';
 
 export function FirstStep(): JSX.Element | null {
@@ -19,6 +21,16 @@ export function FirstStep(): JSX.Element | null {
       <ActionButton
         action={{ what: t.actions.crashMachine(worker.name), line: `lab crash ${worker.name}` }}
       />
+      {/* A wide screen has this button in the introduction below. */}
+      {phone.value && part.value === 'picture' && <TourButton />}
     </section>
+  );
+}
+
+export function TourButton(): JSX.Element {
+  return (
+    <button type="button" class="button second" onClick={showTour}>
+      {texts.value.scenarios.watchTour}
+    </button>
   );
 }

@@ -7,6 +7,7 @@ import { withLessons } from '../state/lesson.ts';
 import { machines } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
 import { startOver } from './dialogs.tsx';
+import { TourButton } from './first-step.tsx';
 import { Term } from './term.tsx';
 
 export function Intro(): JSX.Element {
@@ -26,6 +27,7 @@ export function Intro(): JSX.Element {
         )}
       </p>
       <div class="row">
+        <TourButton />
         <button
           type="button"
           class="button second"

@@ -10,6 +10,7 @@ import {
   recorderName,
   type ScenarioTopic,
 } from '../../scenario-protocol.ts';
+import { ownFiles } from '../one-file/contents.ts';
 import { startWorker } from '../start-worker.ts';
 import { texts } from '../texts/texts.ts';
 
@@ -25,10 +26,24 @@ function statusText(status: Status): string {
   return { loading: t.loading, ready: t.about, 'not loaded': t.notLoaded }[status.kind];
 }
 
-export function ScenarioList({ onChoose }: { readonly onChoose: (world: WorldSource) => void }): JSX.Element {
+export function scenarioTitle(scenario: Pick<ListedScenario, 'title' | 'zh'>): string {
+  return texts.value.scenarios.generated.translated(scenario) ?? scenario.title;
+}
+
+interface ListProps {
+  /** The name of a scenario to record at once, in place of showing the list. */
+  readonly chosen?: string | undefined;
+  readonly onChoose: (world: WorldSource) => void;
+}
+
+export function ScenarioList({ chosen, onChoose }: ListProps): JSX.Element {
   const [topics, setTopics] = useState<readonly ScenarioTopic[]>([]);
   const [status, setStatus] = useState<Status>({ kind: 'loading' });
   const recorder = useRef<Worker | undefined>(undefined);
+  const record = (scenario: ListedScenario): void => {
+    setStatus({ kind: 'recording', scenario });
+    recorder.current?.postMessage(scenario);
+  };
   useEffect(() => {
     const worker = startWorker(recorderName);
     recorder.current = worker;
@@ -36,18 +51,18 @@ export function ScenarioList({ onChoose }: { readonly onChoose: (world: WorldSou
     worker.addEventListener('message', ({ data }: MessageEvent<FromRecorder>) => {
       if (data.kind === 'recorded') onChoose({ ...data, kind: 'file' });
       else if (data.kind === 'list') {
+        const scenario = data.topics
+          .flatMap(({ scenarios }) => scenarios)
+          .find(({ name }) => name === chosen);
+        if (scenario !== undefined) return record(scenario);
         setTopics(data.topics);
         setStatus({ kind: 'ready' });
       } else setStatus(data);
     });
     return () => worker.terminate();
-  }, [onChoose]);
+  }, [chosen, onChoose]);
+  const own = chosen === undefined ? ownFiles.value.scenarios : [];
   const isBusy = status.kind === 'loading' || status.kind === 'recording';
-  const record = (scenario: ListedScenario): void => {
-    if (isBusy) return;
-    setStatus({ kind: 'recording', scenario });
-    recorder.current?.postMessage(scenario);
-  };
   return (
     <>
       <div class="scenario-status">
@@ -55,6 +70,24 @@ export function ScenarioList({ onChoose }: { readonly onChoose: (world: WorldSou
         {isBusy && <progress aria-label={statusText(status)} />}
       </div>
       <div class="scenario-list" lang="en">
+        {own.length > 0 && (
+          <section>
+            <h3 class="label" lang={texts.value.language}>
+              {texts.value.scenarios.own}
+            </h3>
+            {own.map((scenario) => (
+              <button
+                key={scenario.name}
+                type="button"
+                class="chapter-link"
+                onClick={() => onChoose({ kind: 'file', ...scenario })}
+              >
+                {scenarioTitle(scenario)}{' '}
+                {!scenario.title.includes(scenario.name) && <small>{scenario.name}</small>}
+              </button>
+            ))}
+          </section>
+        )}
         {topics.map(({ topic, scenarios }) => (
           <section key={topic}>
             <h3 class="label">{topic}</h3>
@@ -65,10 +98,9 @@ export function ScenarioList({ onChoose }: { readonly onChoose: (world: WorldSou
                 class="chapter-link"
                 aria-disabled={isBusy}
                 aria-current={(status.kind === 'recording' && status.scenario === scenario) || undefined}
-                onClick={() => record(scenario)}
+                onClick={() => isBusy || record(scenario)}
               >
-                {texts.value.scenarios.generated.translated(scenario) ?? scenario.title}{' '}
-                <small>{scenario.name}</small>
+                {scenarioTitle(scenario)} <small>{scenario.name}</small>
               </button>
             ))}
           </section>

@@ -78,7 +78,7 @@ export const pageTexts = {
   ],
   firstStep: [
     'This simulated swarm runs five copies of a web server.',
-    'What happens to them when a machine fails?',
+    'What happens when a machine fails?',
   ] as readonly [situation: string, question: string],
   startFirstLesson: 'Start lesson 1',
   lessonLinkCopied: 'The link to this step is copied.',
@@ -158,7 +158,7 @@ export const pageTexts = {
     [', .', 'previous event, next event'],
     ['n', 'run until something happens'],
     ['+ -', 'faster, slower'],
-    ['← →', 'on the timeline or in a scenario: back, forward'],
+    ['← →', 'on the timeline, in a scenario or a lesson: back, forward'],
     ['t', 'focus the terminal; Esc leaves it'],
     ['Alt Enter', 'in the terminal: maximise or restore it'],
     ['e', 'edit files'],
