@@ -512,8 +512,8 @@ const play = program
   .command('play')
   .description('open the playground: a swarm in a web page. With the flags of a run, it shows that run')
   .argument(
-    '[file]',
-    'a plan, saved session, script, scenario, stack file or project folder, or the name of an included scenario; with --html also a lesson',
+    '[files...]',
+    'a plan, saved session, script, scenario, stack file or project folder, or the name of an included scenario; with --html, several of these, lessons, and folders of lessons and scenarios',
   )
   .addOption(
     new OutputOption(
@@ -522,10 +522,10 @@ const play = program
       'write the playground as one file that opens without a server',
     ).conflicts('port'),
   )
-  .action(async (file: string | undefined, flags: PlayFlags, command: Command) => {
+  .action(async (files: readonly string[], flags: PlayFlags, command: Command) => {
     const given = Object.entries(flags).filter(([name]) => command.getOptionValueSource(name) === 'cli');
     const { playCommand } = await import('./apps/cli/play.ts');
-    exitCode = await playCommand(file, Object.fromEntries(given));
+    exitCode = await playCommand(files, Object.fromEntries(given));
   });
 addPageOptions(play).option('--seed <seed>', 'seed for all random choices', seedText, '1');
 addStackOptions(addReplayOptions(play));

@@ -4,62 +4,144 @@ import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { inFile, ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { fileText } from '../../lab/base/file-text.ts';
-import { packText } from '../../lab/session/plan/link.ts';
+import { parseScript } from '../../lab/bash/syntax.ts';
+import { readPlanList } from '../../lab/session/plan/plan-list.ts';
+import { isPlan, readPlan } from '../../lab/session/plan/read.ts';
+import { fileKindOf } from '../../tools/io/file-kind.ts';
+import { forgetValues } from '../../tools/io/hiding/masks.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import { OutputFile } from '../../tools/io/output-file.ts';
 import { outputKinds } from '../../tools/io/output-kinds.ts';
+import type { Lesson } from '../../tools/lessons/lesson.ts';
+import { translationProblem } from '../../tools/lessons/lint.ts';
 import { LessonError } from '../../tools/lessons/parse.ts';
+import { readBytes } from '../../tools/project/load/files.ts';
 import { hiddenRecording } from '../../tools/run/hidden-recording.ts';
 import { readPageFile } from '../serve/page-files.ts';
-import { archiveOf, type FileStart, oneFileHtml } from '../web/one-file/format.ts';
-import { readLesson } from './learn/lesson-files.ts';
+import {
+  archiveOf,
+  type FileStart,
+  type OwnLesson,
+  type OwnScenario,
+  oneFileHtml,
+} from '../web/one-file/format.ts';
+import { course, readLesson } from './learn/lesson-files.ts';
+import { type PlaySource, playSources } from './play-sources.ts';
 import type { RunFlags } from './run/flags.ts';
 import { recordFile } from './run/record-file.ts';
 
+type Recorded = OwnScenario & { readonly hasFailed: boolean };
+
 /**
- * @param file what the page opens on. Default: the services of `--swarm`, or else the sandbox
- * @throws ScenarioFailure if that cannot be read or run, or the target cannot be written
+ * @param args the lessons and scenarios to list first. Default: the services of `--swarm`, or else none
+ * @throws ScenarioFailure if one cannot be read or run, or the target cannot be written
  */
 export async function writePlayground(
   target: string,
-  file: string | undefined,
+  args: readonly string[],
   flags: RunFlags,
 ): Promise<void> {
   const output = new OutputFile('--html', target, outputKinds.playground);
-  const start = await startOf(file, flags);
+  const sources = playSources(args, (path) => output.isAt(path));
+  // Lessons are read first, so that a mistake in one is reported before any scenario runs.
+  const lessons = lessonsOf(sources, flags);
+  if (sources.length > 1) sources.forEach(checkSyntax);
+  const scenarios: Recorded[] = [];
+  if (sources.length === 0 && flags.swarm !== undefined)
+    scenarios.push(await scenarioOf(undefined, basename(flags.swarm), flags));
+  for (const { path, name, isLesson } of sources)
+    if (!isLesson) scenarios.push(await scenarioOf(path, name, flags));
+  const own = { lessons, scenarios: withDistinctTitles(scenarios) };
+  const html = await oneFileHtml(await archiveOf(readPageFile), startOf(lessons, scenarios), own);
   // As bytes, because a mask could match a part of the compressed page.
-  const content = Buffer.from(await oneFileHtml(await archiveOf(readPageFile), start));
+  const content = Buffer.from(html);
   output.write(content);
-  if (!output.isStream)
-    print(
-      `Wrote ${target} (${(content.length / 1e6).toFixed(1)} MB). Open it in a browser; it needs no server or network.`,
-    );
+  if (output.isStream) return;
+  const names = sources.length > 1 ? ` with ${sources.map(({ name }) => name).join(', ')}` : '';
+  print(
+    `Wrote ${target} (${(content.length / 1e6).toFixed(1)} MB)${names}. Open it in a browser; it needs no server or network.`,
+  );
 }
 
-async function startOf(file: string | undefined, flags: RunFlags): Promise<FileStart | undefined> {
-  const path = file ?? flags.swarm;
-  if (path === undefined) return undefined;
-  if (/\.(?:md|markdown)$/i.test(path)) return await lessonStart(path, flags);
+/** A file opens on its only lesson or scenario, or on the list if it has several. */
+function startOf(lessons: readonly OwnLesson[], scenarios: readonly Recorded[]): FileStart | undefined {
+  if (lessons.length + scenarios.length > 1) return { lesson: '#lesson=' };
+  const [[lesson], [scenario]] = [lessons, scenarios];
+  if (lesson === undefined)
+    return scenario && { world: { name: scenario.name }, isPaused: scenario.hasFailed };
+  const { name, seed } = lesson;
+  return { lesson: `#${new URLSearchParams({ lesson: name, ...(seed !== undefined && { seed }) })}` };
+}
+
+/** A script alone is shown up to its failure. Among other files, its mistake would be handed out unnoticed. */
+function checkSyntax({ path, isLesson }: PlaySource): void {
+  if (isLesson || fileKindOf(path) !== 'script') return;
+  const { error } = parseScript(fileText(readBytes(path, path)));
+  if (error !== undefined) throw new ScenarioFailure(`${path}:${error.line}: ${error.message}`);
+}
+
+/** @param file absent for the services of `--swarm` */
+async function scenarioOf(file: string | undefined, name: string, flags: RunFlags): Promise<Recorded> {
+  // The passwords of one file do not change what is hidden in the next.
+  forgetValues();
   const recorded = await recordFile(file, flags);
   const { text, difference } = await hiddenRecording(recorded.text).catch((error) => {
-    throw inFile(path, error);
+    throw inFile(file ?? flags.swarm ?? name, error);
   });
   if (difference !== undefined)
     printError(
-      `warning: with its passwords hidden, the page does not replay the run: ${difference}. To see the run with them, remove --html`,
+      `warning: with its passwords hidden, the page does not replay the run of ${name}: ${difference}. To see the run with them, remove --html`,
     );
-  return { world: { name: basename(path), text }, isPaused: recorded.hasFailed };
+  const { title = name, zh } = (isPlan(text) ? readPlan(text) : readPlanList(text)?.[0])?.narration ?? {};
+  // A script has the name of its file as its title.
+  return { name, title: title === basename(name) ? name : title, zh, text, hasFailed: recorded.hasFailed };
 }
 
 /** A lesson is written to be handed out, and its checks depend on its values, so nothing in it is hidden. */
-async function lessonStart(path: string, { seed, ...others }: RunFlags): Promise<FileStart> {
-  if (Object.keys(others).length > 0)
-    throw new UsageError(`${path} is a lesson, which takes only --seed: remove the other flags of a run`);
+function lessonsOf(sources: readonly PlaySource[], { seed, ...others }: RunFlags): readonly OwnLesson[] {
+  const files = sources.filter(({ isLesson }) => isLesson);
+  if (files[0] !== undefined && files.length === sources.length && Object.keys(others).length > 0)
+    throw new UsageError(
+      `${files[0].path} is a lesson, which takes only --seed: remove the other flags of a run`,
+    );
+  const included = course().map(({ name }) => name);
+  const lessons = files.map(({ path, name, translation }) => {
+    const lesson = checkedLesson(path);
+    const zh = translation === undefined ? undefined : translationOf(translation, lesson, path);
+    return { name, title: lesson.title, text: fileText(readFileSync(path)), seed, zh };
+  });
+  // Progress is stored under the title, and for a lesson of the course under its name.
+  return withDistinctTitles(lessons, included).map(({ zh, ...lesson }, i) => {
+    const suffix = lesson.title.slice(lessons[i]?.title.length);
+    const key = included.includes(lesson.name) ? lesson.name : lesson.title;
+    return { ...lesson, key, zh: zh && { ...zh, title: zh.title + suffix } };
+  });
+}
+
+function checkedLesson(path: string): Lesson {
   try {
-    readLesson(path);
+    return readLesson(path);
   } catch (error) {
     throw error instanceof LessonError ? new ScenarioFailure(error.message) : error;
   }
-  const data = await packText(fileText(readFileSync(path)));
-  return { lesson: `#${new URLSearchParams({ lesson: 'text', ...(seed !== undefined && { seed }), data })}` };
+}
+
+/** The page changes the language within a step, so both files must have the same steps. */
+function translationOf(path: string, original: Lesson, originalPath: string): OwnLesson['zh'] {
+  const lesson = checkedLesson(path);
+  const problem = translationProblem(lesson, original, originalPath);
+  if (problem !== undefined) throw new ScenarioFailure(`${path}:${problem.line}: ${problem.message}`);
+  return { title: lesson.title, text: fileText(readFileSync(path)) };
+}
+
+/** Adds the name to each title that occurs twice, or is `taken`. */
+function withDistinctTitles<T extends Pick<OwnScenario, 'name' | 'title'>>(
+  all: readonly T[],
+  taken: readonly string[] = [],
+): readonly T[] {
+  return all.map((each) =>
+    taken.includes(each.title) || all.some((other) => other !== each && other.title === each.title)
+      ? { ...each, title: `${each.title} (${each.name})` }
+      : each,
+  );
 }

@@ -41,19 +41,24 @@ const worldAddress = '/world/';
  * @returns the exit code
  */
 export function playCommand(
-  file: string | undefined,
+  files: readonly string[],
   { port, open, html, ...flags }: PlayFlags,
 ): Promise<number> {
   return reportingFailure(async () => {
     checkPage();
+    const [file] = files;
     const path = file ?? flags.swarm;
     if (path === undefined && Object.keys(flags).length > 0)
       throw new UsageError('the flags of a run need a file: name one, or remove them');
     if (html !== undefined) {
       const { writePlayground } = await import('./play-file.ts');
-      await writePlayground(html, file && fileOrIncluded(file), flags);
+      await writePlayground(html, files, flags);
       return 0;
     }
+    if (files.length > 1)
+      throw new UsageError(
+        'play shows one file: name one, or add --html class.html to write them all into one page',
+      );
     if (path === undefined) return await servePlayground(undefined, { port, open });
     const { text, hasFailed } = await recordFile(file && fileOrIncluded(file), flags);
     return await servePlayground({ name: basename(path), text, isPaused: hasFailed }, { port, open });

@@ -18,13 +18,43 @@ export interface Archive extends Pick<Manifest, 'shell'> {
   readonly assets: Readonly<Record<string, string>>;
 }
 
-/** What a file opens on: a plan or saved session, or the fragment of a link to a lesson. */
+/**
+ * What a file opens on: a plan or saved session, or the fragment of a link to a lesson. A world without a text is the
+ * scenario of that name in `OwnFiles`, which is not stored twice.
+ */
 export type FileStart =
-  | { readonly world: UserFile; readonly isPaused: boolean }
+  | { readonly world: Pick<UserFile, 'name'> & Partial<UserFile>; readonly isPaused: boolean }
   | { readonly lesson: string };
 
+/** A teacher's lesson. Its `name` is unique among those of a page, and names it in a link. */
+export interface OwnLesson extends UserFile {
+  readonly title: string;
+  /** The name of its progress. */
+  readonly key: string;
+  readonly seed?: string | undefined;
+  readonly zh?: Pick<OwnLesson, 'title' | 'text'> | undefined;
+}
+
+/** A teacher's plan or saved session. */
+export interface OwnScenario extends UserFile {
+  readonly title: string;
+  /** The title in Chinese. */
+  readonly zh?: string | undefined;
+}
+
+/** What a file lists before the course and the included scenarios. */
+export interface OwnFiles {
+  readonly lessons: readonly OwnLesson[];
+  readonly scenarios: readonly OwnScenario[];
+}
+
 /** The IDs of the elements that hold the file's data. */
-export const dataIds = { archive: 'file-archive', start: 'file-start', licenses: 'file-licenses' } as const;
+export const dataIds = {
+  archive: 'file-archive',
+  start: 'file-start',
+  own: 'file-own',
+  licenses: 'file-licenses',
+} as const;
 
 /** @param read returns a file of the built page */
 export async function archiveOf(read: (path: string) => Promise<string>): Promise<Archive> {
@@ -33,12 +63,16 @@ export async function archiveOf(read: (path: string) => Promise<string>): Promis
   return { shell, assets: Object.fromEntries(await Promise.all(entries)) };
 }
 
-/** The user's text is only in `start`, whose base64 cannot contain markup. */
-export async function oneFileHtml(archive: Archive, start?: FileStart): Promise<string> {
+/** The user's text is only in `start` and `own`, whose base64 cannot contain markup. */
+export async function oneFileHtml(archive: Archive, start?: FileStart, own?: OwnFiles): Promise<string> {
   const element = (id: string, text: string): string =>
     `<script type="text/plain" id="${id}">${text}</script>\n`;
-  const opening = start === undefined ? '' : element(dataIds.start, await compress(JSON.stringify(start)));
-  const data = opening + element(dataIds.archive, JSON.stringify(archive).replaceAll('<', '\\u003c'));
+  const packed = async (id: string, value: object | undefined): Promise<string> =>
+    value === undefined ? '' : element(id, await compress(JSON.stringify(value)));
+  const data =
+    (await packed(dataIds.start, start)) +
+    (await packed(dataIds.own, own)) +
+    element(dataIds.archive, JSON.stringify(archive).replaceAll('<', '\\u003c'));
   return archive.shell.replace('</body>', (end) => data + end);
 }
 

@@ -1,7 +1,7 @@
 // The page's entry point. The world runs in a worker.
 
 import type { Frame, ToPage, WorldSource } from '../protocol.ts';
-import { fileStart } from './one-file/contents.ts';
+import { fileStart, ownFiles, readOwnFiles } from './one-file/contents.ts';
 import { start, take } from './start.tsx';
 import { startWorker } from './start-worker.ts';
 import { beforeReload } from './state/before-reload.ts';
@@ -61,13 +61,15 @@ async function play(root: HTMLElement): Promise<void> {
   worker.addEventListener('error', ({ message }) => notify({ what: 'broken', text: message }));
   start(root, worker);
   const linked = worldOfAddress();
+  await readOwnFiles();
   const given = linked === undefined ? await fileStart() : undefined;
   // After a reload, the address has the step that the learner has reached.
   if (given !== undefined && 'lesson' in given && !isLessonLink(location.hash))
     history.replaceState(null, '', given.lesson);
   const packed = given !== undefined && 'world' in given ? given : undefined;
+  const listed = ownFiles.value.scenarios.find(({ name }) => name === packed?.world.name);
   const world: WorldSource = packed
-    ? { kind: 'file', ...packed.world }
+    ? { kind: 'file', text: listed?.text ?? '', ...packed.world }
     : (linked ?? (await firstOf(root.dataset)));
   if (world === firstWorld && !isLessonLink(location.hash)) take({ kind: 'frame', frame: FIRST_FRAME });
   tell({ kind: 'slow-elections', on: slowElections.value });

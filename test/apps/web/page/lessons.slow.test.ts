@@ -22,7 +22,7 @@ import {
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
 import { cases, isFullRun, rotated } from '../../../support/cases.ts';
 import { exerciseText } from '../../../tools/lessons/lessons.ts';
-import { barriers, describePage } from './in-browser.ts';
+import { barriers, describePage, phone } from './in-browser.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
 
 const { SHOTS: shots } = process.env;
@@ -291,6 +291,38 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
       expect(tests[0].score).toEqual({ points: 1, of: 2, repeat: [1] });
     },
   );
+
+  test('on a phone, a lesson opens at its introduction, and its button brings the choices into sight', async () => {
+    const page = await open('#lesson=9', { ...phone, reducedMotion: 'reduce' });
+    await atSection(page, lessonOf(9).steps[0]);
+    const top = () => page.locator('.lesson .text').evaluate(({ scrollTop }) => scrollTop);
+    expect(await top()).toBe(0);
+    await button(page, en.choose).click();
+    expect(await top()).toBeGreaterThan(0);
+  });
+
+  test('the arrow keys move through a lesson, but not while the learner types', async () => {
+    const page = await open('#lesson=1&step=2', laptop);
+    const [, second, asking] = lessonOf(1).steps;
+    const press = (key: string) => page.keyboard.press(key);
+    await atSection(page, second);
+    await press('ArrowRight');
+    await inPhase(page, 'done');
+    await page.getByRole('textbox', { name: 'Terminal input' }).focus();
+    await page.keyboard.type('ech');
+    await press('ArrowLeft');
+    await press('ArrowRight');
+    await page.keyboard.type('o "sum $((40 + 2))"\n');
+    await page.locator('.screen').getByText('sum 42').waitFor();
+    await atSection(page, second);
+    await page.locator('#step-title').click();
+    await press('ArrowRight');
+    await atSection(page, asking);
+    for (const key of ['ArrowRight', 'ArrowDown', 'Enter']) await press(key);
+    await page.locator('.choices button').nth(1).and(page.locator('[aria-pressed="true"]')).waitFor();
+    await press('ArrowLeft');
+    await atSection(page, second);
+  });
 
   test('what-if branches and free play follow the last step, with storage blocked', async () => {
     const lesson = lessonOf(1);

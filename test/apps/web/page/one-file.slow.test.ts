@@ -1,9 +1,9 @@
 // The playground as one file, opened from disk with the network off. `SHOTS=folder` keeps screenshots.
 
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { afterAll, expect, test } from 'vitest';
@@ -24,7 +24,10 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const onScreen = (page: Page, text: string) => page.locator('.screen').getByText(text).first().waitFor();
 
 function write(target: string, files: Record<string, string> = {}, ...flags: string[]) {
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), text);
+  }
   const args = [cli, 'play', ...Object.keys(files), '--html', target, ...flags];
   return spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
 }
@@ -102,6 +105,8 @@ describePage('the playground as one file', 'vite.web.config.ts', (open) => {
     await page.reload();
     await page.locator('.lesson[data-phase="done"]').waitFor();
     expect(await page.evaluate(() => localStorage.getItem('swarmlab.lessons'))).toMatch(/"done": ?true/);
+    await button(page, w.allLessons).first().click();
+    expect(await page.locator('.course li').first().textContent()).toBe(`1 Title ${markup} ✓ ${w.finished}`);
     await page.close();
 
     const blocked = await openFile('lesson.html', {}, () => {
@@ -116,6 +121,46 @@ describePage('the playground as one file', 'vite.web.config.ts', (open) => {
     await audit(blocked, 'progress');
     const exported = await downloadBy(button(blocked, w.exportProgress), 'progress.json');
     expect(readFileSync(join(folder, exported), 'utf8')).toMatch(/"done": ?true/);
+  });
+
+  test("lists a teacher's lessons and scenarios first, and keeps the progress of each lesson apart", async () => {
+    const named = (title: string, text: string) =>
+      lesson.replace(/^# .*/, `# ${title}`).replace('a greeting', text);
+    const files = {
+      'a/week.md': named('Week', 'A'),
+      'b/week.md': named('Week', 'B'),
+      'c/en.md': named('Both', 'C'),
+      'c/zh.md': named('双语', '丙'),
+      'demo.sh': "lab say 'My own chapter'\nlab wait 1s\n",
+    };
+    expect(write('class.html', files)).toMatchObject({ status: 0, stderr: '' });
+    const page = await openFile('class.html');
+    const entries = page.locator('.course li button');
+    const listed = async () => (await entries.allTextContents()).slice(0, 5).map((text) => text.trim());
+    await entries.nth(5).waitFor();
+    await audit(page, 'class');
+    await entries.nth(1).click();
+    await page.getByText('Print B.').waitFor();
+    await page.locator('button.typed').click();
+    await button(page, w.nextLesson).click();
+    await page.getByText('Print C.').waitFor();
+    await button(page, t.otherLanguage).click();
+    await page.getByText('Print 丙.').waitFor();
+    await button(page, 'EN').click();
+    await button(page, w.allLessons).click();
+    await entries.nth(5).waitFor();
+    expect(await listed()).toEqual([
+      '1 Week (a/week.md)',
+      `2 Week (b/week.md) ✓ ${w.finished}`,
+      '3 Both',
+      '1 demo.sh',
+      expect.stringMatching(/^1 /),
+    ]);
+    await button(page, t.scenarios.title).click();
+    await page.locator('.scenario-list button').first().click();
+    await button(page, t.discardSwarm).click();
+    await button(page, t.scenarios.next).click();
+    await page.locator('.chapter-text').getByText('My own chapter').waitFor();
   });
 
   test('shows markup as text, hides passwords, and has a content security policy', async () => {
@@ -161,10 +206,12 @@ describePage('the playground as one file', 'vite.web.config.ts', (open) => {
   test.each([
     ['empty.md', 'No title.', [], 1],
     ['cut.json', '{"swarmlab": "plan"', [], 1],
+    ['broken.sh', 'if then (', [], 1],
     ['flags.md', lesson, ['--keep-going'], 2],
   ])('%s is refused in one line, and nothing is written', (name, text, flags, status) => {
     const stderr = expect.stringMatching(new RegExp(`^${name}.*\n$`));
-    expect(write('refused.html', { [name]: text }, ...flags)).toMatchObject({ status, stderr });
+    const others = flags.length === 0 && { 'good.md': lesson, 'good.sh': 'lab wait 1s' };
+    expect(write('refused.html', { ...others, [name]: text }, ...flags)).toMatchObject({ status, stderr });
     expect(existsSync(join(folder, 'refused.html'))).toBe(false);
   });
 });

@@ -4,16 +4,21 @@ import '../styles/lessons.css';
 import type { JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { sectionAt } from '../../../../tools/lessons/lesson.ts';
+import { ownFiles } from '../one-file/contents.ts';
+import { openScenario } from '../panels/dialogs.tsx';
+import { scenarioTitle } from '../panels/scenario-list.tsx';
 import { chooseFile } from '../state/files.ts';
 import { lessonView } from '../state/lesson.ts';
-import type { CourseLesson } from './course.ts';
+import { texts } from '../texts/texts.ts';
 import { FinalTest } from './final-test.tsx';
-import { exportProgress, isProgressKept, progress } from './progress.ts';
-import { course, isPreparing, resume, showsScore } from './state.ts';
+import { ownLessons } from './own-lesson.ts';
+import { exportProgress, isProgressKept } from './progress.ts';
+import { course, isPreparing, type Resumable, reachedIn, resume, showsScore } from './state.ts';
 import { Step } from './step.tsx';
 import { words } from './words.ts';
 
-export { openFile, openLink, selfContained } from './state.ts';
+export { lessonsToPack, linkInFile } from './own-lesson.ts';
+export { openFile, openLink } from './state.ts';
 
 export function LessonPanel(): JSX.Element {
   const w = words.value;
@@ -45,11 +50,20 @@ function CourseList(): JSX.Element {
   // The arrow keys move between the tabs, so a tab keeps the focus.
   useEffect(() => {
     const first = panel.current?.querySelector<HTMLElement>(showsScore.value ? '#final-test' : '.next');
-    if (document.activeElement?.role !== 'tab') first?.focus();
+    // What a teacher has listed first stays in sight.
+    const preventScroll = ownLessons.value.length + ownFiles.value.scenarios.length > 0;
+    if (document.activeElement?.role !== 'tab') first?.focus({ preventScroll });
     if (showsScore.value) first?.scrollIntoView({ block: 'start' });
   }, [course.value.length]);
   return (
     <div class="stack course" ref={panel}>
+      {ownLessons.value.length > 0 && (
+        <>
+          <h2>{w.ownLessons}</h2>
+          <Entries lessons={ownLessons.value} />
+        </>
+      )}
+      <OwnScenarios />
       <h2>{w.course}</h2>
       <p class="soft">{w.courseMore}</p>
       <Entries lessons={course.value.filter(({ isExercise }) => !isExercise)} />
@@ -69,18 +83,39 @@ function CourseList(): JSX.Element {
   );
 }
 
-function Entries({ lessons }: { readonly lessons: readonly CourseLesson[] }): JSX.Element {
+/** A file with several lessons and scenarios opens on this list, so it has both. */
+function OwnScenarios(): JSX.Element | null {
+  const { scenarios } = ownFiles.value;
+  if (scenarios.length === 0) return null;
+  return (
+    <>
+      <h2>{texts.value.scenarios.own}</h2>
+      <ol>
+        {scenarios.map((scenario, i) => (
+          <li key={scenario.name}>
+            <button type="button" onClick={() => openScenario({ kind: 'file', ...scenario })}>
+              <span>{i + 1}</span> <b>{scenarioTitle(scenario)}</b>
+            </button>
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
+
+type Entry = Resumable & { readonly number?: number };
+
+function Entries({ lessons }: { readonly lessons: readonly Entry[] }): JSX.Element {
   const w = words.value;
-  const reached = progress.value.lessons;
-  const next = course.value.find(({ name }) => reached.get(name)?.done !== true);
+  const next = [...ownLessons.value, ...course.value].find((lesson) => reachedIn(lesson)?.done !== true);
   return (
     <ol>
-      {lessons.map((lesson) => {
-        const { step = 1, done = false } = reached.get(lesson.name) ?? {};
+      {lessons.map((lesson, i) => {
+        const { step = 1, done = false } = reachedIn(lesson) ?? {};
         return (
           <li key={lesson.name}>
             <button type="button" class={lesson === next ? 'next' : ''} onClick={() => resume(lesson)}>
-              <span>{lesson.number}</span> <b>{lesson.title}</b>{' '}
+              <span>{lesson.number ?? i + 1}</span> <b>{lesson.title}</b>{' '}
               <span>{done ? `✓ ${w.finished}` : step > 1 && w.atStep(step)}</span>
             </button>
           </li>

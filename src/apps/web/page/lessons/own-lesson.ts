@@ -1,12 +1,60 @@
-// Reads a teacher's lesson from a link: from a file beside the page, or from the link itself.
+// A teacher's lessons: those of the one file, and those that were opened from this computer or from a link.
 
+import { computed, signal } from '@preact/signals';
 import { fileText } from '../../../../lab/base/file-text.ts';
 import { unpackText } from '../../../../lab/session/plan/link.ts';
+import type { OwnLesson } from '../../one-file/format.ts';
 import type { UserFile } from '../../protocol.ts';
-import type { LessonLink } from './link.ts';
+import { ownFiles } from '../one-file/contents.ts';
+import { language } from '../state/preferences.ts';
+import { type LessonLink, linkFragment, readFragment } from './link.ts';
 import { words } from './words.ts';
 
-/** @returns the file, or why there is none */
+/** How a link names a lesson. */
+export type LessonSource = Pick<LessonLink, 'lesson' | 'data'>;
+
+interface ListedLesson extends OwnLesson {
+  readonly source: LessonSource;
+}
+
+const opened = signal<readonly ListedLesson[]>([]);
+
+/** In the page's language, where a lesson has it. */
+export const ownLessons = computed((): readonly ListedLesson[] => [
+  ...ownFiles.value.lessons.map((lesson) => ({
+    ...lesson,
+    ...(language.value === 'zh' && lesson.zh),
+    source: { lesson: lesson.name },
+  })),
+  ...opened.value,
+]);
+
+/** Lists a lesson until the page is closed. It replaces one that was opened under the same name. */
+export function listLesson(lesson: ListedLesson): void {
+  opened.value = [...opened.peek().filter(({ name }) => name !== lesson.name), lesson];
+}
+
+/** Whether the one file has a lesson of this name. */
+export function isPacked(name: string): boolean {
+  return ownFiles.value.lessons.some((lesson) => lesson.name === name);
+}
+
+/** The lessons for a new one file. */
+export function lessonsToPack(): readonly OwnLesson[] {
+  return [...ownFiles.value.lessons, ...opened.value.map(({ source, ...lesson }) => lesson)];
+}
+
+/** The same link within that file, which has every lesson under its name. */
+export function linkInFile(text: string): string {
+  const { lesson, data, ...place } = readFragment(text);
+  const own = opened.value.find(({ source }) => source.lesson === lesson && source.data === data);
+  return own === undefined ? text : linkFragment({ ...place, lesson: own.name });
+}
+
+/**
+ * Reads a lesson from a file beside the page, or from the link itself.
+ * @returns the file, or why there is none
+ */
 export async function readOwnLesson({ lesson, data }: LessonLink): Promise<UserFile | string> {
   const w = words.value;
   if (lesson === 'text')

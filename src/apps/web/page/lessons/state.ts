@@ -7,6 +7,7 @@ import { courseName, isNamedBy } from '../../../../tools/lessons/course.ts';
 import { drawTest, nextItem, resultOf, withResult } from '../../../../tools/lessons/final-test.ts';
 import { isExercise, type Position } from '../../../../tools/lessons/lesson.ts';
 import {
+  type LessonProgress,
   nextTestSeed,
   openTest,
   progressAt,
@@ -15,6 +16,7 @@ import {
 } from '../../../../tools/lessons/progress.ts';
 import { nextSeed } from '../../../../tools/lessons/seeds.ts';
 import { isTask } from '../../../../tools/lessons/task.ts';
+import type { OwnLesson } from '../../one-file/format.ts';
 import type { LessonAction, LessonMessage, LessonView, UserFile } from '../../protocol.ts';
 import { beforeReload, forReload } from '../state/before-reload.ts';
 import { forget } from '../state/explanation.ts';
@@ -34,7 +36,7 @@ import { branches, shown } from '../state/world.ts';
 import { type CourseLesson, loadCourse } from './course.ts';
 import { type LessonLink, linkFragment, readFragment, testLink } from './link.ts';
 import { namesIn } from './named.ts';
-import { readOwnLesson } from './own-lesson.ts';
+import { isPacked, type LessonSource, listLesson, ownLessons, readOwnLesson } from './own-lesson.ts';
 import { progress, updateProgress } from './progress.ts';
 
 /** In the page's language; empty until it is loaded. */
@@ -42,23 +44,28 @@ export const course = signal<readonly CourseLesson[]>([]);
 /** The worker is replaying a lesson up to a step. */
 export const isPreparing = signal(false);
 
-/** How a link names the teacher's lesson that was opened last. */
-const ownLesson = signal<(Pick<LessonLink, 'lesson' | 'data'> & { readonly name: string }) | undefined>(
-  undefined,
-);
 /** The final test has just ended, so the list shows its score first. */
 export const showsScore = signal(false);
 
 /** The open lesson; undefined for a teacher's lesson. */
 export const current = computed(() => course.value.find(({ name }) => name === lessonView.value?.name));
 
+/** The open lesson if it is a teacher's, or if a teacher has listed it. */
+const currentOwn = computed(() => ownLessons.value.find(({ name }) => name === lessonView.value?.name));
+
+/** The lesson after the open one, in the teacher's list or else in the course. */
+export const following = computed(() => {
+  const list: readonly Resumable[] = currentOwn.value === undefined ? course.value : ownLessons.value;
+  const index = list.findIndex(({ name }) => name === lessonView.value?.name);
+  return index < 0 ? undefined : list[index + 1];
+});
+
 /** The link to the current step. */
 export const fragment = computed(() => {
   const view = lessonView.value;
   if (view === undefined) return undefined;
   if (view.isTest) return testLink;
-  const own = ownLesson.value?.name === view.name ? ownLesson.value : undefined;
-  const source = current.value === undefined ? own : { lesson: current.value.id };
+  const source = current.value === undefined ? currentOwn.value?.source : { lesson: current.value.id };
   const hasSeed = view.seed !== '1' || isExercise(view.lesson);
   return (
     source && linkFragment({ ...source, position: view.state.position, ...(hasSeed && { seed: view.seed }) })
@@ -100,32 +107,36 @@ export async function openFile(file: UserFile): Promise<void> {
   openOwn(file, { lesson: 'text', data, position: { step: 0 } });
 }
 
-/** The teacher's lesson that the worker is opening. It may turn out to be malformed. */
-let openingOwn: typeof ownLesson.value;
-let ownFile: UserFile | undefined;
+/** The teacher's lessons that the worker has been given, by name. Each is listed once it has opened. */
+const unlisted = new Map<string, UserFile & { readonly source: LessonSource }>();
+/** The name of the last of them, until the worker has answered. */
+let awaited: string | undefined;
 
 function openOwn(file: UserFile, { position, seed, ...source }: LessonLink): void {
-  openingOwn = { ...source, name: file.name };
-  ownFile = file;
-  openLesson(file, position, seed);
+  let { name } = file;
+  while (isPacked(name)) name = `./${name}`;
+  unlisted.set(name, { ...file, name, source });
+  awaited = name;
+  openLesson({ ...file, name }, position, seed);
 }
 
-/** A link to a teacher's lesson beside the page gets the lesson's text, so that it also works elsewhere. */
-export async function selfContained(text: string): Promise<string> {
-  const link = readFragment(text);
-  if (link.lesson !== ownFile?.name) return text;
-  return linkFragment({ ...link, lesson: 'text', data: await packText(ownFile.text) });
+/** A lesson of the course, or a teacher's. `key` is the name of its progress, if that is not `name`. */
+export type Resumable = UserFile &
+  Partial<Pick<OwnLesson, 'key' | 'seed'>> & { readonly title: string; readonly isExercise?: boolean };
+
+export function reachedIn({ name, key = name }: Resumable): LessonProgress | undefined {
+  return progress.value.lessons.get(key);
 }
 
 /** Opens a lesson at the step where the learner left it, and an exercise with the seed of the next attempt. */
-export function resume(lesson: CourseLesson): void {
-  const { step = 1, seed } = progress.value.lessons.get(lesson.name) ?? {};
+export function resume(lesson: Resumable): void {
+  const { step = 1, seed = lesson.seed } = reachedIn(lesson) ?? {};
   openLesson(lesson, { step: step - 1 }, seed);
 }
 
 /** Starts the open exercise again with the next seed. */
 export function openNextVariant(seed: string): void {
-  const file = current.value ?? ownFile;
+  const file = current.value ?? currentOwn.value;
   if (file !== undefined) openLesson(file, { step: 0 }, nextSeed(seed));
 }
 
@@ -156,7 +167,10 @@ export async function openLink(text: string): Promise<void> {
   const link = readFragment(text);
   showLessons();
   const lessons = await loadCourse(language.value);
-  const lesson = lessons.find((each) => isNamedBy(each, link.lesson));
+  const packed = isPacked(link.lesson)
+    ? ownLessons.value.find(({ name }) => name === link.lesson)
+    : undefined;
+  const lesson = packed ?? lessons.find((each) => isNamedBy(each, link.lesson));
   if (lesson !== undefined) openLesson(lesson, link.position, link.seed);
   else if (link.lesson === 'test') continueTest(lessons, link.seed);
   else if (link.lesson === '') closeLesson();
@@ -183,25 +197,32 @@ effect(() => {
 });
 
 effect(() => {
-  const lesson = current.value;
+  const lesson = current.value ?? (currentOwn.value?.zh && currentOwn.value);
   if (lesson !== undefined)
     tell({ kind: 'translate-lesson', file: { name: lesson.name, text: lesson.text } });
 });
 
 // The worker answers a replay with a view, or with a notice if it fails.
-function onAnswer(own: typeof openingOwn): void {
-  if (own !== undefined) ownLesson.value = own;
-  openingOwn = undefined;
+function onAnswer(): void {
+  awaited = undefined;
   isPreparing.value = false;
   awaitsExercise.value = false;
 }
 effect(() => {
   const view = lessonView.value;
-  if (view === undefined) isPreparing.value = false;
-  else if (view.name === (openingOwn?.name ?? view.name)) onAnswer(openingOwn);
+  if (view === undefined) {
+    isPreparing.value = false;
+    return;
+  }
+  const file = unlisted.get(view.name);
+  unlisted.delete(view.name);
+  if (file !== undefined) listLesson({ ...file, title: view.lesson.title, key: view.lesson.title });
+  if (view.name === (awaited ?? view.name)) onAnswer();
 });
 effect(() => {
-  if (notices.value.length > 0) onAnswer(undefined);
+  if (notices.value.length === 0) return;
+  unlisted.delete(awaited ?? '');
+  onAnswer();
 });
 
 const machine = computed(() => lessonView.value?.machine);
@@ -264,7 +285,8 @@ effect(() => {
   const text = JSON.stringify([name, lesson.title, result, reached]);
   if (text === recorded) return;
   recorded = text;
-  const key = courseName(name) === undefined || name.includes('.') ? lesson.title : name;
+  const isIncluded = courseName(name) !== undefined && !name.includes('.');
+  const key = isIncluded ? name : (currentOwn.peek()?.key ?? lesson.title);
   if (reached !== undefined) updateProgress((before) => withLesson(before, key, reached));
   if (result === undefined) return;
   updateProgress((before) => {

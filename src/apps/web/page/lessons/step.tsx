@@ -11,7 +11,6 @@ import { openTest } from '../../../../tools/lessons/progress.ts';
 import type { LessonView } from '../../protocol.ts';
 import { type Choice, openMenu } from '../panels/menu.tsx';
 import { copyLink } from '../state/files.ts';
-import { phone } from '../state/preferences.ts';
 import { tell } from '../state/worker-link.ts';
 import { branches, shown } from '../state/world.ts';
 import { Blocks, nextBlockOf, Solution, type StepProps } from './blocks.tsx';
@@ -22,8 +21,8 @@ import { Checklist, Differences, Ending, Missing, TradeOffs, Verdict } from './r
 import {
   act,
   closeLesson,
-  course,
   current,
+  following,
   fragment,
   isLastStep,
   isPreparing,
@@ -51,9 +50,7 @@ export function Step(step: StepProps): JSX.Element {
   useLayoutEffect(() => {
     const box = text.current;
     const find = (selector: string) => [...(box?.querySelectorAll(selector) ?? [])].at(-1);
-    // On a phone, scroll to the choices of a question, because the last of them would be out of sight.
-    const choices = phone.value && isAsking(step) ? find('.choices') : undefined;
-    const next = state.commandsRun > 0 ? find('button.typed') : choices;
+    const next = state.commandsRun > 0 ? find('button.typed') : undefined;
     const scrollsToUnmet = view.unmet !== undefined && hintsShown === seenHints.current;
     seenHints.current = hintsShown;
     if (phase === 'working') {
@@ -135,6 +132,8 @@ function Heading({ view }: StepProps): JSX.Element {
   const w = words.value;
   const { lesson, state } = view;
   const { step, whatIf } = state.position;
+  // A what-if branch follows the last step.
+  const previous = (whatIf === undefined ? step : lesson.steps.length) - 1;
   const hasSteps = !view.isTest && !(view.isRepair && lesson.steps.length === 1);
   return (
     <div class="heading">
@@ -151,6 +150,7 @@ function Heading({ view }: StepProps): JSX.Element {
               class={i < step || whatIf !== undefined ? 'passed' : ''}
               aria-label={w.goToStep(i + 1)}
               title={w.goToStep(i + 1)}
+              aria-keyshortcuts={i === previous ? 'ArrowLeft' : undefined}
               aria-current={i === step && whatIf === undefined ? 'step' : undefined}
               onClick={() => replay({ kind: 'go-to-step', position: { step: i } })}
             />
@@ -173,7 +173,7 @@ function mainAction(step: StepProps): readonly [label: string, action?: () => vo
   if (state.phase === 'done') {
     if (isTest) return [openTest(progress.value) ? w.nextItem : w.showScore, leaveTestItem];
     if (!isLastStep(step.view)) return [w.nextStep, () => act({ do: 'next' })];
-    const next = current.value && course.value[course.value.indexOf(current.value) + 1];
+    const next = following.value;
     if (next === undefined) return [w.allLessons, closeLesson];
     return [next.isExercise ? w.nextExercise : w.nextLesson, () => resume(next)];
   }
@@ -181,9 +181,14 @@ function mainAction(step: StepProps): readonly [label: string, action?: () => vo
   const block = nextBlockOf(step);
   if (block === undefined || isBusy) return [waitLabel(step), () => act({ do: 'wait' })];
   // Only focus the choices of an open question, so that a double click on "Next step" does not skip it.
-  if (isAsking(step))
-    return [w.choose, () => document.querySelector<HTMLElement>('.choices button')?.focus()];
+  if (isAsking(step)) return [w.choose, showChoices];
   return [w.runCommands(block.commands.length), () => act({ do: 'run' })];
+}
+
+/** On a phone, the choices may be below the text that a step opens on. */
+function showChoices(): void {
+  document.querySelector('.choices')?.scrollIntoView({ block: 'nearest' });
+  document.querySelector<HTMLElement>('.choices button')?.focus();
 }
 
 function waitLabel({ view: { isBusy, isRepair, state }, section }: StepProps): string {
@@ -244,6 +249,8 @@ function Buttons(step: StepProps): JSX.Element {
         type="button"
         class={`button main ${action === undefined || isAsking(step) ? 'second' : ''}`}
         aria-disabled={action === undefined}
+        // A restart discards the learner's work, so it takes a click.
+        aria-keyshortcuts={phase === 'differs' || view.isStuck ? undefined : 'ArrowRight'}
         onClick={action}
       >
         {label}

@@ -1,10 +1,25 @@
 // Reads the data that the page has when it runs as one file.
 
-import { type Archive, archiveOf, dataIds, decompress, type FileStart } from '../../one-file/format.ts';
+import { signal } from '@preact/signals';
+import {
+  type Archive,
+  archiveOf,
+  dataIds,
+  decompress,
+  type FileStart,
+  type OwnFiles,
+} from '../../one-file/format.ts';
 
 /** Undefined in the served page. */
 export function embedded(part: keyof typeof dataIds): string | undefined {
   return document.getElementById(dataIds[part])?.textContent ?? undefined;
+}
+
+export const ownFiles = signal<OwnFiles>({ lessons: [], scenarios: [] });
+
+export async function readOwnFiles(): Promise<void> {
+  const data = embedded('own');
+  if (data !== undefined) ownFiles.value = JSON.parse(await decompress(data));
 }
 
 export async function fileStart(): Promise<FileStart | undefined> {

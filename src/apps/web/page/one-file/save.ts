@@ -6,7 +6,7 @@ import { download } from '../state/download.ts';
 import { lessonsModule, lessonToShare } from '../state/lesson.ts';
 import { notify } from '../state/notices.ts';
 import { askFile } from '../state/worker-link.ts';
-import { ownArchive } from './contents.ts';
+import { ownArchive, ownFiles } from './contents.ts';
 
 /** Whether a link to this page works only on this computer. A file has no host. */
 export function isLocalPage(): boolean {
@@ -19,12 +19,16 @@ export async function saveOneFile(lesson = lessonToShare.value): Promise<void> {
   if ('refused' in start) return notify({ what: 'refused', why: start.refused });
   const archive = await ownArchive().catch(() => undefined);
   if (archive === undefined) return notify({ what: 'no file' });
-  download('swarmlab.html', new Blob([await oneFileHtml(archive, start)], { type: 'text/html' }));
+  const own = {
+    ...ownFiles.value,
+    ...(lesson !== undefined && { lessons: lessonsModule.value?.lessonsToPack() ?? [] }),
+  };
+  download('swarmlab.html', new Blob([await oneFileHtml(archive, start, own)], { type: 'text/html' }));
 }
 
 async function startOf(lesson: string | undefined): Promise<FileStart | Refusal> {
   const lessons = lessonsModule.value;
-  if (lesson !== undefined && lessons !== undefined) return { lesson: await lessons.selfContained(lesson) };
+  if (lesson !== undefined && lessons !== undefined) return { lesson: lessons.linkInFile(lesson) };
   const plan = await askFile('plan');
   // A run that began with a saved session has no plan.
   const file = 'refused' in plan ? await askFile('session') : plan;

@@ -1,6 +1,7 @@
 // English texts of the lesson panel.
 
 export const lessonTexts = {
+  ownLessons: 'Your lessons',
   course: 'How a swarm behaves',
   courseMore: 'Each lesson takes a few minutes, in a swarm of its own. Yours stays in the branch menu.',
   exercises: 'Exercises',

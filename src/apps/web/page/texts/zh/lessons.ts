@@ -3,6 +3,7 @@
 import type { lessonTexts as english } from '../en/lessons.ts';
 
 export const lessonTexts: typeof english = {
+  ownLessons: '你的课程',
   course: 'Swarm 如何工作',
   courseMore: '每课只需几分钟，使用独立的集群。你原来的集群保留在分支菜单里。',
   exercises: '练习',
