@@ -51,8 +51,12 @@ export async function writePlayground(
     scenarios.push(await scenarioOf(undefined, basename(flags.swarm), flags));
   for (const { path, name, isLesson } of sources)
     if (!isLesson) scenarios.push(await scenarioOf(path, name, flags));
-  const own = { lessons, scenarios: withDistinctTitles(scenarios) };
-  const html = await oneFileHtml(await archiveOf(readPageFile), startOf(lessons, scenarios), own);
+  const start = startOf(lessons, scenarios);
+  const own =
+    start === undefined || 'world' in start
+      ? undefined
+      : { lessons, scenarios: withDistinctTitles(scenarios) };
+  const html = await oneFileHtml(await archiveOf(readPageFile), start, own);
   // As bytes, because a mask could match a part of the compressed page.
   const content = Buffer.from(html);
   output.write(content);
@@ -67,8 +71,7 @@ export async function writePlayground(
 function startOf(lessons: readonly OwnLesson[], scenarios: readonly Recorded[]): FileStart | undefined {
   if (lessons.length + scenarios.length > 1) return { lesson: '#lesson=' };
   const [[lesson], [scenario]] = [lessons, scenarios];
-  if (lesson === undefined)
-    return scenario && { world: { name: scenario.name }, isPaused: scenario.hasFailed };
+  if (lesson === undefined) return scenario && { world: scenario, isPaused: scenario.hasFailed };
   const { name, seed } = lesson;
   return { lesson: `#${new URLSearchParams({ lesson: name, ...(seed !== undefined && { seed }) })}` };
 }

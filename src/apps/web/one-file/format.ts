@@ -18,12 +18,9 @@ export interface Archive extends Pick<Manifest, 'shell'> {
   readonly assets: Readonly<Record<string, string>>;
 }
 
-/**
- * What a file opens on: a plan or saved session, or the fragment of a link to a lesson. A world without a text is the
- * scenario of that name in `OwnFiles`, which is not stored twice.
- */
+/** What a file opens on: a plan or saved session, or the fragment of a link to a lesson. */
 export type FileStart =
-  | { readonly world: Pick<UserFile, 'name'> & Partial<UserFile>; readonly isPaused: boolean }
+  | { readonly world: UserFile | OwnScenario; readonly isPaused: boolean }
   | { readonly lesson: string };
 
 /** A teacher's lesson. Its `name` is unique among those of a page, and names it in a link. */
@@ -42,7 +39,7 @@ export interface OwnScenario extends UserFile {
   readonly zh?: string | undefined;
 }
 
-/** What a file lists before the course and the included scenarios. */
+/** What a file lists before the course and the included scenarios. A single scenario is stored only as its start. */
 export interface OwnFiles {
   readonly lessons: readonly OwnLesson[];
   readonly scenarios: readonly OwnScenario[];

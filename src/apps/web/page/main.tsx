@@ -1,7 +1,7 @@
 // The page's entry point. The world runs in a worker.
 
 import type { Frame, ToPage, WorldSource } from '../protocol.ts';
-import { fileStart, ownFiles, readOwnFiles } from './one-file/contents.ts';
+import { fileStart, readOwnFiles } from './one-file/contents.ts';
 import { start, take } from './start.tsx';
 import { startWorker } from './start-worker.ts';
 import { beforeReload } from './state/before-reload.ts';
@@ -67,9 +67,8 @@ async function play(root: HTMLElement): Promise<void> {
   if (given !== undefined && 'lesson' in given && !isLessonLink(location.hash))
     history.replaceState(null, '', given.lesson);
   const packed = given !== undefined && 'world' in given ? given : undefined;
-  const listed = ownFiles.value.scenarios.find(({ name }) => name === packed?.world.name);
   const world: WorldSource = packed
-    ? { kind: 'file', text: listed?.text ?? '', ...packed.world }
+    ? { kind: 'file', ...packed.world }
     : (linked ?? (await firstOf(root.dataset)));
   if (world === firstWorld && !isLessonLink(location.hash)) take({ kind: 'frame', frame: FIRST_FRAME });
   tell({ kind: 'slow-elections', on: slowElections.value });

@@ -170,6 +170,9 @@ describePage('the playground as one file', 'vite.web.config.ts', (open) => {
     await button(page, t.scenarios.next).click();
     await expect.poll(() => page.locator('.chapter-text').textContent()).toBe(markup);
     expect(await page.locator('img').count()).toBe(0);
+    await button(page, t.scenarios.title).click();
+    await page.locator('.scenario-list button').first().getByText('story.sh').waitFor();
+    await page.keyboard.press('Escape');
     await button(page, t.save).click();
     const name = await downloadBy(page.getByRole('menuitem').first(), 'plan.json');
     const plan = readFileSync(join(folder, name), 'utf8');

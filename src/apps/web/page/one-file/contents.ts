@@ -20,6 +20,11 @@ export const ownFiles = signal<OwnFiles>({ lessons: [], scenarios: [] });
 export async function readOwnFiles(): Promise<void> {
   const data = embedded('own');
   if (data !== undefined) ownFiles.value = JSON.parse(await decompress(data));
+  else {
+    const start = await fileStart();
+    if (start !== undefined && 'world' in start && 'title' in start.world)
+      ownFiles.value = { lessons: [], scenarios: [start.world] };
+  }
 }
 
 export async function fileStart(): Promise<FileStart | undefined> {
