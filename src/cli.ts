@@ -522,6 +522,7 @@ const play = program
       'write the playground as one file that opens without a server',
     ).conflicts('port'),
   )
+  .option('--present', 'open as a presentation, one event for each key; without a file, of the tour')
   .action(async (file: string | undefined, flags: PlayFlags, command: Command) => {
     const given = Object.entries(flags).filter(([name]) => command.getOptionValueSource(name) === 'cli');
     const { playCommand } = await import('./apps/cli/play.ts');

@@ -36,8 +36,12 @@ function isInPackage(path: string): boolean {
 
 const packagePages = [...new Set([...pagePaths(), ...inDocs])].filter(isInPackage);
 
-/** The READMEs end with links for contributors, and say that those pages are only in the repository. */
-const forUsers = (text: string) => text.replace(/^## (?:Contributing|参与开发)\n[^#]*/m, '');
+/**
+ * The READMEs end with links for contributors, and say that those pages are only in the repository. So is their
+ * animation, because of its size.
+ */
+const forUsers = (text: string) =>
+  text.replace(/^## (?:Contributing|参与开发)\n[^#]*/m, '').replace(/^!\[.*\.gif\)$/m, '');
 
 test('the pages of the package link only to files of the package', () => {
   expect(packagePages).toEqual(expect.arrayContaining(['README.md', 'docs/fidelity.md']));

@@ -10,7 +10,7 @@ import { OutputFile } from '../../tools/io/output-file.ts';
 import { outputKinds } from '../../tools/io/output-kinds.ts';
 import { LessonError } from '../../tools/lessons/parse.ts';
 import { hiddenRecording } from '../../tools/run/hidden-recording.ts';
-import { readPageFile } from '../serve/page-files.ts';
+import { readPageFile, withStart } from '../serve/page-files.ts';
 import { archiveOf, type FileStart, oneFileHtml } from '../web/one-file/format.ts';
 import { readLesson } from './learn/lesson-files.ts';
 import type { RunFlags } from './run/flags.ts';
@@ -24,11 +24,17 @@ export async function writePlayground(
   target: string,
   file: string | undefined,
   flags: RunFlags,
+  present?: boolean,
 ): Promise<void> {
   const output = new OutputFile('--html', target, outputKinds.playground);
   const start = await startOf(file, flags);
+  if (present && !(start && 'world' in start))
+    throw new UsageError(
+      '--present shows a run, and a lesson has none: name a scenario, or remove --present',
+    );
+  const html = await oneFileHtml(await archiveOf(readPageFile), start);
   // As bytes, because a mask could match a part of the compressed page.
-  const content = Buffer.from(await oneFileHtml(await archiveOf(readPageFile), start));
+  const content = Buffer.from(withStart(html, { present }));
   output.write(content);
   if (!output.isStream)
     print(

@@ -20,6 +20,8 @@ export interface PageFlags {
   readonly port?: number | undefined;
   /** Whether to open a browser. The address is printed either way. Default: true. */
   readonly open?: boolean | undefined;
+  /** Whether the page opens as a presentation. */
+  readonly present?: boolean | undefined;
 }
 
 /** `html` names the file to write in place of serving the page. */
@@ -41,22 +43,26 @@ const worldAddress = '/world/';
  * @returns the exit code
  */
 export function playCommand(
-  file: string | undefined,
-  { port, open, html, ...flags }: PlayFlags,
+  given: string | undefined,
+  { port, open, html, present, ...flags }: PlayFlags,
 ): Promise<number> {
   return reportingFailure(async () => {
     checkPage();
+    const file = given ?? (present && flags.swarm === undefined ? 'tour' : undefined);
     const path = file ?? flags.swarm;
     if (path === undefined && Object.keys(flags).length > 0)
       throw new UsageError('the flags of a run need a file: name one, or remove them');
     if (html !== undefined) {
       const { writePlayground } = await import('./play-file.ts');
-      await writePlayground(html, file && fileOrIncluded(file), flags);
+      await writePlayground(html, file && fileOrIncluded(file), flags, present);
       return 0;
     }
     if (path === undefined) return await servePlayground(undefined, { port, open });
     const { text, hasFailed } = await recordFile(file && fileOrIncluded(file), flags);
-    return await servePlayground({ name: basename(path), text, isPaused: hasFailed }, { port, open });
+    return await servePlayground(
+      { name: basename(path), text, isPaused: hasFailed },
+      { port, open, present },
+    );
   });
 }
 
@@ -66,13 +72,14 @@ export function playCommand(
  */
 export async function servePlayground(
   world: World | undefined,
-  { port = defaultPagePort, open = true }: PageFlags,
+  { port = defaultPagePort, open = true, present }: PageFlags,
 ): Promise<number> {
   checkPage();
   const start = world && {
     open: `.${worldAddress}${encodeURIComponent(world.name)}`,
     isPaused: world.isPaused,
     watched: world.watched,
+    present,
   };
   const server = createServer((request, response) => {
     const rejection = rejectionReason(request.headers.host, request.headers.origin);

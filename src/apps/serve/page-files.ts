@@ -29,6 +29,8 @@ export interface PageStart {
   readonly isPaused?: boolean;
   /** The services and data to highlight, if that file is the replay of a finding. */
   readonly watched?: Watched | undefined;
+  /** Whether the page opens as a presentation. */
+  readonly present?: boolean | undefined;
   /** The URL of this server's run stream. */
   readonly live?: string;
 }
@@ -59,11 +61,12 @@ export function servePage(path: string, start: PageStart, response: ServerRespon
   return true;
 }
 
-function withStart(html: string, { open, isPaused, watched, live }: PageStart): string {
+export function withStart(html: string, { open, isPaused, watched, present, live }: PageStart): string {
   const attributes = [
     ...(open === undefined ? [] : [`data-open="${open}"`]),
     ...(isPaused === true ? ['data-paused'] : []),
     ...(watched === undefined ? [] : [`data-watched="${encodeURIComponent(JSON.stringify(watched))}"`]),
+    ...(present === true ? ['data-present'] : []),
     ...(live === undefined ? [] : [`data-live="${live}"`]),
   ];
   return html.replace('<div id="page"', `<div id="page" ${attributes.join(' ')}`);

@@ -13,6 +13,7 @@ import type {
 } from '../../lab/observe/view-model/view-model.ts';
 import type { Narration } from '../../lab/session/plan/narration.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
+import type { Step } from '../../tools/chapters/steps/step.ts';
 import type { Inline, Lesson, Position } from '../../tools/lessons/lesson.ts';
 import type { PlayerState } from '../../tools/lessons/player.ts';
 import type { UnmetText } from '../../tools/lessons/unmet-text.ts';
@@ -41,6 +42,8 @@ export type ToWorker =
   | { readonly kind: 'catch-up'; readonly to: number }
   /** Plays a chapter of the shown scenario, and pauses at its end. `back` and `skipsWaits` go there at once. */
   | { readonly kind: 'chapter'; readonly to: number | 'next' | 'back'; readonly skipsWaits: boolean }
+  /** Plays the past from one step to another, and pauses there. */
+  | ({ readonly kind: 'play' } & Playback)
   /**
    * Moves to the next or previous event, to the next one that the timeline marks, or until a Raft message is
    * sent or arrives.
@@ -70,6 +73,13 @@ export type ToWorker =
   | LessonMessage
   /** Answered by `answer` with the same `id`. */
   | { readonly kind: 'ask'; readonly id: number; readonly question: Question };
+
+/** The virtual times between which to play, and the speed. */
+export interface Playback {
+  readonly from: number;
+  readonly to: number;
+  readonly speed: number;
+}
 
 export type LessonMessage =
   /** Starts a lesson on the lesson branch, in place of an earlier one. The other branches stay. */
@@ -159,6 +169,8 @@ export type Question =
    */
   | { readonly about: 'why'; readonly subject: string; readonly branch?: number; readonly at?: number }
   | { readonly about: 'compare'; readonly a: number; readonly b: number }
+  /** The steps of the shown branch. With `entrySince`, only those of the first command's log entry from then on. */
+  | { readonly about: 'steps'; readonly entrySince?: number | undefined }
   /** Computes a variation of the shown branch up to the shown moment, as a new branch. */
   | { readonly about: 'what-if'; readonly name: string; readonly variation: Variation }
   /** Exports the shown branch, with its digest. `page` exports all branches, for a reload. */
@@ -183,6 +195,7 @@ export interface Answers {
   readonly completion: { readonly word: string; readonly candidates: readonly string[] };
   readonly why: PageExplanation;
   readonly compare: Comparison;
+  readonly steps: { readonly steps: readonly Step[] };
   readonly 'what-if': { readonly branch: number };
   readonly file: { readonly text: string; readonly digest: string };
 }

@@ -80,7 +80,7 @@ export interface EntryState {
   readonly managers: number;
 }
 
-/** @param name empty for the newest entry */
+/** @param name an object, an index such as `#21`, or empty for the newest entry */
 export function entryState(
   name: string,
   { log, managers }: ViewModel,
@@ -90,7 +90,7 @@ export function entryState(
   const holdersAt = (column: number, isHeld: (copy: LogCopy) => boolean): string[] =>
     managers.flatMap(({ name, copies }) => (copies[column] && isHeld(copies[column]) ? name : []));
 
-  const column = log.findLastIndex(({ subject }) => name === '' || subject === name);
+  const column = log.findLastIndex(({ subject, index }) => ['', subject, `#${index}`].includes(name));
   const entry = log[column];
   if (entry !== undefined) {
     const isCommitted = holdersAt(column, ({ state }) => state === 'committed').length > 0;

@@ -5,16 +5,22 @@ import { existsSync, readdirSync } from 'node:fs';
 import { assert, expect, onTestFinished, test, vi } from 'vitest';
 import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
 import { viewAt } from '../../../src/apps/web/worker/past-view.ts';
+import { stepsOfBranch } from '../../../src/apps/web/worker/steps.ts';
 import { openWorld } from '../../../src/apps/web/worker/worlds.ts';
 import { Lab } from '../../../src/lab/api/lab.ts';
+import { groupsOf } from '../../../src/lab/base/groups.ts';
 import { widthOf } from '../../../src/lab/base/wrap.ts';
 import { chapterAt } from '../../../src/lab/session/plan/narration.ts';
 import { chapterTexts as en } from '../../../src/tools/chapters/catalogue/en/chapters.ts';
+import { stepTexts as englishSteps } from '../../../src/tools/chapters/catalogue/en/steps.ts';
 import { chapterTexts as zh } from '../../../src/tools/chapters/catalogue/zh/chapters.ts';
+import { stepTexts as chineseSteps } from '../../../src/tools/chapters/catalogue/zh/steps.ts';
 import { figuresOf } from '../../../src/tools/chapters/figures.ts';
 import { pictureOf } from '../../../src/tools/chapters/picture.ts';
 import type { RecordedChapter } from '../../../src/tools/chapters/record.ts';
+import { sentenceOf } from '../../../src/tools/chapters/steps/sentence.ts';
 import { catalogue, included } from '../../apps/web/included.ts';
+import { falsehoodIn } from './step-facts.ts';
 import { printed } from './story.ts';
 import { Witness } from './witness.ts';
 
@@ -70,6 +76,15 @@ test.each(included)(
       expect(times, where).toEqual(times.toSorted((a, b) => a - b));
       for (const entry of chapter.entries)
         expect(witness.hasSeen(entry), `${where} ${JSON.stringify(entry)}`).toBe(true);
+    }
+    const steps = stepsOfBranch(branch);
+    expect(
+      Math.max(...groupsOf(steps.slice(0, -1), ({ chapter }) => chapter).map(({ length }) => length)),
+    ).toBeLessThanOrEqual(13);
+    expect(steps.map(({ at }) => at)).toEqual(steps.map(({ at }) => at).toSorted((a, b) => a - b));
+    for (const step of steps) {
+      expect(falsehoodIn(step, run)).toBeUndefined();
+      for (const t of [englishSteps, chineseSteps]) expect(sentenceOf(step, t)).not.toMatch(/^$|undefined/);
     }
     const story = printed(chapters).join('\n');
     expect(story).not.toContain('undefined');

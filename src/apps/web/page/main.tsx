@@ -10,6 +10,7 @@ import { firstWorld } from './state/first-world.ts';
 import { isLessonLink, withLessons } from './state/lesson.ts';
 import { notify } from './state/notices.ts';
 import { pace, slowElections } from './state/preferences.ts';
+import { present } from './state/presentation.ts';
 import { keepWorlds, lastWorld } from './state/storage.ts';
 import { openNamedView } from './state/views.ts';
 import { tell } from './state/worker-link.ts';
@@ -86,6 +87,7 @@ async function play(root: HTMLElement): Promise<void> {
   if (isSandbox) for (const line of beforeReload.unsaved) tell(line);
   if (pausedAt !== undefined) tell({ kind: 'catch-up', to: pausedAt });
   keepWorlds();
+  if ('present' in root.dataset) present();
   followLessonLink();
   addEventListener('hashchange', () => {
     followLessonLink();

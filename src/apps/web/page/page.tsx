@@ -18,6 +18,7 @@ import { hidden } from './state/embedding.ts';
 import { isFirstScreen } from './state/first-world.ts';
 import { isCauseHidden } from './state/lesson.ts';
 import { part, phone } from './state/preferences.ts';
+import { presentation } from './state/presentation.ts';
 import { beside, machines } from './state/world.ts';
 import { currentHeight, isMaximised } from './terminal/size.tsx';
 import { Terminal } from './terminal/terminal.tsx';
@@ -26,7 +27,13 @@ import { Play } from './timeline/controls.tsx';
 import { Track } from './timeline/track.tsx';
 
 export function Page(): JSX.Element {
-  return phone.value ? <Phone /> : <Wide />;
+  const Presentation = presentation.value;
+  if (Presentation === undefined) return phone.value ? <Phone /> : <Wide />;
+  return (
+    <Presentation>
+      <Hatches />
+    </Presentation>
+  );
 }
 
 function Wide(): JSX.Element {

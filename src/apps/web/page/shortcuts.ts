@@ -4,6 +4,7 @@ import { showKeys } from './panels/dialogs.tsx';
 import { goToChapter, narration } from './state/chapters.ts';
 import { edit } from './state/editor.ts';
 import { tab } from './state/preferences.ts';
+import { present } from './state/presentation.ts';
 import { tell } from './state/worker-link.ts';
 import { focusTerminal } from './terminal/input.ts';
 import { changePace, playOrPause } from './timeline/controls.tsx';
@@ -16,6 +17,7 @@ const keys: Readonly<Record<string, () => void>> = {
   '+': () => changePace(1),
   '=': () => changePace(1),
   '-': () => changePace(-1),
+  p: present,
   t: focusTerminal,
   e: () => edit(),
   s: () => {

@@ -2,7 +2,7 @@
 
 import { chapterAt, type Narration } from '../../../lab/session/plan/narration.ts';
 import { millisecond, second } from '../../../simulation/model/duration.ts';
-import type { TimelineEvent, ToWorker } from '../protocol.ts';
+import type { Playback, TimelineEvent, ToWorker } from '../protocol.ts';
 import { slowMotion } from './pace.ts';
 
 /** A longer chapter is played faster than real time. */
@@ -10,25 +10,18 @@ const maxPlayTime = 5 * second;
 
 export type ChapterRequest = Extract<ToWorker, { readonly kind: 'chapter' }>;
 
-/** The virtual times between which to play, and the speed. Undefined if there is no such chapter. */
+/** Undefined if there is no such chapter. */
 export function playbackOf(
   narration: Narration,
   now: number,
   { to, skipsWaits }: ChapterRequest,
-): { readonly from: number; readonly to: number; readonly speed: number } | undefined {
+): Playback | undefined {
   const index = typeof to === 'number' ? to : chapterAt(narration, now) + (to === 'next' ? 1 : -1);
   const chapter = narration.chapters[Math.max(0, index)];
   if (chapter === undefined) return undefined;
   if (index < 0) return { from: chapter.from, to: chapter.from, speed: 0 };
   const from = skipsWaits || to === 'back' ? chapter.to : chapter.from + 1;
   return { from, to: chapter.to, speed: Math.ceil((chapter.to - from) / maxPlayTime) };
-}
-
-/** A period of virtual time that is played slowly. */
-export interface SlowPeriod {
-  readonly from: number;
-  readonly to: number;
-  readonly speed: number;
 }
 
 /** The votes arrive within a millisecond. This start of an election is played slower still, to show its candidate. */
@@ -42,7 +35,7 @@ export function slowPeriodsOf(
   events: readonly TimelineEvent[],
   from: number,
   to: number,
-): readonly SlowPeriod[] {
+): readonly Playback[] {
   return events
     .filter(({ what, at }) => what === 'asks' && at >= from && at < to)
     .slice(-maxElections)

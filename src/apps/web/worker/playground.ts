@@ -6,11 +6,18 @@
 
 import { replayPlan } from '../../../tools/stack-check/grid/replay.ts';
 import { violationsIn } from '../property-view.ts';
-import { clickMark, type LessonMessage, type ToPage, type ToWorker, type WorldSource } from '../protocol.ts';
+import {
+  clickMark,
+  type LessonMessage,
+  type Playback,
+  type ToPage,
+  type ToWorker,
+  type WorldSource,
+} from '../protocol.ts';
 import { nameAfterFirstChange } from './branch-name.ts';
 import { Branches } from './branches.ts';
 import { bugText } from './bug-text.ts';
-import { type ChapterRequest, playbackOf, type SlowPeriod, slowPeriodsOf } from './chapters.ts';
+import { type ChapterRequest, playbackOf, slowPeriodsOf } from './chapters.ts';
 import { ComparisonBranch } from './comparison-branch.ts';
 import { Frames, objectCount } from './frames.ts';
 import type { LessonControls, LessonRun } from './lesson-run.ts';
@@ -51,7 +58,9 @@ export class Playground {
   /** The end of the chapter that is being played, at which time pauses. */
   #chapterEnd: number | undefined;
   /** The elections of that chapter. */
-  #slowPeriods: readonly SlowPeriod[] = [];
+  #slowPeriods: readonly Playback[] = [];
+  /** The time of the step that is being played. Violations on the way do not pause time. */
+  #stepAt: number | undefined;
   /** The wall-clock time of the last turn. */
   #lastTurnAt: number;
   /** Whether the simulation cannot keep up with the chosen speed. */
@@ -85,9 +94,13 @@ export class Playground {
     return this.#lesson?.run === this.#branches.run ? this.#lesson : undefined;
   }
 
-  /** Whether the past moment that proves a lesson's answer is shown. The terminals stay in the present there. */
+  /** Whether a lesson shows the past, to prove an answer or to follow an entry. The terminals stay in the present. */
   get #showsProof(): boolean {
-    return this.#branches.past !== undefined && this.#branches.now === this.#shownLesson?.provedAt;
+    const { past, now } = this.#branches;
+    const lesson = this.#shownLesson;
+    return (
+      past !== undefined && lesson !== undefined && (now === lesson.provedAt || now <= (this.#stepAt ?? -1))
+    );
   }
 
   /** The past is slowed down only for the elections of a chapter. */
@@ -141,6 +154,10 @@ export class Playground {
         break;
       case 'chapter':
         this.#playChapter(message);
+        break;
+      case 'play':
+        this.#play(message, []);
+        this.#stepAt = message.to;
         break;
       case 'step':
         this.#pace.speed = 0;
@@ -236,9 +253,8 @@ export class Playground {
       due,
       ...this.#slowPeriods.map(({ from }) => from).filter((at) => at > this.#branches.now),
     );
-    const stops = [...this.#violationTimes, this.#chapterEnd ?? 0].filter(
-      (at) => at > this.#branches.now && at <= to,
-    );
+    const violations = this.#branches.now < (this.#stepAt ?? 0) ? [] : this.#violationTimes;
+    const stops = [...violations, this.#chapterEnd ?? 0].filter((at) => at > this.#branches.now && at <= to);
     if (stops.length > 0) this.#pace.speed = 0;
     this.#branches.playPast(Math.min(to, ...stops));
   }
@@ -247,14 +263,15 @@ export class Playground {
     const { narration } = this.#branches.branch;
     const playback = narration && playbackOf(narration, this.#branches.now, request);
     if (playback === undefined) return;
-    this.#seek(playback.from);
-    this.#chapterEnd = playback.to;
-    this.#slowPeriods = slowPeriodsOf(
-      this.#branches.run.timeline.marks.timelineEvents,
-      playback.from,
-      playback.to,
-    );
-    this.#pace.speed = playback.speed;
+    const { timelineEvents } = this.#branches.run.timeline.marks;
+    this.#play(playback, slowPeriodsOf(timelineEvents, playback.from, playback.to));
+  }
+
+  #play({ from, to, speed }: Playback, slowPeriods: readonly Playback[]): void {
+    this.#seek(from);
+    this.#chapterEnd = to;
+    this.#slowPeriods = slowPeriods;
+    this.#pace.speed = speed;
     this.#lastTurnAt = this.#clock();
   }
 
@@ -455,6 +472,7 @@ export class Playground {
     if (this.#branches.all[branch] === undefined) return;
     this.#branches.show(branch);
     this.#chapterEnd = undefined;
+    this.#stepAt = undefined;
     this.#slowPeriods = [];
     this.#pace.switchTo(this.#branches.run);
     // Drop a pending replay: restoring the branch may have run its `swarmlab run` command again.
@@ -472,6 +490,7 @@ export class Playground {
   }
 
   #seek(to: number): void {
+    this.#stepAt = undefined;
     this.#terminals.dropQueries();
     this.#branches.seek(to);
   }

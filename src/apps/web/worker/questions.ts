@@ -88,6 +88,12 @@ export class Questions {
           if (a === undefined || b === undefined) return { refused: { id: 'branch gone' } };
           return compare(a.run, b.run, this.#branches.now);
         }
+        case 'steps': {
+          const { refusal } = run.session.explanations;
+          if (refusal !== undefined) return { refused: refusal };
+          const { stepsOfShown } = await import('./steps.ts');
+          return { steps: await stepsOfShown(this.#branches, question.entrySince) };
+        }
         case 'what-if': {
           this.cancelWhatIf();
           if (!canVary(run, question.variation)) return { refused: { id: 'begun elsewhere' } };

@@ -78,8 +78,10 @@ async function falseClaims(page: Page, claims: readonly Claim[]): Promise<string
 async function problemsAt(page: Page, { name, section }: Stop, language: Language): Promise<string[]> {
   const [subject] = section.subjects;
   if (subject === undefined) return ['no subject'];
+  const line = subjectLine(subject);
   const required = [
-    `#stage[data-subject="${subjectLine(subject)}"] h1[data-caption]:not(:empty)`,
+    // The newest entry gives way to that of the learner's command.
+    `#stage:is([data-subject="${line}"], [data-subject^="${line} #"]) h1[data-caption]:not(:empty)`,
     drawingOf(subject),
     ...(questionOf(section) ? ['.lesson .grade', '.lesson .reason > :first-child'] : []),
   ];

@@ -7,6 +7,7 @@ import { seek } from '../state/seek.ts';
 import { end, now } from '../state/world.ts';
 import { moment } from '../timeline/format-time.ts';
 import { Blocks, outputOf, type StepProps } from './blocks.tsx';
+import { EntrySteps } from './entry-steps.tsx';
 import { words } from './words.ts';
 
 /** The output of commands is folded after a prediction. Events always are. */
@@ -20,6 +21,7 @@ export function Reason(step: StepProps): JSX.Element {
   const folded = grade === undefined ? [] : outputs;
   return (
     <>
+      <EntrySteps {...step} />
       <div class="part reason">
         <Blocks {...step} blocks={after.filter(({ kind }) => kind === 'prose')} />
       </div>

@@ -20,6 +20,8 @@ function wordsOf(notice: PageNotice): readonly [what: string, more: string] {
       return t.oneFileFailed;
     case 'no lessons':
       return t.lessonsNotLoaded;
+    case 'no presentation':
+      return [t.scenarios.notLoaded, ''];
     case 'not saved':
       return t.notSaved;
     case 'refused':

@@ -9,6 +9,7 @@ import { chooseFile, save, savePicture, share } from '../state/files.ts';
 import { bareMachines, emptySwarm } from '../state/first-world.ts';
 import { showLessons } from '../state/lesson.ts';
 import { chooseLanguage, chooseTheme, language, phone, theme } from '../state/preferences.ts';
+import { present } from '../state/presentation.ts';
 import { tell } from '../state/worker-link.ts';
 import { beside, branches, shown } from '../state/world.ts';
 import { texts } from '../texts/texts.ts';
@@ -124,6 +125,9 @@ function Buttons(): JSX.Element {
       <button type="button" class="quiet" onClick={showScenarios}>
         {t.scenarios.title}
       </button>
+      <button type="button" class="quiet" onClick={present}>
+        {t.present}
+      </button>
       {site !== undefined && (
         <a class="quiet" href={`${site}docs/index.html`}>
           {t.manual}
@@ -173,6 +177,7 @@ function PhoneButtons(): JSX.Element {
       ? []
       : [{ what: t.manual, choose: () => location.assign(`${site}docs/index.html`) }]),
     { what: t.scenarios.title, choose: showScenarios },
+    { what: t.present, choose: present },
     { what: t.files, choose: () => edit() },
     ...saveChoices().map((choice) => ({ what: `${t.save}: ${choice.what}`, choose: choice.choose })),
     { what: t.openFile, choose: chooseFile },

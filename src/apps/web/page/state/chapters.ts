@@ -1,6 +1,7 @@
 // The scenario that is shown, and its current chapter.
 
-import { computed } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
+import type { DiagramSubject } from '../../../../lab/observe/view-model/subject.ts';
 import { type Caption, chapterAt } from '../../../../lab/session/plan/narration.ts';
 import { texts } from '../texts/texts.ts';
 import { tell } from './worker-link.ts';
@@ -14,6 +15,12 @@ export const chapterIndex = computed(() =>
 );
 
 export const chapter = computed(() => narration.value?.chapters[chapterIndex.value]);
+
+/** Set while a step of the run is shown, by the presentation or a lesson. */
+export const stepSubjects = signal<readonly DiagramSubject[] | undefined>(undefined);
+
+/** The subjects of the step, or else of the chapter. */
+export const toldSubjects = computed(() => stepSubjects.value ?? chapter.value?.subjects);
 
 /** The branch with the next scenario of the same file, once the last chapter is reached. */
 export const nextScenario = computed(() =>

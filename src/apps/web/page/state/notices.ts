@@ -10,6 +10,7 @@ export type PageNotice =
   | { readonly what: 'copied'; readonly lesson: string | undefined; readonly isLocal: boolean }
   | { readonly what: 'no file' }
   | { readonly what: 'no lessons' }
+  | { readonly what: 'no presentation' }
   | { readonly what: 'not saved' }
   | { readonly what: 'refused'; readonly why: Refusal['refused'] };
 

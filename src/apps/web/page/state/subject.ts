@@ -17,7 +17,7 @@ import type { TimelineEvent } from '../../protocol.ts';
 import { strandedLeader } from '../diagram/headline.ts';
 import { texts } from '../texts/texts.ts';
 import { second } from '../timeline/format-time.ts';
-import { chapter } from './chapters.ts';
+import { chapter, stepSubjects, toldSubjects } from './chapters.ts';
 import { lastChangedServices } from './last-change.ts';
 import { lessonView, showsRaft } from './lesson.ts';
 import { isPacketMoving, networkStage, stepRequests } from './network.ts';
@@ -34,10 +34,10 @@ const none: readonly DiagramSubject[] = [];
 export const namedSubjects = computed((): readonly DiagramSubject[] => {
   // `beside` is set while two branches are compared.
   if (beside.value !== undefined) return none;
-  if (replayFocus.value !== undefined) return replayFocus.value.subjects;
+  if (replayFocus.value !== undefined && stepSubjects.value === undefined) return replayFocus.value.subjects;
   // A large swarm's view model lacks details that some subjects of lessons need. Replays do not need them.
   if (machines.value.length > maxDetailedMachines) return none;
-  if (chapter.value?.subjects !== undefined) return chapter.value.subjects;
+  if (toldSubjects.value !== undefined) return toldSubjects.value;
   const view = lessonView.value;
   if (view === undefined || branches.value[shown.value]?.isLesson !== true) return none;
   return sectionAt(view.lesson, view.state.position)?.subjects ?? none;

@@ -8,7 +8,7 @@ import { type ViewName, viewNamed } from '../../../../lab/observe/view-model/vie
 import { sectionAt } from '../../../../tools/lessons/lesson.ts';
 import { isUpdateInFocus } from '../../trial-focus.ts';
 import { second } from '../timeline/format-time.ts';
-import { chapter } from './chapters.ts';
+import { toldSubjects } from './chapters.ts';
 import { lastChangedServices } from './last-change.ts';
 import { lessonView } from './lesson.ts';
 import { networkStage } from './network.ts';
@@ -30,14 +30,14 @@ const hasLaterUpdate = signal(false);
 
 /** The view that the lesson step or the chapter names, if any. */
 export const stepView = computed(() => {
-  const [subject] = chapter.value?.subjects ?? [];
+  const [subject] = toldSubjects.value ?? [];
   if (subject !== undefined) return viewOf(subject);
   const view = lessonView.value;
   return view && sectionAt(view.lesson, view.state.position)?.view;
 });
 /** A string, so that it changes only with the step. */
 const stepKey = computed(() =>
-  JSON.stringify([lessonView.value?.name, lessonView.value?.state.position, chapter.value?.subjects]),
+  JSON.stringify([lessonView.value?.name, lessonView.value?.state.position, toldSubjects.value]),
 );
 const namedView = computed(() => stepView.value ?? urlView);
 const newestUpdateStart = computed(() => updates.value[0]?.from);

@@ -37,7 +37,7 @@ export function answered({ id, answer }: Extract<ToPage, { kind: 'answer' }>): v
   waiting.delete(id);
 }
 
-function ask(question: Question): Promise<Answer> {
+export function ask(question: Question): Promise<Answer> {
   asked += 1;
   const id = asked;
   return new Promise((resolve) => {

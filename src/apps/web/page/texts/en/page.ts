@@ -72,6 +72,7 @@ export const pageTexts = {
   // The first visit.
   manual: 'Manual',
   lessons: 'Lessons',
+  present: 'Present',
   diagramCover: [
     'Find the fault in the terminal.',
     'The diagram would give it away. It returns with the last hint, or when you have repaired the swarm.',
@@ -161,6 +162,7 @@ export const pageTexts = {
     ['← →', 'on the timeline or in a scenario: back, forward'],
     ['t', 'focus the terminal; Esc leaves it'],
     ['Alt Enter', 'in the terminal: maximise or restore it'],
+    ['p', 'present the run'],
     ['e', 'edit files'],
     ['Ctrl M', 'in the terminal: next machine'],
     ['/', 'find a machine, task or service'],

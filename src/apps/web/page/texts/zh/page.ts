@@ -43,6 +43,7 @@ export const pageTexts: typeof english = {
   cancel: '取消',
   manual: '手册',
   lessons: '课程',
+  present: '演示',
   diagramCover: [
     '请在终端里排查故障。',
     '画面会泄露原因，所以暂时隐藏。查看最后一条提示或修复之后，它会重新出现。',
@@ -129,6 +130,7 @@ export const pageTexts: typeof english = {
     ['← →', '在时间轴上或场景中：后退和前进'],
     ['t', '到终端；Esc 离开'],
     ['Alt Enter', '在终端中：最大化或还原'],
+    ['p', '演示这次运行'],
     ['e', '编辑文件'],
     ['Ctrl M', '在终端中：另一台机器'],
     ['/', '查找机器、任务或服务'],

@@ -1,0 +1,64 @@
+// Follows the log entry of the learner's command in slow motion, after a lesson step whose subject is `entry`.
+
+import type { JSX } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import { sentenceOf } from '../../../../tools/chapters/steps/sentence.ts';
+import type { Step } from '../../../../tools/chapters/steps/step.ts';
+import { askSteps, showStep, words } from '../presentation/steps.ts';
+import { stepSubjects } from '../state/chapters.ts';
+import { prefersReducedMotion } from '../state/preferences.ts';
+import { branches, now, shown } from '../state/world.ts';
+import type { StepProps } from './blocks.tsx';
+
+/** How long each step stays when they play by themselves, in milliseconds. */
+const readingTime = 4_000;
+
+export function EntrySteps({ view: { state }, section }: StepProps): JSX.Element | null {
+  const [main] = section.subjects;
+  // The answer to a question has its own moment.
+  const isWanted = main?.kind === 'entry' && main.name === '' && state.grade === undefined;
+  return isWanted && branches.value[shown.value]?.isLesson ? <Steps since={state.startedAt} /> : null;
+}
+
+function Steps({ since }: { readonly since: number }): JSX.Element | null {
+  const [steps, setSteps] = useState<readonly Step[]>([]);
+  const [{ index, isPlaying }, setPosition] = useState({ index: 0, isPlaying: !prefersReducedMotion.value });
+  useEffect(() => {
+    void askSteps(since).then((answer) => setSteps('refused' in answer ? [] : answer));
+    return () => {
+      stepSubjects.value = undefined;
+    };
+  }, [since]);
+  useEffect(() => {
+    const step = steps[index];
+    if (!isPlaying || step === undefined || index + 1 === steps.length) return undefined;
+    const timer = setTimeout(() => {
+      // The learner may have moved to another moment.
+      if (now.peek() === step.at) go(index + 1, true);
+    }, readingTime);
+    return () => clearTimeout(timer);
+  }, [steps, index, isPlaying]);
+  useEffect(() => steps[0] && showStep(steps[0]), [steps]);
+  const go = (to: number, plays: boolean): void => {
+    const step = steps[to];
+    if (step !== undefined) showStep(step, to === index + 1 ? steps[index] : undefined);
+    setPosition({ index: to, isPlaying: plays });
+  };
+  if (steps.length === 0) return null;
+  const w = words.value;
+  return (
+    <nav class="entry-steps" aria-label={w.yourEntry}>
+      <h3 class="label">{w.yourEntry}</h3>
+      {steps.map((step, i) => (
+        <button
+          key={step.at}
+          type="button"
+          aria-current={i === index ? 'step' : undefined}
+          onClick={() => go(i, false)}
+        >
+          {i + 1}. {sentenceOf(step, w.steps)}
+        </button>
+      ))}
+    </nav>
+  );
+}

@@ -1,0 +1,232 @@
+// The presentation of a run: one step at a time, with one large sentence above the picture of its subject.
+
+import type { ComponentChildren, JSX } from 'preact';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
+import { sentenceOf } from '../../../../tools/chapters/steps/sentence.ts';
+import { isTaskEvent, machinesOf, type Step } from '../../../../tools/chapters/steps/step.ts';
+import { useFit } from '../diagram/fit.ts';
+import { Scene } from '../diagram/subject/scene.tsx';
+import { HarnessLogs, harnessLogs } from '../panels/chapters.tsx';
+import { showScenarios } from '../panels/dialogs.tsx';
+import { Notices } from '../panels/notices.tsx';
+import { narration, nextScenario, showScenario, stepSubjects } from '../state/chapters.ts';
+import { compareWith } from '../state/comparison.ts';
+import { namedInLesson, showLessons } from '../state/lesson.ts';
+import { notify } from '../state/notices.ts';
+import { phone } from '../state/preferences.ts';
+import { presentation } from '../state/presentation.ts';
+import { isCaptioned } from '../state/subject.ts';
+import { tell } from '../state/worker-link.ts';
+import { beside, end, now, shown, speed, swarm } from '../state/world.ts';
+// Imported as text, because the build would add a style sheet to the first download.
+import styles from '../styles/presentation.css?inline';
+import { texts } from '../texts/texts.ts';
+import { moment } from '../timeline/format-time.ts';
+import { askSteps, showStep, withMachines, words } from './steps.ts';
+
+/** How far each key moves. A presenter's remote control sends the page keys. */
+const moves: Readonly<Record<string, number>> = {
+  ArrowRight: 1,
+  ArrowDown: 1,
+  PageDown: 1,
+  ' ': 1,
+  ArrowLeft: -1,
+  ArrowUp: -1,
+  PageUp: -1,
+  Home: Number.NEGATIVE_INFINITY,
+  End: Number.POSITIVE_INFINITY,
+};
+
+/** A longer sentence gets a smaller font. */
+const longSentence = 170;
+
+interface Position {
+  readonly steps: readonly Step[];
+  readonly index: number;
+}
+
+export function Presentation({ children }: { readonly children: ComponentChildren }): JSX.Element {
+  const [{ steps, index }, setPosition] = useState<Position>({ steps: [], index: 0 });
+  const step = steps[index];
+  const hasWorld = swarm.value !== undefined;
+  useEffect(() => (hasWorld ? load(setPosition) : undefined), [hasWorld, shown.value]);
+  const move = (by: number): void => {
+    const next = Math.max(0, Math.min(steps.length - 1, index + by));
+    if (next !== index) setPosition(show({ steps, index: next }, by === 1 ? step : undefined));
+  };
+  const leave = (): void => {
+    if (step !== undefined) showStep(step);
+    presentation.value = undefined;
+  };
+  useKeys(move, leave);
+  useLayoutEffect(() => {
+    const named = namedInLesson.peek();
+    return () => {
+      stepSubjects.value = undefined;
+      namedInLesson.value = named;
+    };
+  }, []);
+  const w = words.value;
+  const sentence = step === undefined ? w.preparing : sentenceOf(step, w.steps);
+  return (
+    <div
+      class={`presentation ${phone.value ? 'phone' : 'page'}`}
+      data-step={step?.event.what}
+      style={{ '--excluded': JSON.stringify(`✕ ${w.excluded}`) }}
+    >
+      <style>{styles}</style>
+      {children}
+      <header aria-live="polite">
+        <h1 class={sentence.length > longSentence ? 'long' : ''}>{sentence}</h1>
+        {step?.event.what === 'end' && <Offers leave={leave} />}
+      </header>
+      <Picture step={step} />
+      <div class="notices">
+        <Notices />
+      </div>
+      <Footer steps={steps} index={index} move={move} leave={leave} />
+    </div>
+  );
+}
+
+/** Starts at the moment that is shown, or at the start if that is the end. Returns a function that cancels it. */
+function load(onLoad: (position: Position) => void): () => void {
+  let isWanted = true;
+  const from = now.peek() < end.peek() ? now.peek() : 0;
+  if (beside.peek() !== undefined) compareWith(undefined);
+  tell({ kind: 'speed', speed: 0 });
+  void askSteps().then((steps) => {
+    if (!isWanted) return;
+    if ('refused' in steps) {
+      presentation.value = undefined;
+      notify({ what: 'refused', why: steps.refused });
+    } else
+      onLoad(
+        show({
+          steps,
+          index: Math.max(
+            0,
+            steps.findIndex(({ at }) => at >= from),
+          ),
+        }),
+      );
+  });
+  return () => {
+    isWanted = false;
+  };
+}
+
+function show(position: Position, previous?: Step): Position {
+  const step = position.steps[position.index];
+  if (step === undefined) return position;
+  showStep(withMachines(step), previous);
+  const tasks = step.merged.filter(isTaskEvent).map(({ task }) => task);
+  namedInLesson.value = new Set([...machinesOf(step), ...tasks]);
+  return position;
+}
+
+/** Takes all keys, so that the shortcuts of the page are off. */
+function useKeys(move: (by: number) => void, leave: () => void): void {
+  useLayoutEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      const { key, target, ctrlKey, metaKey, altKey } = event;
+      const by = moves[key];
+      event.stopPropagation();
+      if (key === 'Escape') leave();
+      // Space presses a button that has the focus.
+      const presses = key === ' ' && target instanceof HTMLButtonElement;
+      if (by === undefined || presses || ctrlKey || metaKey || altKey) return;
+      event.preventDefault();
+      move(by);
+    };
+    addEventListener('keydown', onKey, { capture: true });
+    return () => removeEventListener('keydown', onKey, { capture: true });
+  });
+}
+
+function Picture({ step }: { readonly step: Step | undefined }): JSX.Element {
+  useFit();
+  const event = step?.event;
+  return (
+    <main class={`stage ${isCaptioned.value ? 'has-subject' : 'free'}`} id="stage" tabIndex={-1}>
+      {event?.what === 'result' ? (
+        <pre class="output">{`$ ${event.line}\n${event.output}${event.omitted > 0 ? '\n…' : ''}`}</pre>
+      ) : (
+        // The menus and explanations that a click would open are in the sandbox.
+        <div class="picture" inert>
+          {event && (harnessLogs.value === undefined ? <Scene /> : <HarnessLogs />)}
+        </div>
+      )}
+    </main>
+  );
+}
+
+function Offers({ leave }: { readonly leave: () => void }): JSX.Element {
+  const [t, w, next] = [texts.value, words.value, nextScenario.value];
+  const offer = (label: string, open?: () => void) => (
+    <button
+      type="button"
+      class="button second"
+      onClick={() => {
+        leave();
+        open?.();
+      }}
+    >
+      {label}
+    </button>
+  );
+  return (
+    <p class="offers">
+      {next !== undefined && (
+        <button type="button" class="button" onClick={() => showScenario(next.id, -1)}>
+          {t.scenarios.nextScenario}
+        </button>
+      )}
+      {offer(w.takeOver)}
+      {offer(w.otherScenario, showScenarios)}
+      {offer(w.course, showLessons)}
+    </p>
+  );
+}
+
+interface FooterProps extends Position {
+  readonly move: (by: number) => void;
+  readonly leave: () => void;
+}
+
+function Footer({ steps, index, move, leave }: FooterProps): JSX.Element {
+  const [t, w, step] = [texts.value.scenarios, words.value, steps[index]];
+  const chapters = narration.value?.chapters.length ?? 0;
+  return (
+    // A click leaves the focus where it is, so that Space still goes forward.
+    <footer onMouseDownCapture={(event) => event.preventDefault()}>
+      <progress max={steps.length} value={index + 1} aria-label={w.position(index + 1, steps.length)} />
+      <time data-arrived={step?.at === now.value && speed.value === 0}>{moment(now.value, 4)}</time>
+      {step !== undefined && step.chapter < chapters && (
+        <span class="wide">{t.position(step.chapter + 1, chapters)}</span>
+      )}
+      <span class="position">{step && w.position(index + 1, steps.length)}</span>
+      <button type="button" class="quiet" onClick={leave}>
+        {w.leave} <kbd class="wide">Esc</kbd>
+      </button>
+      <button
+        type="button"
+        class="button second"
+        aria-label={w.back}
+        aria-disabled={index === 0}
+        onClick={() => move(-1)}
+      >
+        ←
+      </button>
+      <button
+        type="button"
+        class="button"
+        aria-label={w.next}
+        aria-disabled={index + 1 >= steps.length}
+        onClick={() => move(1)}
+      >
+        →
+      </button>
+    </footer>
+  );
+}

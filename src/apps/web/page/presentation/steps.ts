@@ -1,0 +1,48 @@
+// Gets the steps of the shown branch from the worker, and moves the picture to one of them.
+
+import { batch, computed } from '@preact/signals';
+import type { DiagramSubject } from '../../../../lab/observe/view-model/subject.ts';
+import type { Step } from '../../../../tools/chapters/steps/step.ts';
+import type { Refusal } from '../../protocol.ts';
+import { stepSubjects } from '../state/chapters.ts';
+import { language, prefersReducedMotion } from '../state/preferences.ts';
+import { showsEverything } from '../state/subject.ts';
+import { ask, tell } from '../state/worker-link.ts';
+import { machines } from '../state/world.ts';
+import { presentationTexts as en } from '../texts/en/presentation.ts';
+import { presentationTexts as zh } from '../texts/zh/presentation.ts';
+import { second } from '../timeline/format-time.ts';
+
+export const words = computed(() => ({ en, zh })[language.value]);
+
+/** The wall-clock time in which a step is reached, in microseconds. Between two messages, that is slow motion. */
+const shortMove = 0.8 * second;
+/** The same after a wait of several seconds, so that timeouts are seen to run out. */
+const longMove = 2 * second;
+/** Of a longer wait, only the end is played. */
+const maxPlayed = 30 * second;
+
+export async function askSteps(entrySince?: number): Promise<readonly Step[] | Refusal> {
+  const answer = await ask({ about: 'steps', entrySince });
+  return 'steps' in answer ? answer.steps : 'refused' in answer ? answer : [];
+}
+
+/** @param previous the step from which to play. Without one, or with reduced motion, the picture jumps */
+export function showStep({ at, subjects }: Step, previous?: Step): void {
+  const from =
+    previous === undefined || prefersReducedMotion.value ? at : Math.max(previous.at, at - maxPlayed);
+  const speed = (at - from) / (at - from > 5 * second ? longMove : shortMove);
+  batch(() => {
+    showsEverything.value = false;
+    stepSubjects.value = subjects;
+  });
+  tell({ kind: 'play', from, to: at, speed });
+}
+
+/** Adds all machines to a picture of machines, so that they keep their places from step to step. */
+export function withMachines(step: Step): Step {
+  const [main] = step.subjects;
+  if (main !== undefined && !['service', 'stack', 'node', 'quorum'].includes(main.kind)) return step;
+  const nodes = machines.value.map(({ name }): DiagramSubject => ({ kind: 'node', name }));
+  return { ...step, subjects: [...step.subjects, ...nodes] };
+}

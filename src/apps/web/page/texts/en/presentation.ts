@@ -1,0 +1,17 @@
+// English texts of the presentation. They are loaded with it.
+
+import { stepTexts } from '../../../../../tools/chapters/catalogue/en/steps.ts';
+
+export const presentationTexts = {
+  steps: stepTexts,
+  preparing: 'Preparing the steps…',
+  position: (step: number, total: number) => `Step ${step} of ${total}`,
+  back: 'Previous step',
+  next: 'Next step',
+  leave: 'Sandbox',
+  excluded: 'excluded',
+  takeOver: 'Try it in the sandbox',
+  otherScenario: 'Choose a scenario',
+  course: 'Take the course',
+  yourEntry: 'Your command, in slow motion',
+};

@@ -1,0 +1,88 @@
+// The sentences of steps in English.
+
+import { count, listOf } from '../../../../lab/base/wording.ts';
+import type { FilterName } from '../../../../simulation/manager/scheduler/filter.ts';
+import type { EntryEvent, Exclusion, TaskEvent } from '../../steps/step.ts';
+import { chapterTexts } from './chapters.ts';
+
+type Names = readonly string[];
+
+/** Tasks of one service and image that have changed in the same way. `times` counts the changes of a single slot. */
+export type TaskGroup = TaskEvent & {
+  readonly all: readonly TaskEvent[];
+  readonly names: Names;
+  readonly machines: Names;
+  readonly times: number;
+};
+
+const filters: Readonly<Record<FilterName, (constraints: Names) => string>> = {
+  ready: () => 'down, drained or paused',
+  resources: () => 'too few free resources',
+  plugins: () => 'a plugin is missing',
+  constraints: (constraints) => `no match for ${constraints.join(' and ')}`,
+  platform: () => 'another platform',
+  'host ports': () => 'the host port is in use',
+  'max replicas': () => 'the limit of replicas per node is reached',
+  volumes: () => 'the cluster volume is not available',
+};
+
+/** The tasks of a global service have no numbers, so their machines tell them apart. */
+function tasksText({ names, machines, rule }: TaskGroup): string {
+  const hasPlace = rule === 'global' || (names.length === 1 && machines.length === 1);
+  return listOf(names) + (hasPlace ? ` on ${listOf(machines, 6)}` : '');
+}
+
+const verb = (names: Names, singular: string, plural: string) => (names.length === 1 ? singular : plural);
+const has = (group: TaskGroup) => `${tasksText(group)} ${verb(group.names, 'has', 'have')}`;
+const repeats = ({ times }: TaskGroup) => (times > 1 ? ` ${times} more times` : '');
+
+export const stepTexts = {
+  translated: chapterTexts.translated,
+  event: chapterTexts.event,
+  sentences: (sentences: Names, others: number) =>
+    [...sentences, ...(others > 0 ? [`(And ${count(others, 'more event')}.)`] : [])].join(' '),
+  start: 'This is the swarm at the start.',
+  end: 'The run ends here. What if something else had happened?',
+  violated: (property: string) => `The property “${property}” is violated.`,
+  result: (hasFailed: boolean): string =>
+    hasFailed ? 'This command fails.' : 'A command prints its result.',
+
+  timeout: (machine: string, term: number, isFirst: boolean) =>
+    `The random election timeout of ${machine} runs out${isFirst ? ' first' : ''}, so it starts term ${term} and votes for itself.`,
+  timeouts: (machine: string, times: number, term: number) =>
+    `The election timeout of ${machine} runs out ${times} more times, and it is now a candidate in term ${term}.`,
+  voted: (voters: Names, candidate: string, term: number) =>
+    `${listOf(voters)} ${verb(voters, 'votes', 'vote')} for ${candidate}: ${verb(voters, 'it has', 'they have')} not voted in term ${term} yet, and the candidate's log is up to date.`,
+  wins: (machine: string, term: number, votes: number, managers: number) =>
+    `${machine} wins term ${term}, because it has the votes of a majority: ${votes} of ${managers} managers.`,
+  follows: (machines: Names, leader: string, term: number) =>
+    `${listOf(machines)} ${verb(machines, 'hears', 'hear')} from ${leader}, and ${verb(machines, 'follows', 'follow')} it in term ${term}.`,
+
+  appended: ({ command, index, machine }: EntryEvent) =>
+    `“${command}” becomes entry ${index} of the log, which only the leader ${machine} has so far.`,
+  copied: (machines: Names, { index, holders, managers }: EntryEvent, isMajority: boolean) =>
+    `A copy reaches ${listOf(machines)}, so entry ${index} is on ${holders} of ${managers} managers: ${isMajority ? 'a majority, but the leader does not know that yet' : 'no majority'}.`,
+  committed: ({ index, machine }: EntryEvent) =>
+    `${machine} hears that a majority has stored entry ${index}, and commits it: only now does the command take effect.`,
+
+  excluded: (service: string, reasons: readonly Exclusion[], constraints: Names) =>
+    `For ${service}, the scheduler excludes ${reasons.map(({ filter, machines }) => `${listOf(machines)}: ${filters[filter](constraints)}`).join('; and ')}.`,
+  updateStarted: (service: string, from: string, to: string) =>
+    `The update of ${service} starts${from === to ? '' : `, from ${from} to ${to}`}.`,
+  tasks: {
+    placed: ({ all, service, machines, rule }: TaskGroup) =>
+      rule === 'global'
+        ? `The global service ${service} gets a task on ${listOf(machines, 6)}.`
+        : `The scheduler ${rule === 'spread' ? 'follows the placement preferences' : `prefers the nodes with the fewest tasks of ${service}`}, and places ${listOf(all.map(({ task, machine }) => `${task} on ${machine}`))}.`,
+    started: (group: TaskGroup) =>
+      group.replaced === undefined
+        ? `${has(group)} started${repeats(group)}, with ${group.image}.`
+        : `${tasksText(group)} now ${verb(group.names, 'runs', 'run')} ${group.image}, in place of ${group.replaced}.`,
+    stopped: (group: TaskGroup) => `${has(group)} stopped running ${group.image}.`,
+    finished: (group: TaskGroup) => `${has(group)} finished${repeats(group)}.`,
+    failed: (group: TaskGroup) =>
+      `${tasksText(group)} ${verb(group.names, 'is', 'are')} reported as failed${repeats(group)}, with ${group.image} (${group.error}).`,
+  },
+};
+
+export type StepTexts = typeof stepTexts;

@@ -1,0 +1,70 @@
+// The sentences of steps in Chinese.
+
+import { list } from '../../../../lab/observe/catalogue/zh/format.ts';
+import type { FilterName } from '../../../../simulation/manager/scheduler/filter.ts';
+import type { StepTexts, TaskGroup } from '../en/steps.ts';
+import { chapterTexts } from './chapters.ts';
+
+const filters: Readonly<Record<FilterName, (constraints: readonly string[]) => string>> = {
+  ready: () => '已下线、已清空或已暂停',
+  resources: () => '剩余资源不足',
+  plugins: () => '缺少插件',
+  constraints: (constraints) => `不满足 ${constraints.join(' 和 ')}`,
+  platform: () => '平台不符',
+  'host ports': () => '主机端口已被占用',
+  'max replicas': () => '已达到每个节点的副本上限',
+  volumes: () => '集群卷不可用',
+};
+
+function tasksText({ names, machines, rule }: TaskGroup): string {
+  const hasPlace = rule === 'global' || (names.length === 1 && machines.length === 1);
+  return (hasPlace ? `${list(machines)} 上的 ` : '') + list(names);
+}
+
+export const stepTexts: StepTexts = {
+  translated: chapterTexts.translated,
+  event: chapterTexts.event,
+  sentences: (sentences, others) => sentences.join('') + (others > 0 ? `（另有 ${others} 个事件。）` : ''),
+  start: '这是开始时的集群。',
+  end: '运行到此结束。如果当时发生了别的事呢？',
+  violated: (property) => `性质“${property}”被违反。`,
+  result: (hasFailed) => (hasFailed ? '这条命令失败了。' : '一条命令输出了结果。'),
+
+  timeout: (machine, term, isFirst) =>
+    `${machine} 的随机选举超时${isFirst ? '最先' : ''}到期，于是它开启任期 ${term}，并投票给自己。`,
+  timeouts: (machine, times, term) =>
+    `${machine} 的选举超时又到期了 ${times} 次，它现在是任期 ${term} 的候选人。`,
+  voted: (voters, candidate, term) =>
+    `${list(voters)} 投票给 ${candidate}：在任期 ${term} 还没有投过票，而且候选人的日志足够新。`,
+  wins: (machine, term, votes, managers) =>
+    `${machine} 赢得任期 ${term}，因为它得到了多数票：${managers} 个管理节点中的 ${votes} 票。`,
+  follows: (machines, leader, term) => `${list(machines)} 收到 ${leader} 的消息，在任期 ${term} 跟随它。`,
+
+  appended: ({ command, index, machine }) =>
+    `“${command}”成为日志的条目 ${index}，目前只有领导者 ${machine} 有它。`,
+  copied: (machines, { index, holders, managers }, isMajority) =>
+    `条目 ${index} 复制到了 ${list(machines)}，${managers} 个管理节点中已有 ${holders} 个持有它：${isMajority ? '达到多数，但领导者还不知道' : '未达到多数'}。`,
+  committed: ({ index, machine }) =>
+    `${machine} 得知多数节点已保存条目 ${index}，于是提交它：命令到这时才生效。`,
+
+  excluded: (service, reasons, constraints) =>
+    `调度器为 ${service} 排除了 ${reasons.map(({ filter, machines }) => `${list(machines)}：${filters[filter](constraints)}`).join('；以及 ')}。`,
+  updateStarted: (service, from, to) => `${service} 开始更新${from === to ? '' : `，从 ${from} 到 ${to}`}。`,
+  tasks: {
+    placed: ({ all, service, machines, rule }) =>
+      rule === 'global'
+        ? `全局服务 ${service} 在 ${list(machines)} 上得到任务。`
+        : `调度器${rule === 'spread' ? '按照放置偏好' : `优先选择 ${service} 任务最少的节点`}，分配如下：${list(
+            all.map(({ task, machine }) => `${task} 到 ${machine}`),
+            '，',
+          )}。`,
+    started: (group) =>
+      group.replaced === undefined
+        ? `${tasksText(group)} ${group.times > 1 ? `又启动了 ${group.times} 次` : '已启动'}，镜像是 ${group.image}。`
+        : `${tasksText(group)} 现在运行 ${group.image}，取代了 ${group.replaced}。`,
+    stopped: (group) => `${tasksText(group)} 已停止运行 ${group.image}。`,
+    finished: (group) => `${tasksText(group)} ${group.times > 1 ? `又完成了 ${group.times} 次` : '已完成'}。`,
+    failed: (group) =>
+      `${tasksText(group)} ${group.times > 1 ? `又有 ${group.times} 次` : ''}被报告为失败，镜像是 ${group.image}（${group.error}）。`,
+  },
+};

@@ -1,0 +1,89 @@
+// Reports election timeouts and votes, and follows the log entry of each docker command until it is committed.
+
+import { commandOfEntry } from '../../../lab/observe/raft/entry-command.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import type { ManagerState } from '../../../simulation/manager/state.ts';
+import { second } from '../../../simulation/model/duration.ts';
+import { lastIndex, termAt } from '../../../simulation/raft/index.ts';
+import type { RaftEvent } from './step.ts';
+
+type OnEvent = (event: RaftEvent) => void;
+
+export function watchElections(swarm: Swarm, onEvent: OnEvent): void {
+  const { world } = swarm;
+  const currentTerms = () => new Map(swarm.managers().map(([host, { raft }]) => [host, raft.term]));
+  const terms = currentTerms();
+  /** The last term in which each manager knew a leader. */
+  const followed = currentTerms();
+  const wins = new Map<number, { readonly leader: string; readonly at: number }>();
+  let isFirst = true;
+  swarm.watch({
+    note: (leader, note) => {
+      if (note.kind !== 'raft.announced') return;
+      wins.set(note.term, { leader, at: world.now });
+      isFirst = true;
+    },
+    sent: (machine, candidate, body) => {
+      if (body.kind !== 'raft' || body.message.kind !== 'vote-response') return;
+      const { granted, preVote, term } = body.message;
+      if (granted && !preVote) onEvent({ what: 'voted', at: world.now, machine, candidate, term });
+    },
+    handled: ({ at, to: machine, body }, state) => {
+      const manager = state?.role === 'node' ? state.manager : undefined;
+      if (manager === undefined || manager.members.size < 2) return;
+      const { term, role, leader } = manager.raft;
+      if (body.kind === 'manager.tick' && role === 'candidate' && term !== terms.get(machine)) {
+        onEvent({ what: 'timeout', at, machine, term, isFirst });
+        isFirst = false;
+      }
+      terms.set(machine, term);
+      if (!leader || followed.get(machine) === term) return;
+      const win = wins.get(term);
+      if (win !== undefined && at - win.at > second && followed.has(machine))
+        onEvent({ what: 'follows', at, machine, term, leader: win.leader });
+      followed.set(machine, term);
+    },
+  });
+}
+
+interface OpenEntry {
+  readonly index: number;
+  readonly term: number;
+  readonly command: string;
+  readonly holders: Set<string>;
+}
+
+/** A single manager copies nothing, so its entries are left out. */
+export function watchEntries(swarm: Swarm, onEvent: OnEvent): void {
+  const logEnds = new Map(swarm.managers().map(([host, { raft }]) => [host, lastIndex(raft.log)]));
+  const open = new Set<OpenEntry>();
+  const addNew = (machine: string, { raft: { log, role, term: ownTerm } }: ManagerState): void => {
+    const known = logEnds.get(machine) ?? lastIndex(log);
+    logEnds.set(machine, lastIndex(log));
+    if (role !== 'leader') return;
+    for (const entry of log.entries.slice(Math.max(0, known - log.baseIndex))) {
+      const { index, term } = entry;
+      const command = term === ownTerm ? commandOfEntry(entry) : undefined;
+      if (command !== undefined) open.add({ index, term, command, holders: new Set() });
+    }
+  };
+  swarm.watch({
+    handled: ({ at, to: machine }, state) => {
+      const manager = state?.role === 'node' ? state.manager : undefined;
+      if (manager === undefined || manager.members.size < 2) return;
+      addNew(machine, manager);
+      const { log } = manager.raft;
+      for (const entry of open) {
+        const { holders, ...facts } = entry;
+        const report = (what: 'appended' | 'copied' | 'committed'): void =>
+          onEvent({ what, at, machine, ...facts, holders: holders.size, managers: manager.members.size });
+        const isHeld = termAt(log, entry.index) === entry.term;
+        if (!isHeld) holders.delete(machine);
+        else if (!holders.has(machine)) report(holders.add(machine).size === 1 ? 'appended' : 'copied');
+        if (log.committed < entry.index) continue;
+        if (isHeld) report('committed');
+        open.delete(entry);
+      }
+    },
+  });
+}

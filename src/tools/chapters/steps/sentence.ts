@@ -1,0 +1,95 @@
+// Turns a step into its sentence, in the language of a catalogue.
+
+import { plain } from '../../../lab/base/sentence.ts';
+import type { StepTexts, TaskGroup } from '../catalogue/en/steps.ts';
+import {
+  isEntryEvent,
+  isOnMajority,
+  isTaskEvent,
+  machinesOf,
+  type Step,
+  type StepEvent,
+  type TaskEvent,
+} from './step.ts';
+
+/** Of more events in one step, only the first are stated. */
+const maxSentences = 3;
+
+export function sentenceOf(step: Step, t: StepTexts): string {
+  const sentences = new Set(
+    step.merged.length > 1 && isMergedByKind(step.event)
+      ? [wordsOf(step.event, step, t)]
+      : step.merged.map((event) => wordsOf(event, step, t)),
+  );
+  return t.sentences([...sentences].slice(0, maxSentences), Math.max(0, sentences.size - maxSentences));
+}
+
+/** Whether the sentence of the last event covers the earlier ones. */
+function isMergedByKind(event: StepEvent): boolean {
+  return (
+    isTaskEvent(event) ||
+    isEntryEvent(event) ||
+    ['timeout', 'voted', 'follows', 'split', 'result', 'excluded'].includes(event.what)
+  );
+}
+
+function wordsOf(event: StepEvent, step: Step, t: StepTexts): string {
+  switch (event.what) {
+    case 'placed':
+    case 'started':
+    case 'stopped':
+    case 'finished':
+    case 'failed':
+      return t.tasks[event.what](taskGroupOf(event, step));
+    case 'timeout':
+      return step.merged.length > 1
+        ? t.timeouts(event.machine, step.merged.length, event.term)
+        : t.timeout(event.machine, event.term, event.isFirst);
+    case 'voted':
+      return t.voted(machinesOf(step), event.candidate, event.term);
+    case 'follows':
+      return t.follows(machinesOf(step), event.leader, event.term);
+    case 'leads': {
+      const { voters = [], of = 1 } = event.votes ?? {};
+      // A voter may have lost power before its candidate starts to lead.
+      const hasMajority = isOnMajority({ holders: voters.length, managers: of });
+      return hasMajority ? t.wins(event.machine, event.term, voters.length, of) : plain(t.event(event));
+    }
+    case 'appended':
+    case 'committed':
+      return t[event.what](event);
+    case 'copied':
+      return t.copied(machinesOf(step), event, isOnMajority(event));
+    case 'update-started':
+      return t.updateStarted(event.service, event.formerImage, event.image);
+    case 'excluded':
+      return t.excluded(event.service, event.reasons, event.constraints);
+    case 'caption':
+      return t.translated(event) ?? event.text;
+    case 'note':
+      return event.text;
+    case 'result':
+      return t.result(event.hasFailed);
+    case 'violated':
+      return t.violated(event.property);
+    case 'start':
+    case 'end':
+      return t[event.what];
+    default:
+      return plain(t.event(event));
+  }
+}
+
+function taskGroupOf(last: TaskEvent, step: Step): TaskGroup {
+  const all = step.merged.filter(isTaskEvent);
+  const names = [...new Set(all.map(({ task }) => task))];
+  const machines = machinesOf(step);
+  return {
+    ...last,
+    all,
+    names,
+    machines,
+    times: names.length === 1 && (last.rule !== 'global' || machines.length === 1) ? all.length : 1,
+    replaced: all.every(({ replaced }) => replaced === last.replaced) ? last.replaced : undefined,
+  };
+}

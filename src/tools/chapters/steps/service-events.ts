@@ -1,0 +1,95 @@
+// Reports the verdicts of the scheduler's filters, the changes of tasks, and the start of each update.
+
+import { groupsOf } from '../../../lab/base/groups.ts';
+import { type Commit, watchCommits } from '../../../lab/observe/events/change-feed.ts';
+import { cardName } from '../../../lab/observe/view-model/task-view.ts';
+import type { Swarm } from '../../../simulation/cluster/swarm.ts';
+import { compareNatural } from '../../../simulation/docker/output/format.ts';
+import { shortImage } from '../../../simulation/docker/output/tasks.ts';
+import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts';
+import type { Task } from '../../../simulation/model/objects.ts';
+import type { ServiceSpec } from '../../../simulation/model/spec.ts';
+import { TaskState } from '../../../simulation/model/state.ts';
+import type { Reader } from '../../../simulation/store/reader.ts';
+import { reader } from '../../../simulation/store/store.ts';
+import type { Exclusion, ServiceEvent, TaskEvent } from './step.ts';
+
+const changes: Partial<Record<TaskState, TaskEvent['what']>> = {
+  [TaskState.Assigned]: 'placed',
+  [TaskState.Running]: 'started',
+  [TaskState.Shutdown]: 'stopped',
+  [TaskState.Complete]: 'finished',
+  [TaskState.Failed]: 'failed',
+  [TaskState.Rejected]: 'failed',
+};
+
+const imageOf = ({ container }: ServiceSpec['task']): string => shortImage(container.image);
+const slotOf = ({ serviceId, slot, nodeId }: Task): string => `${serviceId} ${slot || nodeId}`;
+const hostOf = (state: Reader, id: string): string => state.get('node', id)?.description?.hostname ?? id;
+
+export function watchServices(swarm: Swarm, onEvent: (event: ServiceEvent) => void): void {
+  const { world } = swarm;
+  const running = swarm.state()?.list('task') ?? [];
+  /** The image that has run last in each slot. */
+  const images = new Map(
+    running.flatMap((task) =>
+      task.status.state === TaskState.Running ? [[slotOf(task), imageOf(task.spec)]] : [],
+    ),
+  );
+  watchCommits(world, ({ manager, events }) => {
+    const state = reader(manager.store);
+    const filtered = new Set<string>();
+    for (const event of events) {
+      if (event.kind === 'service' && event.action === 'update') {
+        const { spec, previousSpec = spec, updateStatus } = event.after;
+        const update = updateStatus?.state;
+        if (update !== 'updating' || event.before.updateStatus?.state === update) continue;
+        const [image, formerImage] = [imageOf(spec.task), imageOf(previousSpec.task)];
+        onEvent({ what: 'update-started', at: world.now, service: spec.name, update, image, formerImage });
+      }
+      if (event.kind !== 'task' || event.action !== 'update' || event.after.spec.attachment) continue;
+      const { before, after: task } = event;
+      if (before.status.state === task.status.state) continue;
+      const { placement } = task.spec;
+      const service = task.serviceAnnotations.name;
+      const common = {
+        at: world.now,
+        service,
+        update: state.get('service', task.serviceId)?.updateStatus?.state,
+      };
+      if (task.status.state === TaskState.Pending && task.nodeId === '' && !filtered.has(service)) {
+        filtered.add(service);
+        const reasons = exclusions(manager, task, world.now);
+        if (reasons.length > 0)
+          onEvent({ what: 'excluded', ...common, reasons, constraints: placement.constraints });
+      }
+      const what = changes[task.status.state];
+      if (what === undefined || (what === 'stopped' && before.status.state !== TaskState.Running)) continue;
+      const [image, former] = [imageOf(task.spec), images.get(slotOf(task))];
+      if (what === 'started') images.set(slotOf(task), image);
+      onEvent({
+        what,
+        ...common,
+        task: cardName(task),
+        machine: hostOf(state, task.nodeId),
+        image,
+        replaced: former === image ? undefined : former,
+        error: task.status.err,
+        rule: task.slot === 0 ? 'global' : placement.spread.length > 0 ? 'spread' : 'fewest tasks',
+      });
+    }
+  });
+}
+
+function exclusions({ leadership, store }: Commit['manager'], task: Task, now: number): readonly Exclusion[] {
+  const scheduler = leadership?.reactors?.scheduler;
+  if (scheduler === undefined) return [];
+  const state = reader(store);
+  const rejected = evaluateNodes(scheduler, task, state, now)
+    .flatMap(({ nodeId, failing: [filter] }) => (filter ? { filter, machine: hostOf(state, nodeId) } : []))
+    .sort((a, b) => compareNatural(a.machine, b.machine));
+  return groupsOf(rejected, ({ filter }) => filter).map((group) => ({
+    filter: group[0].filter,
+    machines: group.map(({ machine }) => machine),
+  }));
+}

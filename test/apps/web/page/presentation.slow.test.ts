@@ -1,0 +1,71 @@
+// Presents the tour from the playground as one file, with the keyboard alone. The lesson that uses the same steps
+// shares its page, because opening one is slow.
+
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, expect, test } from 'vitest';
+import { presentationTexts as w } from '../../../../src/apps/web/page/texts/en/presentation.ts';
+import { cli } from '../../../support/built.ts';
+import { barriers, describePage } from './in-browser.ts';
+import { arrivalAt, flawsOnScreen } from './presenting.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'presentation-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+describePage('the presentation', 'vite.web.config.ts', (open) => {
+  test('shows the tour to its end and back, on a laptop, a projector and a phone', async () => {
+    const file = join(folder, 'tour.html');
+    expect(spawnSync(process.execPath, [cli, 'play', '--present', '--html', file]).status).toBe(0);
+    const page = await open(pathToFileURL(file).href, {
+      viewport: { width: 1366, height: 768 },
+      offline: true,
+    });
+    const total = await arrivalAt(page, 1);
+    const sentence = async () => (await page.locator('.presentation > header h1').textContent()) ?? '';
+    const press = async (key: string, step: number, minFont = 28): Promise<string> => {
+      await page.keyboard.press(key);
+      await arrivalAt(page, step);
+      expect(await page.evaluate(flawsOnScreen, minFont), `step ${step}`).toEqual([]);
+      return await sentence();
+    };
+
+    const sentences = [await sentence()];
+    for (let step = 2; step <= total; step++) {
+      // Motion takes time, so only the first steps have it.
+      if (step === 5) await page.emulateMedia({ reducedMotion: 'reduce' });
+      sentences.push(await press(['ArrowRight', 'Space', 'PageDown'][step % 3] ?? '', step));
+    }
+    expect(sentences.join('\n')).toMatch(
+      /only the leader.*a majority.*commits it.*excludes.*zone==a.*in place of nginx:1.29-broken.*runs out first.*wins term 3.*follows it in term 3/s,
+    );
+    await page.getByRole('button', { name: w.otherScenario }).waitFor();
+    expect(await barriers(page)).toEqual([]);
+
+    await page.setViewportSize({ width: 1920, height: 1080 });
+    for (let step = total - 1; step >= 1; step--)
+      expect(await press(step % 2 === 0 ? 'ArrowLeft' : 'PageUp', step)).toBe(sentences[step - 1]);
+
+    await page.setViewportSize({ width: 390, height: 844 });
+    const win = sentences.findIndex((each) => each.includes('wins term')) + 1;
+    for (let step = 2; step <= win; step++) await press('ArrowRight', step, 17);
+
+    // The sandbox is at the moment of the step, and the presentation goes on from there.
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.keyboard.press('Escape');
+    await page.getByRole('heading', { name: /leads term 3/ }).waitFor();
+    expect(await press('p', win)).toBe(sentences[win - 1]);
+
+    // Lesson 17 follows the learner's own entry with the same steps.
+    await page.keyboard.press('Escape');
+    await page.evaluate(() => location.assign('#lesson=17'));
+    await page.locator('.lesson[data-phase="working"] .main').click();
+    const captions = ['1 of 3 managers, and is not', '2 of 3 managers, and is not', 'managers, and is'];
+    for (const [i, caption] of captions.entries()) {
+      await page.locator('.entry-steps button').nth(i).click();
+      await page.getByRole('heading', { name: new RegExp(`\\(web\\) .*${caption} committed`) }).waitFor();
+    }
+  });
+});

@@ -1,0 +1,73 @@
+// The steps of a run. included.slow.test.ts checks the number and the facts of the steps of every included scenario.
+
+import { assert, expect, test } from 'vitest';
+import type { WorldSource } from '../../../src/apps/web/protocol.ts';
+import { Branches } from '../../../src/apps/web/worker/branches.ts';
+import { stepsOfShown } from '../../../src/apps/web/worker/steps.ts';
+import { openWorld, runOf } from '../../../src/apps/web/worker/worlds.ts';
+import { subjectLine } from '../../../src/lab/observe/view-model/subject.ts';
+import { stepTexts } from '../../../src/tools/chapters/catalogue/en/steps.ts';
+import { sentenceOf } from '../../../src/tools/chapters/steps/sentence.ts';
+import type { Step } from '../../../src/tools/chapters/steps/step.ts';
+import { storyOf } from './story.ts';
+
+async function stepsIn(
+  source: Exclude<WorldSource, { kind: 'live' }>,
+  entrySince?: number,
+): Promise<readonly Step[]> {
+  const branches = new Branches(() => {});
+  const opened = await openWorld(source);
+  assert(opened.branches !== undefined);
+  branches.all = [...opened.branches];
+  return await stepsOfShown(branches, entrySince);
+}
+
+const stepsOf = (script: string) => stepsIn({ kind: 'plan', plan: storyOf(script).plan });
+const kinds = (steps: readonly Step[]) => steps.map(({ event }) => event.what).join(' ');
+const sentences = (steps: readonly Step[]) => steps.map((step) => sentenceOf(step, stepTexts));
+
+test('an election is shown vote by vote, and gives its chapter a subject', async () => {
+  const steps = await stepsOf(
+    'lab cluster --managers 5 --workers 0; lab say Election; lab crash manager1; sleep 30',
+  );
+  expect(kinds(steps)).toBe('caption no-leader timeout asks voted leads caption end');
+  expect(steps[0]?.subjects.map(subjectLine)).toEqual(['vote']);
+});
+
+test('an entry is on the leader, on a majority and committed, and one without a majority is never committed', async () => {
+  const steps = await stepsOf(`lab cluster --managers 5 --workers 0
+    lab say One; echo a | docker config create a -
+    lab say Two; lab partition manager1,manager2 manager3,manager4,manager5; echo b | docker config create b - || true`);
+  const progress = steps.flatMap(({ event }) => ('holders' in event ? `${event.what} ${event.holders}` : []));
+  expect(progress).toEqual([
+    'appended 1',
+    'copied 3',
+    expect.stringMatching(/^committed/),
+    'appended 1',
+    'copied 2',
+  ]);
+  expect(sentences(steps).join()).toMatch(/3 of 5 managers: a majority.*2 of 5 managers: no majority/);
+});
+
+test('the filters name the excluded nodes, and the slots of an update share a step', async () => {
+  const steps = await stepsOf(`lab cluster --managers 1 --workers 2
+    lab say Create; docker node update --availability drain worker2
+    docker service create --name web --replicas 20 --constraint node.role==worker nginx:1
+    lab say Update; docker service update --image nginx:2 --update-delay 3s web`);
+  expect(sentences(steps)).toContain(
+    'For web, the scheduler excludes manager1: no match for node.role==worker; and worker2: down, drained or paused.',
+  );
+  const update = steps.filter(({ chapter }) => chapter === 1);
+  expect(kinds(update)).toMatch(/^caption update-started stopped started started update-ended/);
+  expect(update.slice(3, 5).map(({ merged }) => merged.length)).toEqual([1, 19]);
+});
+
+test('a run without chapters has steps, also as a saved session', async () => {
+  const { narration, ...plan } = storyOf(
+    'lab cluster --managers 3 --workers 0; sleep 1; lab crash manager1; sleep 30',
+  ).plan;
+  const steps = await stepsIn({ kind: 'plan', plan });
+  expect(kinds(steps)).toBe('start no-leader timeout asks voted leads end');
+  const text = (await runOf(plan)).session.save();
+  expect(await stepsIn({ kind: 'file', name: 'saved', text })).toEqual(steps);
+});
