@@ -56,7 +56,8 @@ export default defineConfig({
     rolldownOptions: {
       checks: { bundlerTimings: false },
       optimization: { inlineConst: { mode: 'all' } },
-      output: { comments: false },
+      // As in the worker, one chunk for the first render is smaller than several.
+      output: { comments: false, codeSplitting: { groups: [{ name: 'start', tags: ['$initial'] }] } },
     },
   },
 });

@@ -6,7 +6,7 @@ import { assert, expect, onTestFinished, test, vi } from 'vitest';
 import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
 import { viewAt } from '../../../src/apps/web/worker/past-view.ts';
 import { stepsOfBranch } from '../../../src/apps/web/worker/steps.ts';
-import { openWorld } from '../../../src/apps/web/worker/worlds.ts';
+import { openWorld, type PageBranch } from '../../../src/apps/web/worker/worlds.ts';
 import { Lab } from '../../../src/lab/api/lab.ts';
 import { groupsOf } from '../../../src/lab/base/groups.ts';
 import { widthOf } from '../../../src/lab/base/wrap.ts';
@@ -47,6 +47,21 @@ const highlights: Readonly<Record<string, RegExp>> = {
   'restore 0': /The trap(?:(?!No quorum).)*The new manager/s,
 };
 
+/** Finding the steps replays a run once more, so only `FULL_RUN=1` does it for every scenario. */
+const presented = ['tour', 'replication', 'two-managers', 'healing-hurts', 'rollback', 'third-rack'];
+
+function checkSteps(branch: PageBranch): void {
+  const steps = stepsOfBranch(branch);
+  const chapters = groupsOf(steps.slice(0, -1), ({ chapter }) => chapter);
+  expect(Math.max(...chapters.map(({ length }) => length))).toBeLessThanOrEqual(13);
+  expect(steps.map(({ at }) => at)).toEqual(steps.map(({ at }) => at).toSorted((a, b) => a - b));
+  for (const step of steps) {
+    expect(falsehoodIn(step, branch.run)).toBeUndefined();
+    expect(sentenceOf(step, { ...englishSteps, chapters: en })).not.toMatch(/^$|undefined/);
+    expect(sentenceOf(step, { ...chineseSteps, chapters: zh })).not.toMatch(/^$|undefined/);
+  }
+}
+
 const tableOf = (chapter: RecordedChapter) =>
   figuresOf({ ...chapter, subjects: [] }, undefined, en)[0]?.table;
 
@@ -77,15 +92,7 @@ test.each(included)(
       for (const entry of chapter.entries)
         expect(witness.hasSeen(entry), `${where} ${JSON.stringify(entry)}`).toBe(true);
     }
-    const steps = stepsOfBranch(branch);
-    expect(
-      Math.max(...groupsOf(steps.slice(0, -1), ({ chapter }) => chapter).map(({ length }) => length)),
-    ).toBeLessThanOrEqual(13);
-    expect(steps.map(({ at }) => at)).toEqual(steps.map(({ at }) => at).toSorted((a, b) => a - b));
-    for (const step of steps) {
-      expect(falsehoodIn(step, run)).toBeUndefined();
-      for (const t of [englishSteps, chineseSteps]) expect(sentenceOf(step, t)).not.toMatch(/^$|undefined/);
-    }
+    if (presented.includes(listed.name) || process.env.FULL_RUN) checkSteps(branch);
     const story = printed(chapters).join('\n');
     expect(story).not.toContain('undefined');
     expect(story).toMatch(highlights[`${listed.name} ${listed.index}`] ?? /^1 /);

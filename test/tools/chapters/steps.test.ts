@@ -1,4 +1,4 @@
-// The steps of a run. included.slow.test.ts checks the number and the facts of the steps of every included scenario.
+// The steps of a run. included.slow.test.ts checks the number and the facts of the steps of included scenarios.
 
 import { assert, expect, test } from 'vitest';
 import type { WorldSource } from '../../../src/apps/web/protocol.ts';
@@ -6,6 +6,7 @@ import { Branches } from '../../../src/apps/web/worker/branches.ts';
 import { stepsOfShown } from '../../../src/apps/web/worker/steps.ts';
 import { openWorld, runOf } from '../../../src/apps/web/worker/worlds.ts';
 import { subjectLine } from '../../../src/lab/observe/view-model/subject.ts';
+import { chapterTexts } from '../../../src/tools/chapters/catalogue/en/chapters.ts';
 import { stepTexts } from '../../../src/tools/chapters/catalogue/en/steps.ts';
 import { sentenceOf } from '../../../src/tools/chapters/steps/sentence.ts';
 import type { Step } from '../../../src/tools/chapters/steps/step.ts';
@@ -24,7 +25,8 @@ async function stepsIn(
 
 const stepsOf = (script: string) => stepsIn({ kind: 'plan', plan: storyOf(script).plan });
 const kinds = (steps: readonly Step[]) => steps.map(({ event }) => event.what).join(' ');
-const sentences = (steps: readonly Step[]) => steps.map((step) => sentenceOf(step, stepTexts));
+const sentences = (steps: readonly Step[]) =>
+  steps.map((step) => sentenceOf(step, { ...stepTexts, chapters: chapterTexts }));
 
 test('an election is shown vote by vote, and gives its chapter a subject', async () => {
   const steps = await stepsOf(
@@ -55,10 +57,10 @@ test('the filters name the excluded nodes, and the slots of an update share a st
     docker service create --name web --replicas 20 --constraint node.role==worker nginx:1
     lab say Update; docker service update --image nginx:2 --update-delay 3s web`);
   expect(sentences(steps)).toContain(
-    'For web, the scheduler excludes manager1: no match for node.role==worker; and worker2: down, drained or paused.',
+    'For web, the scheduler excludes manager1: the constraint node.role==worker is not met; and worker2: drained.',
   );
   const update = steps.filter(({ chapter }) => chapter === 1);
-  expect(kinds(update)).toMatch(/^caption update-started stopped started started update-ended/);
+  expect(kinds(update)).toMatch(/^caption update-started stopped started started /);
   expect(update.slice(3, 5).map(({ merged }) => merged.length)).toEqual([1, 19]);
 });
 

@@ -22,7 +22,7 @@ export const faults: Kinds = [
   'healed',
   'fault',
 ];
-const faultEffects: Kinds = ['no-leader', 'quorum-lost', 'quorum-back', 'tasks-lost'];
+const faultEffects: Kinds = ['steps-down', 'no-leader', 'quorum-lost', 'quorum-back', 'tasks-lost'];
 /** Only the first group of each is shown. */
 const shownOnce: Kinds = ['excluded', 'placed', 'stopped', 'refused'];
 const repeating: Kinds = ['timeout', 'split', 'started', 'failed', 'finished', 'result'];
@@ -44,8 +44,9 @@ function keyOf(event: StepEvent): unknown {
     case 'timeout':
       return [what, event.machine];
     case 'voted':
-    case 'refused':
       return [what, event.candidate, event.term];
+    case 'refused':
+      return [what, event.candidate, event.refusal.reason];
     case 'excluded':
     case 'update-started':
       return [what, event.service];

@@ -33,7 +33,7 @@ export function watchElections(swarm: Swarm, onEvent: OnEvent): void {
       if (manager === undefined || manager.members.size < 2) return;
       const { term, role, leader } = manager.raft;
       if (body.kind === 'manager.tick' && role === 'candidate' && term !== terms.get(machine)) {
-        onEvent({ what: 'timeout', at, machine, term, isFirst });
+        onEvent({ what: 'timeout', at, machine, term, isFirst: isFirst && swarm.leader() === undefined });
         isFirst = false;
       }
       terms.set(machine, term);
@@ -57,10 +57,10 @@ interface OpenEntry {
 export function watchEntries(swarm: Swarm, onEvent: OnEvent): void {
   const logEnds = new Map(swarm.managers().map(([host, { raft }]) => [host, lastIndex(raft.log)]));
   const open = new Set<OpenEntry>();
-  const addNew = (machine: string, { raft: { log, role, term: ownTerm } }: ManagerState): void => {
+  const addNew = (machine: string, { raft: { log, role, term: ownTerm }, members }: ManagerState): void => {
     const known = logEnds.get(machine) ?? lastIndex(log);
     logEnds.set(machine, lastIndex(log));
-    if (role !== 'leader') return;
+    if (role !== 'leader' || members.size < 2) return;
     for (const entry of log.entries.slice(Math.max(0, known - log.baseIndex))) {
       const { index, term } = entry;
       const command = term === ownTerm ? commandOfEntry(entry) : undefined;
@@ -70,7 +70,7 @@ export function watchEntries(swarm: Swarm, onEvent: OnEvent): void {
   swarm.watch({
     handled: ({ at, to: machine }, state) => {
       const manager = state?.role === 'node' ? state.manager : undefined;
-      if (manager === undefined || manager.members.size < 2) return;
+      if (manager === undefined) return;
       addNew(machine, manager);
       const { log } = manager.raft;
       for (const entry of open) {

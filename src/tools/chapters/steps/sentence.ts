@@ -1,6 +1,9 @@
 // Turns a step into its sentence, in the language of a catalogue.
 
+import { groupsOf } from '../../../lab/base/groups.ts';
 import { plain } from '../../../lab/base/sentence.ts';
+import { compareNatural } from '../../../simulation/docker/output/format.ts';
+import type { ChapterTexts } from '../catalogue/en/chapters.ts';
 import type { StepTexts, TaskGroup } from '../catalogue/en/steps.ts';
 import {
   isEntryEvent,
@@ -12,10 +15,12 @@ import {
   type TaskEvent,
 } from './step.ts';
 
+type Texts = StepTexts & { readonly chapters: Pick<ChapterTexts, 'event' | 'translated'> };
+
 /** Of more events in one step, only the first are stated. */
 const maxSentences = 3;
 
-export function sentenceOf(step: Step, t: StepTexts): string {
+export function sentenceOf(step: Step, t: Texts): string {
   const sentences = new Set(
     step.merged.length > 1 && isMergedByKind(step.event)
       ? [wordsOf(step.event, step, t)]
@@ -33,7 +38,7 @@ function isMergedByKind(event: StepEvent): boolean {
   );
 }
 
-function wordsOf(event: StepEvent, step: Step, t: StepTexts): string {
+function wordsOf(event: StepEvent, step: Step, t: Texts): string {
   switch (event.what) {
     case 'placed':
     case 'started':
@@ -45,6 +50,8 @@ function wordsOf(event: StepEvent, step: Step, t: StepTexts): string {
       return step.merged.length > 1
         ? t.timeouts(event.machine, step.merged.length, event.term)
         : t.timeout(event.machine, event.term, event.isFirst);
+    case 'asks':
+      return event.isPreVote ? plain(t.chapters.event(event)) : t.asks(event.machine, event.term);
     case 'voted':
       return t.voted(machinesOf(step), event.candidate, event.term);
     case 'follows':
@@ -53,7 +60,9 @@ function wordsOf(event: StepEvent, step: Step, t: StepTexts): string {
       const { voters = [], of = 1 } = event.votes ?? {};
       // A voter may have lost power before its candidate starts to lead.
       const hasMajority = isOnMajority({ holders: voters.length, managers: of });
-      return hasMajority ? t.wins(event.machine, event.term, voters.length, of) : plain(t.event(event));
+      return hasMajority
+        ? t.wins(event.machine, event.term, voters.length, of)
+        : plain(t.chapters.event(event));
     }
     case 'appended':
     case 'committed':
@@ -65,7 +74,7 @@ function wordsOf(event: StepEvent, step: Step, t: StepTexts): string {
     case 'excluded':
       return t.excluded(event.service, event.reasons, event.constraints);
     case 'caption':
-      return t.translated(event) ?? event.text;
+      return t.chapters.translated(event) ?? event.text;
     case 'note':
       return event.text;
     case 'result':
@@ -76,12 +85,12 @@ function wordsOf(event: StepEvent, step: Step, t: StepTexts): string {
     case 'end':
       return t[event.what];
     default:
-      return plain(t.event(event));
+      return plain(t.chapters.event(event));
   }
 }
 
 function taskGroupOf(last: TaskEvent, step: Step): TaskGroup {
-  const all = step.merged.filter(isTaskEvent);
+  const all = step.merged.filter(isTaskEvent).sort((a, b) => compareNatural(a.task, b.task));
   const names = [...new Set(all.map(({ task }) => task))];
   const machines = machinesOf(step);
   return {
@@ -89,7 +98,11 @@ function taskGroupOf(last: TaskEvent, step: Step): TaskGroup {
     all,
     names,
     machines,
-    times: names.length === 1 && (last.rule !== 'global' || machines.length === 1) ? all.length : 1,
+    times: Math.min(
+      ...groupsOf(all, ({ task, machine, rule }) => (rule === 'global' ? machine : task)).map(
+        ({ length }) => length,
+      ),
+    ),
     replaced: all.every(({ replaced }) => replaced === last.replaced) ? last.replaced : undefined,
   };
 }

@@ -65,6 +65,8 @@ export function watchServices(swarm: Swarm, onEvent: (event: ServiceEvent) => vo
       }
       const what = changes[task.status.state];
       if (what === undefined || (what === 'stopped' && before.status.state !== TaskState.Running)) continue;
+      // A machine that returns reports the tasks that it has lost, which is old news once they are replaced.
+      if (what === 'failed' && before.desiredState > TaskState.Running) continue;
       const [image, former] = [imageOf(task.spec), images.get(slotOf(task))];
       if (what === 'started') images.set(slotOf(task), image);
       onEvent({
@@ -86,10 +88,14 @@ function exclusions({ leadership, store }: Commit['manager'], task: Task, now: n
   if (scheduler === undefined) return [];
   const state = reader(store);
   const rejected = evaluateNodes(scheduler, task, state, now)
-    .flatMap(({ nodeId, failing: [filter] }) => (filter ? { filter, machine: hostOf(state, nodeId) } : []))
+    .flatMap(({ nodeId, failing: [filter] }) => {
+      const availability = state.get('node', nodeId)?.spec.availability ?? 'active';
+      const reason: Exclusion['reason'] | undefined = availability === 'active' ? filter : availability;
+      return reason === undefined ? [] : { reason, machine: hostOf(state, nodeId) };
+    })
     .sort((a, b) => compareNatural(a.machine, b.machine));
-  return groupsOf(rejected, ({ filter }) => filter).map((group) => ({
-    filter: group[0].filter,
+  return groupsOf(rejected, ({ reason }) => reason).map((group) => ({
+    reason: group[0].reason,
     machines: group.map(({ machine }) => machine),
   }));
 }

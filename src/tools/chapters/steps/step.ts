@@ -5,6 +5,7 @@ import type { Group } from '../../../lab/base/groups.ts';
 import type { SwarmEvent } from '../../../lab/observe/timeline/swarm-event.ts';
 import type { DiagramSubject } from '../../../lab/observe/view-model/subject.ts';
 import type { Caption, SavedEntry } from '../../../lab/session/plan/narration.ts';
+import { compareNatural } from '../../../simulation/docker/output/format.ts';
 import type { FilterName } from '../../../simulation/manager/scheduler/filter.ts';
 import type { UpdateState } from '../../../simulation/model/state.ts';
 
@@ -24,7 +25,7 @@ export type StepEvent = SwarmEvent | RaftEvent | ServiceEvent | NarrationEvent;
 
 /** The details of Raft that the timeline leaves out. */
 export type RaftEvent = { readonly at: number; readonly machine: string; readonly term: number } & (
-  | /** `isFirst`: no other election timeout has expired since the last election was won. */
+  | /** `isFirst`: there is no leader, and no other election timeout has expired since the last one won. */
   { readonly what: 'timeout'; readonly isFirst: boolean }
   | { readonly what: 'voted'; readonly candidate: string }
   /** A manager that has missed an election learns who won it. */
@@ -58,7 +59,8 @@ export type ServiceEvent = {
 );
 
 export interface Exclusion {
-  readonly filter: FilterName;
+  /** A filter. `ready` also rejects a node that is not active, which has its availability instead. */
+  readonly reason: FilterName | 'drain' | 'pause';
   readonly machines: readonly string[];
 }
 
@@ -104,5 +106,5 @@ export function machinesOf({ merged }: Step): readonly string[] {
     if (event.what === 'excluded') return event.reasons.flatMap(({ machines }) => machines);
     return 'machine' in event ? event.machine : [];
   });
-  return [...new Set(names)];
+  return [...new Set(names)].sort(compareNatural);
 }

@@ -74,8 +74,14 @@ function chapterSteps(
   events: readonly StepEvent[],
   firstEntry: EntryEvent | undefined,
 ): readonly ChapterStep[] {
+  // The output of a command that scales a service or changes a role repeats the step of that change.
+  const hasChanged = (line: string, end: number): boolean =>
+    !entries.some((entry) => entry.what === 'command' && entry.line === line && entry.isRead) &&
+    events.some(({ what, at }) => (what === 'scaled' || what === 'role') && at <= end && end - at < second);
   const printed = entries.flatMap((entry) =>
-    entry.at > from && (entry.what === 'result' || (entry.what === 'note' && entry.text.length <= maxNote))
+    entry.at > from &&
+    ((entry.what === 'result' && (entry.hasFailed || !hasChanged(entry.line, entry.at))) ||
+      (entry.what === 'note' && entry.text.length <= maxNote))
       ? entry
       : [],
   );
@@ -87,7 +93,7 @@ function chapterSteps(
   const last = steps.at(-1);
   if (last === undefined) return [end];
   const isUnseen = named !== undefined && !steps.some((step) => step.subjects[0]?.kind === named[0]?.kind);
-  const start = single({ ...caption, at: from }, openingSubjects(subjects));
+  const start = single({ ...caption, at: from }, openingSubjects(subjects, events));
   return [start, ...steps, ...(isUnseen || to - last.at > quietEnd ? [end] : [])];
 }
 
@@ -165,6 +171,12 @@ function notableEvents(events: readonly StepEvent[]): readonly StepEvent[] {
         return !isFollowedBy(
           event,
           (next) => next.what === 'update-started' && next.service === event.service,
+        );
+      // A global service has nothing to show until its tasks are placed.
+      case 'created':
+        return (
+          event.wanted > 0 ||
+          !isFollowedBy(event, (next) => next.what === 'placed' && next.service === event.service)
         );
       case 'tasks-lost':
         return !isFollowedBy(event, ({ what }) => what === 'no-leader');

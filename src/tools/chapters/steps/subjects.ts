@@ -30,11 +30,14 @@ export function subjectsOf(group: Group<StepEvent>, earlier: readonly StepEvent[
   if (isEntryEvent(event)) return [{ kind: 'entry', name: `#${event.index}` }];
   if (event.what === 'discarded') return [{ kind: 'entry', name: `#${event.first}` }];
   if (!('service' in event)) return undefined;
-  const isUpdate =
-    'update' in event ? isInProgress(event.update) : ['rolled-back', 'update-ended'].includes(event.what);
-  if (isUpdate) return [{ kind: 'update', name: event.service }];
+  // A bar has no length when it starts, so the first changes of an update are clearer on the machines.
+  const isCharted =
+    isTaskEvent(event) && isInProgress(event.update) && (event.what === 'failed' || group.length > 1);
+  if (isCharted || event.what === 'update-ended') return [{ kind: 'update', name: event.service }];
   const isRestart =
     isTaskEvent(event) &&
+    event.rule !== 'global' &&
+    !isInProgress(event.update) &&
     group.every((each) => isTaskEvent(each) && each.task === event.task) &&
     earlier.some((each) => each.what === 'failed' && each.task === event.task);
   if (isRestart) return [{ kind: 'task', name: event.task }];
@@ -46,7 +49,7 @@ export function subjectsOf(group: Group<StepEvent>, earlier: readonly StepEvent[
 export function commonSubjects(ofSteps: readonly (Subjects | undefined)[]): Subjects {
   const all = ofSteps.flatMap((subjects) => subjects ?? []);
   const [[main] = []] = groupsOf(
-    all.filter(({ kind }) => kind !== 'entry'),
+    all.filter(({ kind }) => kind !== 'entry' && kind !== 'task'),
     (subject) => subject,
   ).toSorted((a, b) => b.length - a.length);
   const isOneOfSeveral =
@@ -54,8 +57,9 @@ export function commonSubjects(ofSteps: readonly (Subjects | undefined)[]): Subj
   return main === undefined || isOneOfSeveral ? [] : [main];
 }
 
-/** Before its first event, a chapter has no update or request to draw yet. */
-export function openingSubjects(subjects: Subjects): Subjects {
+/** Before its first event, a chapter has no new service, update or request to draw yet. */
+export function openingSubjects(subjects: Subjects, events: readonly StepEvent[]): Subjects {
+  if (events.some((event) => event.what === 'created' && event.service === subjects[0]?.name)) return [];
   return subjects.flatMap(({ kind, name }): Subjects => {
     if (kind === 'request' || kind === 'packet') return [];
     return [kind === 'entry' ? { kind, name: '' } : { kind: kind === 'update' ? 'service' : kind, name }];

@@ -12,7 +12,6 @@ import type {
   SwarmView,
 } from '../../../../lab/observe/view-model/view-model.ts';
 import type { Frame } from '../../protocol.ts';
-import { stepSubjects } from '../state/chapters.ts';
 import { explainFlight } from '../state/explanation.ts';
 import { prefersReducedMotion } from '../state/preferences.ts';
 import { speed } from '../state/world.ts';
@@ -225,7 +224,7 @@ export function Messages({ shape, swarm, isNumbered }: MessagesProps): JSX.Eleme
         if (from === undefined || to === undefined || progress < 0 || progress > 1) return null;
         const hasNumber = isNumbered && number !== undefined;
         // Keep numbered dots between 30% and 85% of the way: at a manager's edge they would hide each other.
-        const drawnProgress = (isNumbered || stepSubjects.value) && isSlow ? 0.3 + 0.55 * progress : progress;
+        const drawnProgress = isNumbered && isSlow ? 0.3 + 0.55 * progress : progress;
         const start = between(from, to, shape.radius, 0);
         const { x, y } = between(from, to, shape.radius, isLost ? drawnProgress * 0.75 : drawnProgress);
         const finish = between(from, to, shape.radius, 1);

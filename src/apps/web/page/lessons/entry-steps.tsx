@@ -2,9 +2,8 @@
 
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { sentenceOf } from '../../../../tools/chapters/steps/sentence.ts';
 import type { Step } from '../../../../tools/chapters/steps/step.ts';
-import { askSteps, showStep, words } from '../presentation/steps.ts';
+import { askSteps, showStep, stepSentence, words } from '../presentation/steps.ts';
 import { stepSubjects } from '../state/chapters.ts';
 import { prefersReducedMotion } from '../state/preferences.ts';
 import { branches, now, shown } from '../state/world.ts';
@@ -56,7 +55,7 @@ function Steps({ since }: { readonly since: number }): JSX.Element | null {
           aria-current={i === index ? 'step' : undefined}
           onClick={() => go(i, false)}
         >
-          {i + 1}. {sentenceOf(step, w.steps)}
+          {i + 1}. {stepSentence(step)}
         </button>
       ))}
     </nav>

@@ -2,8 +2,7 @@
 
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { sentenceOf } from '../../../../tools/chapters/steps/sentence.ts';
-import { isTaskEvent, machinesOf, type Step } from '../../../../tools/chapters/steps/step.ts';
+import { machinesOf, type Step } from '../../../../tools/chapters/steps/step.ts';
 import { useFit } from '../diagram/fit.ts';
 import { Scene } from '../diagram/subject/scene.tsx';
 import { HarnessLogs, harnessLogs } from '../panels/chapters.tsx';
@@ -22,7 +21,7 @@ import { beside, end, now, shown, speed, swarm } from '../state/world.ts';
 import styles from '../styles/presentation.css?inline';
 import { texts } from '../texts/texts.ts';
 import { moment } from '../timeline/format-time.ts';
-import { askSteps, showStep, withMachines, words } from './steps.ts';
+import { askSteps, showStep, stepSentence, withMachines, words } from './steps.ts';
 
 /** How far each key moves. A presenter's remote control sends the page keys. */
 const moves: Readonly<Record<string, number>> = {
@@ -39,6 +38,9 @@ const moves: Readonly<Record<string, number>> = {
 
 /** A longer sentence gets a smaller font. */
 const longSentence = 170;
+
+/** Names such as `nginx:1.29-broken`, which stay on one line. */
+const hyphenated = /([\w.:/]*-[\w.:/-]+)/;
 
 interface Position {
   readonly steps: readonly Step[];
@@ -67,7 +69,7 @@ export function Presentation({ children }: { readonly children: ComponentChildre
     };
   }, []);
   const w = words.value;
-  const sentence = step === undefined ? w.preparing : sentenceOf(step, w.steps);
+  const sentence = step === undefined ? w.preparing : stepSentence(step);
   return (
     <div
       class={`presentation ${phone.value ? 'phone' : 'page'}`}
@@ -77,7 +79,9 @@ export function Presentation({ children }: { readonly children: ComponentChildre
       <style>{styles}</style>
       {children}
       <header aria-live="polite">
-        <h1 class={sentence.length > longSentence ? 'long' : ''}>{sentence}</h1>
+        <h1 class={sentence.length > longSentence ? 'long' : ''}>
+          {sentence.split(hyphenated).map((part, i) => (i % 2 === 0 ? part : <span key={i}>{part}</span>))}
+        </h1>
         {step?.event.what === 'end' && <Offers leave={leave} />}
       </header>
       <Picture step={step} />
@@ -120,8 +124,7 @@ function show(position: Position, previous?: Step): Position {
   const step = position.steps[position.index];
   if (step === undefined) return position;
   showStep(withMachines(step), previous);
-  const tasks = step.merged.filter(isTaskEvent).map(({ task }) => task);
-  namedInLesson.value = new Set([...machinesOf(step), ...tasks]);
+  namedInLesson.value = new Set(machinesOf(step));
   return position;
 }
 
@@ -157,6 +160,7 @@ function Picture({ step }: { readonly step: Step | undefined }): JSX.Element {
           {event && (harnessLogs.value === undefined ? <Scene /> : <HarnessLogs />)}
         </div>
       )}
+      {step?.subjects[0]?.kind === 'vote' && <p class="key">{words.value.ringKey}</p>}
     </main>
   );
 }

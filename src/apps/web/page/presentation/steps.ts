@@ -2,6 +2,7 @@
 
 import { batch, computed } from '@preact/signals';
 import type { DiagramSubject } from '../../../../lab/observe/view-model/subject.ts';
+import { sentenceOf } from '../../../../tools/chapters/steps/sentence.ts';
 import type { Step } from '../../../../tools/chapters/steps/step.ts';
 import type { Refusal } from '../../protocol.ts';
 import { stepSubjects } from '../state/chapters.ts';
@@ -10,10 +11,15 @@ import { showsEverything } from '../state/subject.ts';
 import { ask, tell } from '../state/worker-link.ts';
 import { machines } from '../state/world.ts';
 import { presentationTexts as en } from '../texts/en/presentation.ts';
+import { texts } from '../texts/texts.ts';
 import { presentationTexts as zh } from '../texts/zh/presentation.ts';
 import { second } from '../timeline/format-time.ts';
 
 export const words = computed(() => ({ en, zh })[language.value]);
+
+export function stepSentence(step: Step): string {
+  return sentenceOf(step, { ...words.value.steps, chapters: texts.value.scenarios.generated });
+}
 
 /** The wall-clock time in which a step is reached, in microseconds. Between two messages, that is slow motion. */
 const shortMove = 0.8 * second;

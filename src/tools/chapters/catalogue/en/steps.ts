@@ -1,13 +1,11 @@
 // The sentences of steps in English.
 
 import { count, listOf } from '../../../../lab/base/wording.ts';
-import type { FilterName } from '../../../../simulation/manager/scheduler/filter.ts';
 import type { EntryEvent, Exclusion, TaskEvent } from '../../steps/step.ts';
-import { chapterTexts } from './chapters.ts';
 
 type Names = readonly string[];
 
-/** Tasks of one service and image that have changed in the same way. `times` counts the changes of a single slot. */
+/** Tasks of one service and image that have changed in the same way. Each slot has changed at least `times` times. */
 export type TaskGroup = TaskEvent & {
   readonly all: readonly TaskEvent[];
   readonly names: Names;
@@ -15,11 +13,13 @@ export type TaskGroup = TaskEvent & {
   readonly times: number;
 };
 
-const filters: Readonly<Record<FilterName, (constraints: Names) => string>> = {
-  ready: () => 'down, drained or paused',
+const exclusions: Readonly<Record<Exclusion['reason'], (constraints: Names) => string>> = {
+  ready: () => 'not marked as ready',
+  drain: () => 'drained',
+  pause: () => 'paused',
   resources: () => 'too few free resources',
   plugins: () => 'a plugin is missing',
-  constraints: (constraints) => `no match for ${constraints.join(' and ')}`,
+  constraints: (constraints) => `the constraint ${constraints.join(' or ')} is not met`,
   platform: () => 'another platform',
   'host ports': () => 'the host port is in use',
   'max replicas': () => 'the limit of replicas per node is reached',
@@ -37,8 +37,6 @@ const has = (group: TaskGroup) => `${tasksText(group)} ${verb(group.names, 'has'
 const repeats = ({ times }: TaskGroup) => (times > 1 ? ` ${times} more times` : '');
 
 export const stepTexts = {
-  translated: chapterTexts.translated,
-  event: chapterTexts.event,
   sentences: (sentences: Names, others: number) =>
     [...sentences, ...(others > 0 ? [`(And ${count(others, 'more event')}.)`] : [])].join(' '),
   start: 'This is the swarm at the start.',
@@ -48,7 +46,9 @@ export const stepTexts = {
     hasFailed ? 'This command fails.' : 'A command prints its result.',
 
   timeout: (machine: string, term: number, isFirst: boolean) =>
-    `The random election timeout of ${machine} runs out${isFirst ? ' first' : ''}, so it starts term ${term} and votes for itself.`,
+    `The random election timeout of ${machine} runs out${isFirst ? ' first' : ''}, so it starts term ${term} as a candidate.`,
+  asks: (machine: string, term: number) =>
+    `${machine} votes for itself in term ${term}, and asks the other managers for their votes.`,
   timeouts: (machine: string, times: number, term: number) =>
     `The election timeout of ${machine} runs out ${times} more times, and it is now a candidate in term ${term}.`,
   voted: (voters: Names, candidate: string, term: number) =>
@@ -66,7 +66,7 @@ export const stepTexts = {
     `${machine} hears that a majority has stored entry ${index}, and commits it: only now does the command take effect.`,
 
   excluded: (service: string, reasons: readonly Exclusion[], constraints: Names) =>
-    `For ${service}, the scheduler excludes ${reasons.map(({ filter, machines }) => `${listOf(machines)}: ${filters[filter](constraints)}`).join('; and ')}.`,
+    `For ${service}, the scheduler excludes ${reasons.map(({ reason, machines }) => `${listOf(machines)}: ${exclusions[reason](constraints)}`).join('; and ')}.`,
   updateStarted: (service: string, from: string, to: string) =>
     `The update of ${service} starts${from === to ? '' : `, from ${from} to ${to}`}.`,
   tasks: {
@@ -81,7 +81,7 @@ export const stepTexts = {
     stopped: (group: TaskGroup) => `${has(group)} stopped running ${group.image}.`,
     finished: (group: TaskGroup) => `${has(group)} finished${repeats(group)}.`,
     failed: (group: TaskGroup) =>
-      `${tasksText(group)} ${verb(group.names, 'is', 'are')} reported as failed${repeats(group)}, with ${group.image} (${group.error}).`,
+      `${has(group)} failed${repeats(group)}, with ${group.image}: “${group.error}”.`,
   },
 };
 

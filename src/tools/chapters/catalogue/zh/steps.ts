@@ -1,15 +1,16 @@
 // The sentences of steps in Chinese.
 
 import { list } from '../../../../lab/observe/catalogue/zh/format.ts';
-import type { FilterName } from '../../../../simulation/manager/scheduler/filter.ts';
+import type { Exclusion } from '../../steps/step.ts';
 import type { StepTexts, TaskGroup } from '../en/steps.ts';
-import { chapterTexts } from './chapters.ts';
 
-const filters: Readonly<Record<FilterName, (constraints: readonly string[]) => string>> = {
-  ready: () => '已下线、已清空或已暂停',
+const exclusions: Readonly<Record<Exclusion['reason'], (constraints: readonly string[]) => string>> = {
+  ready: () => '未被标记为就绪',
+  drain: () => '已设为 drain',
+  pause: () => '已设为 pause',
   resources: () => '剩余资源不足',
   plugins: () => '缺少插件',
-  constraints: (constraints) => `不满足 ${constraints.join(' 和 ')}`,
+  constraints: (constraints) => `不满足约束 ${constraints.join(' 或 ')}`,
   platform: () => '平台不符',
   'host ports': () => '主机端口已被占用',
   'max replicas': () => '已达到每个节点的副本上限',
@@ -22,8 +23,6 @@ function tasksText({ names, machines, rule }: TaskGroup): string {
 }
 
 export const stepTexts: StepTexts = {
-  translated: chapterTexts.translated,
-  event: chapterTexts.event,
   sentences: (sentences, others) => sentences.join('') + (others > 0 ? `（另有 ${others} 个事件。）` : ''),
   start: '这是开始时的集群。',
   end: '运行到此结束。如果当时发生了别的事呢？',
@@ -31,7 +30,8 @@ export const stepTexts: StepTexts = {
   result: (hasFailed) => (hasFailed ? '这条命令失败了。' : '一条命令输出了结果。'),
 
   timeout: (machine, term, isFirst) =>
-    `${machine} 的随机选举超时${isFirst ? '最先' : ''}到期，于是它开启任期 ${term}，并投票给自己。`,
+    `${machine} 的随机选举超时${isFirst ? '最先' : ''}到期，于是它作为候选人开启任期 ${term}。`,
+  asks: (machine, term) => `${machine} 在任期 ${term} 投票给自己，并向其他管理节点请求投票。`,
   timeouts: (machine, times, term) =>
     `${machine} 的选举超时又到期了 ${times} 次，它现在是任期 ${term} 的候选人。`,
   voted: (voters, candidate, term) =>
@@ -48,7 +48,7 @@ export const stepTexts: StepTexts = {
     `${machine} 得知多数节点已保存条目 ${index}，于是提交它：命令到这时才生效。`,
 
   excluded: (service, reasons, constraints) =>
-    `调度器为 ${service} 排除了 ${reasons.map(({ filter, machines }) => `${list(machines)}：${filters[filter](constraints)}`).join('；以及 ')}。`,
+    `调度器为 ${service} 排除了 ${reasons.map(({ reason, machines }) => `${list(machines)}：${exclusions[reason](constraints)}`).join('；以及 ')}。`,
   updateStarted: (service, from, to) => `${service} 开始更新${from === to ? '' : `，从 ${from} 到 ${to}`}。`,
   tasks: {
     placed: ({ all, service, machines, rule }) =>
@@ -65,6 +65,6 @@ export const stepTexts: StepTexts = {
     stopped: (group) => `${tasksText(group)} 已停止运行 ${group.image}。`,
     finished: (group) => `${tasksText(group)} ${group.times > 1 ? `又完成了 ${group.times} 次` : '已完成'}。`,
     failed: (group) =>
-      `${tasksText(group)} ${group.times > 1 ? `又有 ${group.times} 次` : ''}被报告为失败，镜像是 ${group.image}（${group.error}）。`,
+      `${tasksText(group)} ${group.times > 1 ? `又失败了 ${group.times} 次` : '失败了'}，镜像是 ${group.image}：“${group.error}”。`,
   },
 };

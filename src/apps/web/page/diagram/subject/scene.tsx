@@ -13,6 +13,7 @@ import { viewOf } from '../../../../../lab/observe/view-model/subject.ts';
 import type { UpdateViewModel } from '../../../../../lab/observe/view-model/update-view.ts';
 import { maxDetailedMachines, type SwarmView } from '../../../../../lab/observe/view-model/view-model.ts';
 import type { SubjectState } from '../../../../../tools/lessons/subject-state.ts';
+import { stepSubjects } from '../../state/chapters.ts';
 import { phone } from '../../state/preferences.ts';
 import { isCaptioned, subjectStates, subjectSwarm, subjects } from '../../state/subject.ts';
 import { raftStage } from '../../state/views.ts';
@@ -184,7 +185,10 @@ function Part({ state, isAlone }: PartProps): JSX.Element | null {
     );
   if (state.kind === 'settings') return <SettingsCard state={state} />;
   if (swarm === undefined) return null;
-  const ring = <Ring swarm={swarm} isNumbered={state.kind === 'message'} />;
+  // The sentence of a step names its messages, so they need no labels.
+  const ring = (
+    <Ring swarm={swarm} isNumbered={state.kind === 'message' || stepSubjects.value !== undefined} />
+  );
   switch (state.kind) {
     case 'volume':
       return <FileServer state={state} />;

@@ -9,6 +9,7 @@ export const presentationTexts = {
   back: 'Previous step',
   next: 'Next step',
   leave: 'Sandbox',
+  ringKey: 'A follower counts down its election timeout. ● request, ○ response',
   excluded: 'excluded',
   takeOver: 'Try it in the sandbox',
   otherScenario: 'Choose a scenario',

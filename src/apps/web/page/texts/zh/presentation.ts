@@ -10,6 +10,7 @@ export const presentationTexts: typeof english = {
   back: '上一步',
   next: '下一步',
   leave: '沙盒',
+  ringKey: '跟随者的圆圈里是选举超时的倒计时。● 请求，○ 应答',
   excluded: '已排除',
   takeOver: '到沙盒里试一试',
   otherScenario: '选择一个场景',
