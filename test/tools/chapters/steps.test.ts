@@ -32,7 +32,7 @@ test('an election is shown vote by vote, and gives its chapter a subject', async
   const steps = await stepsOf(
     'lab cluster --managers 5 --workers 0; lab say Election; lab crash manager1; sleep 30',
   );
-  expect(kinds(steps)).toBe('caption no-leader timeout asks voted leads caption end');
+  expect(kinds(steps)).toBe('opening no-leader timeout asks voted leads caption end');
   expect(steps[0]?.subjects.map(subjectLine)).toEqual(['vote']);
 });
 
@@ -60,7 +60,7 @@ test('the filters name the excluded nodes, and the slots of an update share a st
     'For web, the scheduler excludes manager1: the constraint node.role==worker is not met; and worker2: drained.',
   );
   const update = steps.filter(({ chapter }) => chapter === 1);
-  expect(kinds(update)).toMatch(/^caption update-started stopped started started /);
+  expect(kinds(update)).toMatch(/^opening update-started stopped started started /);
   expect(update.slice(3, 5).map(({ merged }) => merged.length)).toEqual([1, 19]);
 });
 

@@ -73,6 +73,7 @@ function wordsOf(event: StepEvent, step: Step, t: Texts): string {
       return t.updateStarted(event.service, event.formerImage, event.image);
     case 'excluded':
       return t.excluded(event.service, event.reasons, event.constraints);
+    case 'opening':
     case 'caption':
       return t.chapters.translated(event) ?? event.text;
     case 'note':

@@ -7,7 +7,7 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { compareNatural } from '../../../simulation/docker/output/format.ts';
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts';
-import type { Task } from '../../../simulation/model/objects.ts';
+import type { Node, Task } from '../../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
@@ -83,14 +83,18 @@ export function watchServices(swarm: Swarm, onEvent: (event: ServiceEvent) => vo
   });
 }
 
+function unavailability(node: Node | undefined): Exclusion['reason'] | undefined {
+  if (node?.status.state === 'down') return 'down';
+  return node?.spec.availability === 'active' ? undefined : node?.spec.availability;
+}
+
 function exclusions({ leadership, store }: Commit['manager'], task: Task, now: number): readonly Exclusion[] {
   const scheduler = leadership?.reactors?.scheduler;
   if (scheduler === undefined) return [];
   const state = reader(store);
   const rejected = evaluateNodes(scheduler, task, state, now)
     .flatMap(({ nodeId, failing: [filter] }) => {
-      const availability = state.get('node', nodeId)?.spec.availability ?? 'active';
-      const reason: Exclusion['reason'] | undefined = availability === 'active' ? filter : availability;
+      const reason = unavailability(state.get('node', nodeId)) ?? filter;
       return reason === undefined ? [] : { reason, machine: hostOf(state, nodeId) };
     })
     .sort((a, b) => compareNatural(a.machine, b.machine));

@@ -59,8 +59,8 @@ export type ServiceEvent = {
 );
 
 export interface Exclusion {
-  /** A filter. `ready` also rejects a node that is not active, which has its availability instead. */
-  readonly reason: FilterName | 'drain' | 'pause';
+  /** A filter. In place of `ready`, a node that is down or not active has that state. */
+  readonly reason: FilterName | 'down' | 'drain' | 'pause';
   readonly machines: readonly string[];
 }
 
@@ -80,7 +80,8 @@ interface TaskChange {
 export type NarrationEvent =
   | Extract<SavedEntry, { readonly what: 'result' | 'note' }>
   | ({ readonly at: number } & (
-      | ({ readonly what: 'caption' } & Pick<Caption, 'text' | 'zh'>)
+      | /** An `opening` is the caption at the start of its chapter, before what it describes has happened. */
+      ({ readonly what: 'opening' | 'caption' } & Pick<Caption, 'text' | 'zh'>)
       | { readonly what: 'violated'; readonly property: string }
       | { readonly what: 'start' | 'end' }
     ));

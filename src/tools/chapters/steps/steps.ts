@@ -88,12 +88,12 @@ function chapterSteps(
   // The nodes of `lab.raft` are drawn only as they are at the chapter's end.
   const all = logs === undefined ? [...events, ...printed].sort((a, b) => a.at - b.at) : [];
   const { steps, subjects } = eventSteps(all, named, firstEntry);
-  const caption = { what: 'caption', text, ...(zh !== undefined && { zh }) } as const;
-  const end = single({ ...caption, at: to }, subjects);
+  const caption = { text, ...(zh !== undefined && { zh }) };
+  const end = single({ what: 'caption', ...caption, at: to }, subjects);
   const last = steps.at(-1);
   if (last === undefined) return [end];
   const isUnseen = named !== undefined && !steps.some((step) => step.subjects[0]?.kind === named[0]?.kind);
-  const start = single({ ...caption, at: from }, openingSubjects(subjects, events));
+  const start = single({ what: 'opening', ...caption, at: from }, openingSubjects(subjects, events));
   return [start, ...steps, ...(isUnseen || to - last.at > quietEnd ? [end] : [])];
 }
 

@@ -62,6 +62,6 @@ export function openingSubjects(subjects: Subjects, events: readonly StepEvent[]
   if (events.some((event) => event.what === 'created' && event.service === subjects[0]?.name)) return [];
   return subjects.flatMap(({ kind, name }): Subjects => {
     if (kind === 'request' || kind === 'packet') return [];
-    return [kind === 'entry' ? { kind, name: '' } : { kind: kind === 'update' ? 'service' : kind, name }];
+    return [{ kind: kind === 'update' ? 'service' : kind, name }];
   });
 }

@@ -79,6 +79,7 @@ export function Presentation({ children }: { readonly children: ComponentChildre
       <style>{styles}</style>
       {children}
       <header aria-live="polite">
+        {step?.event.what === 'opening' && <p class="coming">{w.coming(step.chapter + 1)}</p>}
         <h1 class={sentence.length > longSentence ? 'long' : ''}>
           {sentence.split(hyphenated).map((part, i) => (i % 2 === 0 ? part : <span key={i}>{part}</span>))}
         </h1>
@@ -153,14 +154,16 @@ function Picture({ step }: { readonly step: Step | undefined }): JSX.Element {
   return (
     <main class={`stage ${isCaptioned.value ? 'has-subject' : 'free'}`} id="stage" tabIndex={-1}>
       {event?.what === 'result' ? (
-        <pre class="output">{`$ ${event.line}\n${event.output}${event.omitted > 0 ? '\n…' : ''}`}</pre>
+        <pre
+          class={`printed ${event.hasFailed ? 'failed' : ''}`}
+        >{`$ ${event.line}\n${event.output}${event.omitted > 0 ? '\n…' : ''}`}</pre>
       ) : (
         // The menus and explanations that a click would open are in the sandbox.
         <div class="picture" inert>
           {event && (harnessLogs.value === undefined ? <Scene /> : <HarnessLogs />)}
         </div>
       )}
-      {step?.subjects[0]?.kind === 'vote' && <p class="key">{words.value.ringKey}</p>}
+      {step?.subjects[0]?.kind === 'vote' && <p class="ring-key">{words.value.ringKey}</p>}
     </main>
   );
 }

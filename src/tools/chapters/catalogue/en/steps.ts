@@ -15,6 +15,7 @@ export type TaskGroup = TaskEvent & {
 
 const exclusions: Readonly<Record<Exclusion['reason'], (constraints: Names) => string>> = {
   ready: () => 'not marked as ready',
+  down: () => 'marked as down',
   drain: () => 'drained',
   pause: () => 'paused',
   resources: () => 'too few free resources',

@@ -6,6 +6,7 @@ import type { StepTexts, TaskGroup } from '../en/steps.ts';
 
 const exclusions: Readonly<Record<Exclusion['reason'], (constraints: readonly string[]) => string>> = {
   ready: () => '未被标记为就绪',
+  down: () => '已被标记为下线',
   drain: () => '已设为 drain',
   pause: () => '已设为 pause',
   resources: () => '剩余资源不足',

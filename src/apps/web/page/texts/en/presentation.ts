@@ -6,6 +6,7 @@ export const presentationTexts = {
   steps: stepTexts,
   preparing: 'Preparing the steps…',
   position: (step: number, total: number) => `Step ${step} of ${total}`,
+  coming: (chapter: number) => `Coming up in chapter ${chapter}`,
   back: 'Previous step',
   next: 'Next step',
   leave: 'Sandbox',

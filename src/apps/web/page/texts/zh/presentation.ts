@@ -7,6 +7,7 @@ export const presentationTexts: typeof english = {
   steps: stepTexts,
   preparing: '正在准备各个步骤…',
   position: (step, total) => `第 ${step} 步，共 ${total} 步`,
+  coming: (chapter) => `接下来：第 ${chapter} 章`,
   back: '上一步',
   next: '下一步',
   leave: '沙盒',

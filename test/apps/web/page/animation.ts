@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
-import { findChromium } from '../apps/web/page/browser.ts';
-import { arrivalAt } from '../apps/web/page/presenting.ts';
+import { findChromium } from './browser.ts';
+import { arrivalAt } from './presenting.ts';
 
 const target = 'docs/pictures/presentation.gif';
 const maxBytes = 1_000_000;
