@@ -54,14 +54,14 @@ test('an entry is on the leader, on a majority and committed, and one without a 
 test('the filters name the excluded nodes, and the slots of an update share a step', async () => {
   const steps = await stepsOf(`lab cluster --managers 1 --workers 2
     lab say Create; docker node update --availability drain worker2
-    docker service create --name web --replicas 20 --constraint node.role==worker nginx:1
-    lab say Update; docker service update --image nginx:2 --update-delay 3s web`);
+    docker service create --name web --replicas 6 --constraint node.role==worker nginx:1
+    lab say Update; docker service update -d --image nginx:2 --update-delay 3s web; sleep 60`);
   expect(sentences(steps)).toContain(
     'For web, the scheduler excludes manager1: the constraint node.role==worker is not met; and worker2: drained.',
   );
   const update = steps.filter(({ chapter }) => chapter === 1);
-  expect(kinds(update)).toMatch(/^opening update-started stopped started started /);
-  expect(update.slice(3, 5).map(({ merged }) => merged.length)).toEqual([1, 19]);
+  expect(kinds(update)).toMatch(/^opening update-started stopped started started update-ended/);
+  expect(update.slice(3, 5).map(({ merged }) => merged.length)).toEqual([1, 5]);
 });
 
 test('a run without chapters has steps, also as a saved session', async () => {

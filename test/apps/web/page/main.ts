@@ -21,6 +21,8 @@ function answer(message: Extract<ToWorker, { kind: 'ask' }>) {
   switch (question.about) {
     case 'why':
       return scene.why ?? none;
+    case 'steps':
+      return { steps: [] };
     case 'compare':
       return scene.comparison ?? none;
     case 'completion':
