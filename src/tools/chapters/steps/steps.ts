@@ -126,8 +126,12 @@ function eventSteps(
   const showsMachines = main !== undefined && viewOf(main) === 'machines' && main.kind !== 'task';
   const steps = groups.map((merged, i): ChapterStep => {
     const event = lastOf(merged);
-    const isPrinted = event.what === 'note' || event.what === 'result';
-    return { at: event.at, event, merged, subjects: own[i] ?? (showsMachines || isPrinted ? subjects : []) };
+    return {
+      at: event.at,
+      event,
+      merged,
+      subjects: own[i] ?? (showsMachines && event.what !== 'result' ? subjects : []),
+    };
   });
   return { steps, subjects };
 }

@@ -22,7 +22,7 @@ function answer(message: Extract<ToWorker, { kind: 'ask' }>) {
     case 'why':
       return scene.why ?? none;
     case 'steps':
-      return { steps: [] };
+      return none;
     case 'compare':
       return scene.comparison ?? none;
     case 'completion':

@@ -35,8 +35,10 @@ export const namedSubjects = computed((): readonly DiagramSubject[] => {
   // `beside` is set while two branches are compared.
   if (beside.value !== undefined) return none;
   if (replayFocus.value !== undefined && stepSubjects.value === undefined) return replayFocus.value.subjects;
-  // A large swarm's view model lacks details that some subjects of lessons need. Replays do not need them.
-  if (machines.value.length > maxDetailedMachines) return none;
+  // A large swarm's view model lacks details that some subjects of lessons need. Replays do not need them,
+  // and neither do the steps of Raft and updates.
+  const [ofStep] = stepSubjects.value ?? [];
+  if (machines.value.length > maxDetailedMachines && (!ofStep || viewOf(ofStep) === 'machines')) return none;
   if (toldSubjects.value !== undefined) return toldSubjects.value;
   const view = lessonView.value;
   if (view === undefined || branches.value[shown.value]?.isLesson !== true) return none;

@@ -18,9 +18,12 @@ const exclusions: Readonly<Record<Exclusion['reason'], (constraints: readonly st
   volumes: () => '集群卷不可用',
 };
 
+/** A long list ends in a count, which needs its noun. */
+const on = (machines: readonly string[]) => `${list(machines)}${machines.length > 4 ? '节点' : ' '}上`;
+
 function tasksText({ names, machines, rule }: TaskGroup): string {
   const hasPlace = rule === 'global' || (names.length === 1 && machines.length === 1);
-  return (hasPlace ? `${list(machines)} 上的 ` : '') + list(names);
+  return (hasPlace ? `${on(machines)}的 ` : '') + list(names);
 }
 
 export const stepTexts: StepTexts = {
@@ -54,7 +57,7 @@ export const stepTexts: StepTexts = {
   tasks: {
     placed: ({ all, service, machines, rule }) =>
       rule === 'global'
-        ? `全局服务 ${service} 在 ${list(machines)} 上得到任务。`
+        ? `全局服务 ${service} 在 ${on(machines)}得到任务。`
         : `调度器${rule === 'spread' ? '按照放置偏好' : `优先选择 ${service} 任务最少的节点`}，分配如下：${list(
             all.map(({ task, machine }) => `${task} 到 ${machine}`),
             '，',

@@ -263,7 +263,7 @@ function Machines({ states, index }: StatesProps & { readonly index: number }): 
     );
   }
   const concerned = machinesAbout(subjects.value, services, machines.value);
-  const shown = mostConcerned(concerned);
+  const shown = stepSubjects.value === undefined ? mostConcerned(concerned) : concerned;
   if (swarm === undefined) return <Cards title={t.machines} machines={shown} />;
   if (swarms.value.length > 1) {
     return (
