@@ -152,18 +152,22 @@ function Picture({ step }: { readonly step: Step | undefined }): JSX.Element {
   useFit();
   const event = step?.event;
   return (
-    <main class={`stage ${isCaptioned.value ? 'has-subject' : 'free'}`} id="stage" tabIndex={-1}>
-      {event?.what === 'result' ? (
-        <pre
-          class={`printed ${event.hasFailed ? 'failed' : ''}`}
-        >{`$ ${event.line}\n${event.output}${event.omitted > 0 ? '\n…' : ''}`}</pre>
-      ) : (
-        // The menus and explanations that a click would open are in the sandbox.
-        <div class="picture" inert>
-          {event && (harnessLogs.value === undefined ? <Scene /> : <HarnessLogs />)}
-        </div>
-      )}
-      {step?.subjects[0]?.kind === 'vote' && <p class="ring-key">{words.value.ringKey}</p>}
+    <main>
+      {/* It is inert, because the menus and explanations that a click would open are in the sandbox. */}
+      <div
+        class={`stage ${isCaptioned.value ? 'has-subject' : 'free'}`}
+        id="stage"
+        inert={event?.what !== 'result'}
+      >
+        {event?.what === 'result' ? (
+          <pre
+            class={`printed ${event.hasFailed ? 'failed' : ''}`}
+          >{`$ ${event.line}\n${event.output}${event.omitted > 0 ? '\n…' : ''}`}</pre>
+        ) : (
+          event && (harnessLogs.value === undefined ? <Scene /> : <HarnessLogs />)
+        )}
+        {step?.subjects[0]?.kind === 'vote' && <p class="ring-key">{words.value.ringKey}</p>}
+      </div>
     </main>
   );
 }
