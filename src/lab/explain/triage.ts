@@ -6,10 +6,10 @@ import type { Service } from '../../simulation/model/objects.ts';
 import { compareStrings } from '../base/wording.ts';
 import { silenceOf } from '../observe/cause/silence.ts';
 import { desiredTaskCount } from '../observe/converged.ts';
-import { currentOutage, servingCount } from './causes/availability.ts';
-import { explainUndeployed } from './causes/remarks.ts';
 import { requestsOf } from './network/recorded-requests.ts';
 import { hasFailed } from './network/request.ts';
+import { currentOutage, servingCount } from './origins/availability.ts';
+import { explainUndeployed } from './origins/remarks.ts';
 import { electionCount } from './raft/election.ts';
 import { hasQuorumLeader } from './raft/manager-reach.ts';
 import { isSwarmSplit } from './raft/several-leaders.ts';
@@ -74,9 +74,9 @@ function concernOf(record: RunRecord, service: Service): Concern | undefined {
     servingCount(record, service.id) < desiredTaskCount(state, service)
   )
     return 'lacks tasks';
-  const diagnosis = explainService(record, service);
-  const { isWell, isNoteworthy } = diagnosis;
-  if (isWell && explainUndeployed(record, service, diagnosis) !== undefined) return 'not deployed';
+  const draft = explainService(record, service);
+  const { isWell, isNoteworthy } = draft;
+  if (isWell && explainUndeployed(record, service, draft) !== undefined) return 'not deployed';
   if (isNoteworthy) return 'noteworthy';
   return isWell ? undefined : 'unwell';
 }

@@ -14,10 +14,10 @@ import { TaskState } from '../../../simulation/model/state.ts';
 import type { Input } from '../../../simulation/sim/event.ts';
 import { compareStrings } from '../../base/wording.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { rootLink } from '../causes/links.ts';
-import type { CitedRule, Diagnosis, Fix } from '../diagnosis.ts';
+import type { CitedRule, Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { rootLink } from '../origins/links.ts';
 import { list } from '../phrases.ts';
 import type { Event, RunRecord } from '../record.ts';
 
@@ -294,11 +294,7 @@ export function networkAdvice(
  * Explains why a service whose tasks are all running is not reachable from everywhere.
  * @param summary the start of the line, which says how many tasks are running
  */
-export function explainUnreachable(
-  record: RunRecord,
-  service: Service,
-  summary: Message,
-): Diagnosis | undefined {
+export function explainUnreachable(record: RunRecord, service: Service, summary: Message): Draft | undefined {
   if (activeNetworkFaults(record).length === 0) return undefined;
   const tasks = (record.state()?.tasksOfService(service.id) ?? []).filter(isRunning);
   const clients = clientsOf(record, service);

@@ -6,18 +6,18 @@ import { second } from '../../../simulation/model/duration.ts';
 import { quorumFacts } from '../../observe/cause/facts.ts';
 import { type Message, msg } from '../catalogue/message.ts';
 import { absenceTexts } from '../cause-text.ts';
-import { currentOutage } from '../causes/availability.ts';
-import type { Disruption } from '../causes/disruptions.ts';
-import { withOrigins } from '../causes/fact-origins.ts';
-import { linkAt } from '../causes/links.ts';
-import { faultAround, originLinks } from '../causes/origins.ts';
-import type { ChainLink, Diagnosis } from '../diagnosis.ts';
+import type { ChainLink, Draft } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { forceNewCluster, restoreHosts } from '../future/advice.ts';
 import { futureOf, horizon } from '../future/look-ahead.ts';
 import { faultRepairs } from '../future/repairs.ts';
 import { type Goal, verifiedAdvice } from '../future/trial.ts';
 import { lockLinks } from '../nodes/lock.ts';
+import { currentOutage } from '../origins/availability.ts';
+import type { Disruption } from '../origins/disruptions.ts';
+import { withOrigins } from '../origins/fact-origins.ts';
+import { linkAt } from '../origins/links.ts';
+import { faultAround, originLinks } from '../origins/origins.ts';
 import { list, quantity, quote, repeats } from '../phrases.ts';
 import { leaderOf, managerOn, type RunRecord } from '../record.ts';
 import { deposal, stepDownOf } from './deposal.ts';
@@ -25,27 +25,27 @@ import { type ManagerReach, managerReach, type SilentManager, stalledConnection 
 import { campaignsOf, type RaftNote, raftNotes, rootBefore, timeoutRange } from './raft-facts.ts';
 
 /** @param serviceId the service that the user has asked about */
-export function explainNoLeader(record: RunRecord, serviceId?: string): Diagnosis {
+export function explainNoLeader(record: RunRecord, serviceId?: string): Draft {
   const goal = { serviceId, isMet: hasLeader };
   const reach = managerReach(record);
   const newest = reach.silent.at(-1)?.disruption;
-  const diagnosis: Diagnosis = {
+  const draft: Draft = {
     subject: 'leader',
     chain: chainOf(linksSince(newest, record, reach)),
     ...(newest && { since: { at: newest.event.at, what: newest.what } }),
     ...(reach.hasQuorum ? withQuorum(record, reach, goal) : withoutQuorum(record, reach, goal)),
   };
-  if (reach.hasQuorum) return diagnosis;
+  if (reach.hasQuorum) return draft;
   // The link of the last manager stands for all that were lost with it.
   const merged = areLostAtOnce(reach.silent) ? reach.silent.slice(0, -1).map(({ host }) => host) : [];
   return withOrigins(
     record,
-    diagnosis,
+    draft,
     quorumFacts(reach).filter((fact) => !('host' in fact && merged.includes(fact.host))),
   );
 }
 
-type Conclusion = Pick<Diagnosis, 'line' | 'rule' | 'next' | 'youCan'>;
+type Conclusion = Pick<Draft, 'line' | 'rule' | 'next' | 'youCan'>;
 
 function hasLeader(world: RunRecord['world']): boolean {
   return leaderOf(world) !== undefined;

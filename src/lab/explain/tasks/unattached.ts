@@ -8,11 +8,11 @@ import type { Network, Task } from '../../../simulation/model/objects.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
 import { edits } from '../../fixes/catalogue.ts';
 import { type Message, msg } from '../catalogue/message.ts';
-import { causesOf } from '../causes/causes.ts';
-import type { ChainLink, Diagnosis, Fix } from '../diagnosis.ts';
+import type { ChainLink, Draft, Fix } from '../draft.ts';
 import { chainOf } from '../explanation.ts';
 import { changeService } from '../future/advice.ts';
 import { verifiedAdvice } from '../future/trial.ts';
+import { causesOf } from '../origins/causes.ts';
 import { list, quantity } from '../phrases.ts';
 import type { Change, RunRecord } from '../record.ts';
 
@@ -27,11 +27,7 @@ function awaitedNetwork(record: RunRecord, task: Task): Network | undefined {
   return first && record.state()?.get('network', first.networkId);
 }
 
-export function explainUnattached(
-  record: RunRecord,
-  task: Task,
-  last: Change<'task'>,
-): Diagnosis | undefined {
+export function explainUnattached(record: RunRecord, task: Task, last: Change<'task'>): Draft | undefined {
   const network = awaitedNetwork(record, task);
   if (network === undefined) return undefined;
   const name = record.taskName(task);
