@@ -28,7 +28,7 @@ const mistaken: Record<string, readonly (string | undefined)[]> = {
   'after-you.ts': ['check 6: the one that waits, though a port is free: expected ["edge.1"]', undefined],
   // After a long outage, managers take more than a few seconds to reconnect (R-R232).
   'disruptive-servers.ts': [
-    'check 4: the leader, a minute later',
+    'check 5: its term: expected 2',
     undefined,
     `check 6: ${stepDown}`,
     // A removed node is refused before it can be told of its removal (R-R244).

@@ -17,7 +17,7 @@ import { translationProblem } from '../../tools/lessons/lint.ts';
 import { LessonError } from '../../tools/lessons/parse.ts';
 import { readBytes } from '../../tools/project/load/files.ts';
 import { hiddenRecording } from '../../tools/run/hidden-recording.ts';
-import { readPageFile } from '../serve/page-files.ts';
+import { readPageFile, withStart } from '../serve/page-files.ts';
 import {
   archiveOf,
   type FileStart,
@@ -40,9 +40,12 @@ export async function writePlayground(
   target: string,
   args: readonly string[],
   flags: RunFlags,
+  present?: boolean,
 ): Promise<void> {
   const output = new OutputFile('--html', target, outputKinds.playground);
   const sources = playSources(args, (path) => output.isAt(path));
+  if (present && (sources.length > 1 || sources.some(({ isLesson }) => isLesson)))
+    throw new UsageError('--present shows one run: name one scenario, or remove --present');
   // Lessons are read first, so that a mistake in one is reported before any scenario runs.
   const lessons = lessonsOf(sources, flags);
   if (sources.length > 1) sources.forEach(checkSyntax);
@@ -58,7 +61,7 @@ export async function writePlayground(
       : { lessons, scenarios: withDistinctTitles(scenarios) };
   const html = await oneFileHtml(await archiveOf(readPageFile), start, own);
   // As bytes, because a mask could match a part of the compressed page.
-  const content = Buffer.from(html);
+  const content = Buffer.from(withStart(html, { present }));
   output.write(content);
   if (output.isStream) return;
   const names = sources.length > 1 ? ` with ${sources.map(({ name }) => name).join(', ')}` : '';

@@ -5,16 +5,22 @@ import { existsSync, readdirSync } from 'node:fs';
 import { assert, expect, onTestFinished, test, vi } from 'vitest';
 import { recordFile } from '../../../src/apps/cli/run/record-file.ts';
 import { viewAt } from '../../../src/apps/web/worker/past-view.ts';
-import { openWorld } from '../../../src/apps/web/worker/worlds.ts';
+import { stepsOfBranch } from '../../../src/apps/web/worker/steps.ts';
+import { openWorld, type PageBranch } from '../../../src/apps/web/worker/worlds.ts';
 import { Lab } from '../../../src/lab/api/lab.ts';
+import { groupsOf } from '../../../src/lab/base/groups.ts';
 import { widthOf } from '../../../src/lab/base/wrap.ts';
 import { chapterAt } from '../../../src/lab/session/plan/narration.ts';
 import { chapterTexts as en } from '../../../src/tools/chapters/catalogue/en/chapters.ts';
+import { stepTexts as englishSteps } from '../../../src/tools/chapters/catalogue/en/steps.ts';
 import { chapterTexts as zh } from '../../../src/tools/chapters/catalogue/zh/chapters.ts';
+import { stepTexts as chineseSteps } from '../../../src/tools/chapters/catalogue/zh/steps.ts';
 import { figuresOf } from '../../../src/tools/chapters/figures.ts';
 import { pictureOf } from '../../../src/tools/chapters/picture.ts';
 import type { RecordedChapter } from '../../../src/tools/chapters/record.ts';
+import { sentenceOf } from '../../../src/tools/chapters/steps/sentence.ts';
 import { catalogue, included } from '../../apps/web/included.ts';
+import { falsehoodIn } from './step-facts.ts';
 import { printed } from './story.ts';
 import { Witness } from './witness.ts';
 
@@ -40,6 +46,21 @@ const highlights: Readonly<Record<string, RegExp>> = {
   'lost-disk 0': /3 of 4 votes/,
   'restore 0': /The trap(?:(?!No quorum).)*The new manager/s,
 };
+
+/** Finding the steps replays a run once more, so only `FULL_RUN=1` does it for every scenario. */
+const presented = ['tour', 'replication', 'two-managers', 'healing-hurts', 'rollback', 'third-rack'];
+
+function checkSteps(branch: PageBranch): void {
+  const steps = stepsOfBranch(branch);
+  const chapters = groupsOf(steps.slice(0, -1), ({ chapter }) => chapter);
+  expect(Math.max(...chapters.map(({ length }) => length))).toBeLessThanOrEqual(13);
+  expect(steps.map(({ at }) => at)).toEqual(steps.map(({ at }) => at).toSorted((a, b) => a - b));
+  for (const step of steps) {
+    expect(falsehoodIn(step, branch.run)).toBeUndefined();
+    expect(sentenceOf(step, { ...englishSteps, chapters: en })).not.toMatch(/^$|undefined/);
+    expect(sentenceOf(step, { ...chineseSteps, chapters: zh })).not.toMatch(/^$|undefined/);
+  }
+}
 
 const tableOf = (chapter: RecordedChapter) =>
   figuresOf({ ...chapter, subjects: [] }, undefined, en)[0]?.table;
@@ -71,6 +92,7 @@ test.each(included)(
       for (const entry of chapter.entries)
         expect(witness.hasSeen(entry), `${where} ${JSON.stringify(entry)}`).toBe(true);
     }
+    if (presented.includes(listed.name) || process.env.FULL_RUN) checkSteps(branch);
     const story = printed(chapters).join('\n');
     expect(story).not.toContain('undefined');
     expect(story).toMatch(highlights[`${listed.name} ${listed.index}`] ?? /^1 /);

@@ -1,0 +1,19 @@
+// English texts of the presentation. They are loaded with it.
+
+import { stepTexts } from '../../../../../tools/chapters/catalogue/en/steps.ts';
+
+export const presentationTexts = {
+  steps: stepTexts,
+  preparing: 'Preparing the steps…',
+  position: (step: number, total: number) => `Step ${step} of ${total}`,
+  coming: (chapter: number) => `Coming up in chapter ${chapter}`,
+  back: 'Previous step',
+  next: 'Next step',
+  leave: 'Sandbox',
+  ringKey: 'A follower counts down its election timeout. ● request, ○ response',
+  excluded: 'excluded',
+  takeOver: 'Try it in the sandbox',
+  otherScenario: 'Choose a scenario',
+  course: 'Take the course',
+  yourEntry: 'Your command, in slow motion',
+};
