@@ -292,15 +292,6 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     },
   );
 
-  test('on a phone, a lesson opens at its introduction, and its button brings the choices into sight', async () => {
-    const page = await open('#lesson=9', { ...phone, reducedMotion: 'reduce' });
-    await atSection(page, lessonOf(9).steps[0]);
-    const top = () => page.locator('.lesson .text').evaluate(({ scrollTop }) => scrollTop);
-    expect(await top()).toBe(0);
-    await button(page, en.choose).click();
-    expect(await top()).toBeGreaterThan(0);
-  });
-
   test('the arrow keys move through a lesson, but not while the learner types', async () => {
     const page = await open('#lesson=1&step=2', laptop);
     const [, second, asking] = lessonOf(1).steps;

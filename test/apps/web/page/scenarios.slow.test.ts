@@ -50,7 +50,10 @@ describePage('scenarios', 'vite.web.config.ts', (open) => {
     await page.keyboard.press('Escape');
 
     await button(page, t.scenarios.title).click();
-    await page.getByRole('button', { name: / tour$/ }).click();
+    await page
+      .locator('.scenario-list')
+      .getByRole('button', { name: / tour$/ })
+      .click();
     await page.getByRole('progressbar', { name: t.scenarios.recording('tour') }).waitFor();
     expect(await page.locator('.scenario-list button').count()).toBe(included.length);
     expect(await barriers(page)).toEqual([]);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { firstCommand } from '../../../../src/apps/web/first-plan.ts';
+import { lessonTexts } from '../../../../src/apps/web/page/texts/en/lessons.ts';
 import { describePage } from './in-browser.ts';
 import { outOfSight, resize, sizes, smallTexts } from './in-sight.ts';
 
@@ -269,9 +270,11 @@ describePage('the stage', 'vite.web.config.ts', (open) => {
     expect(await vote.locator('.unmet').textContent()).not.toContain('term 3');
   });
 
-  test('a phone has all choices of a question in sight', async () => {
+  test('on a phone, a lesson opens at its introduction, and its button brings all choices into sight', async () => {
     const page = await open('#lesson=9', { ...still, viewport: sizes.phone });
     await page.locator('.has-subject .net-host').first().waitFor();
+    expect(await page.locator('.lesson .text').evaluate(({ scrollTop }) => scrollTop)).toBe(0);
+    await page.getByRole('button', { name: lessonTexts.choose, exact: true }).click();
     expect(await outOfSight(page, ['.choices button'])).toEqual([]);
   });
 });
