@@ -16,44 +16,47 @@ export default {
     const entryOf = (manager: string, config: string) =>
       lab.log(manager).find(({ changes }) => changes.some((change) => change.includes(`config ${config}`)));
 
-    lab.say('Each command becomes an entry of the Raft log. It counts once a majority has stored it.', {
-      subject: 'entry motd',
-      zh: '每条命令都成为 Raft 日志中的一个条目。多数节点保存它之后，它才算数。',
-    });
+    lab.say(
+      'Each command becomes an entry of the Raft log. It counts once the leader knows that a majority has it.',
+      {
+        subject: 'entry motd',
+        zh: '每条命令都成为 Raft 日志中的一个条目。领导者得知多数节点已保存它之后，它才算数。',
+      },
+    );
     create('motd');
     lab.wait('1s');
     lab.expectEqual('its holders', entryOf('manager1', 'motd')?.holders.length, 3);
     lab.expectEqual('the configs', lab.configs(), ['motd']);
 
     lab.say('The leader is cut off. It still appends the next command, but no copy reaches a follower.', {
-      subject: 'entry banner',
+      subject: 'entry news',
       zh: '领导者被网络隔断。它仍会追加下一条命令，但副本到不了任何跟随者。',
     });
     lab.isolate('manager1');
-    lab.expect('the command fails', lab.rejection(() => create('banner')) !== undefined);
-    lab.expectEqual('its holders', entryOf('manager1', 'banner')?.holders, ['manager1']);
+    lab.expect('the command fails', lab.rejection(() => create('news')) !== undefined);
+    lab.expectEqual('its holders', entryOf('manager1', 'news')?.holders, ['manager1']);
 
     lab.say(
-      'The other two managers are a majority, and have a leader of their own. Its log lacks that entry.',
+      'The other two managers are a majority, and elect a leader of their own. Its log lacks that entry.',
       {
-        subject: 'entry banner',
-        zh: '另外两个管理节点构成多数，并有了自己的领导者。它的日志里没有那个条目。',
+        subject: 'entry news',
+        zh: '另外两个管理节点构成多数，并选出自己的领导者。它的日志里没有那个条目。',
       },
     );
     const hasNewLeader = () => ['manager2', 'manager3'].includes(lab.leader() ?? '');
     lab.until('a new leader', hasNewLeader, '5m');
     lab.wait('1s');
-    lab.expect('its log lacks the entry', entryOf(lab.untilLeader(), 'banner') === undefined);
+    lab.expect('its log lacks the entry', entryOf(lab.untilLeader(), 'news') === undefined);
 
     lab.say(
-      'The network is restored. The old leader discards its entry, so the command never takes effect.',
+      'The network is restored, but stalled connections take a while to resume. Then the old leader discards its entry, so the command never takes effect.',
       {
-        subject: 'entry banner',
-        zh: '网络恢复。原来的领导者丢弃它的条目，所以那条命令永远不会生效。',
+        subject: 'entry news',
+        zh: '网络恢复，但停滞的连接要过一会儿才恢复。随后原来的领导者丢弃它的条目，所以那条命令永远不会生效。',
       },
     );
     lab.heal();
-    lab.until('manager1 to discard the entry', () => entryOf('manager1', 'banner') === undefined, '5m');
+    lab.until('manager1 to discard the entry', () => entryOf('manager1', 'news') === undefined, '5m');
     lab.wait('1s');
     lab.expectEqual('the configs', lab.configs(), ['motd']);
   },

@@ -64,6 +64,25 @@ test('the filters name the excluded nodes, and the slots of an update share a st
   expect(update.slice(3, 5).map(({ merged }) => merged.length)).toEqual([1, 5]);
 });
 
+test('an old task that runs beside its replacement is told apart from it', async () => {
+  const steps = await stepsOf(`lab cluster --managers 1 --workers 0
+    docker service create --name web nginx:1
+    lab say Update; docker service update --image nginx:2 --update-order start-first web`);
+  expect(sentences(steps).join(' ')).toContain(
+    'runs nginx:2, beside nginx:1. The old task of web.1 on manager1 has stopped, and its replacement runs.',
+  );
+});
+
+test('the services of a chapter are drawn together once they exist, and a rejection is no failure', async () => {
+  const steps = await stepsOf(`lab cluster --managers 1 --workers 0
+    lab say Both; docker node update --label-add disk=ssd manager1; docker service create --name web nginx
+    docker service create --name db --constraint node.labels.disk==ssd postgres
+    docker node update --label-rm disk manager1; sleep 1`);
+  const drawn = steps.filter(({ event }) => event.what === 'started').map(({ subjects }) => subjects);
+  expect(drawn.map((each) => each.map(({ name }) => name))).toEqual([['web'], ['web', 'db']]);
+  expect(sentences(steps).join(' ')).toContain('db.1 on manager1 has been rejected');
+});
+
 test('a run without chapters has steps, also as a saved session', async () => {
   const { narration, ...plan } = storyOf(
     'lab cluster --managers 3 --workers 0; sleep 1; lab crash manager1; sleep 30',

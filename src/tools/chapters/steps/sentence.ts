@@ -10,6 +10,7 @@ import {
   isOnMajority,
   isTaskEvent,
   machinesOf,
+  printedBy,
   type Step,
   type StepEvent,
   type TaskEvent,
@@ -77,7 +78,7 @@ function wordsOf(event: StepEvent, step: Step, t: Texts): string {
     case 'caption':
       return t.chapters.translated(event) ?? event.text;
     case 'note':
-      return event.text;
+      return printedBy(event) === undefined ? event.text : t.longNote;
     case 'result':
       return t.result(event.hasFailed);
     case 'violated':
@@ -104,6 +105,7 @@ function taskGroupOf(last: TaskEvent, step: Step): TaskGroup {
         ({ length }) => length,
       ),
     ),
+    sharesSlot: all.every(({ sharesSlot }) => sharesSlot),
     replaced: all.every(({ replaced }) => replaced === last.replaced) ? last.replaced : undefined,
   };
 }

@@ -26,15 +26,15 @@ const changes: Partial<Record<TaskState, TaskEvent['what']>> = {
 const imageOf = ({ container }: ServiceSpec['task']): string => shortImage(container.image);
 const slotOf = ({ serviceId, slot, nodeId }: Task): string => `${serviceId} ${slot || nodeId}`;
 const hostOf = (state: Reader, id: string): string => state.get('node', id)?.description?.hostname ?? id;
+const isServing = (task: Task | undefined): boolean =>
+  task?.status.state === TaskState.Running && task.desiredState === TaskState.Running;
 
 export function watchServices(swarm: Swarm, onEvent: (event: ServiceEvent) => void): void {
   const { world } = swarm;
   const running = swarm.state()?.list('task') ?? [];
-  /** The image that has run last in each slot. */
-  const images = new Map(
-    running.flatMap((task) =>
-      task.status.state === TaskState.Running ? [[slotOf(task), imageOf(task.spec)]] : [],
-    ),
+  /** The task that has started last in each slot. */
+  const latest = new Map(
+    running.flatMap((task) => (task.status.state === TaskState.Running ? [[slotOf(task), task]] : [])),
   );
   watchCommits(world, ({ manager, events }) => {
     const state = reader(manager.store);
@@ -67,8 +67,9 @@ export function watchServices(swarm: Swarm, onEvent: (event: ServiceEvent) => vo
       if (what === undefined || (what === 'stopped' && before.status.state !== TaskState.Running)) continue;
       // A machine that returns reports the tasks that it has lost, which is old news once they are replaced.
       if (what === 'failed' && before.desiredState > TaskState.Running) continue;
-      const [image, former] = [imageOf(task.spec), images.get(slotOf(task))];
-      if (what === 'started') images.set(slotOf(task), image);
+      const other = latest.get(slotOf(task));
+      const [image, former] = [imageOf(task.spec), other && imageOf(other.spec)];
+      if (what === 'started') latest.set(slotOf(task), task);
       onEvent({
         what,
         ...common,
@@ -76,7 +77,9 @@ export function watchServices(swarm: Swarm, onEvent: (event: ServiceEvent) => vo
         machine: hostOf(state, task.nodeId),
         image,
         replaced: former === image ? undefined : former,
+        sharesSlot: other !== undefined && isServing(state.get('task', other.id)),
         error: task.status.err,
+        isRejected: task.status.state === TaskState.Rejected,
         rule: task.slot === 0 ? 'global' : placement.spread.length > 0 ? 'spread' : 'fewest tasks',
       });
     }

@@ -71,8 +71,11 @@ interface TaskChange {
   readonly image: string;
   /** The image that ran in its slot before, if that was another one. */
   readonly replaced: string | undefined;
+  /** Whether another task of its slot runs and is meant to: the old one at a start, or the new one at a stop. */
+  readonly sharesSlot: boolean;
   /** Docker's, or empty. */
   readonly error: string;
+  readonly isRejected: boolean;
   /** How the scheduler chooses its node. */
   readonly rule: 'global' | 'spread' | 'fewest tasks';
 }
@@ -99,6 +102,15 @@ export function isEntryEvent(event: StepEvent): event is EntryEvent {
 
 export function isOnMajority({ holders, managers }: Pick<EntryEvent, 'holders' | 'managers'>): boolean {
   return 2 * holders > managers;
+}
+
+/** Characters. A longer note would not fit above the picture. */
+const maxNote = 200;
+
+/** The text that an event shows in place of a picture. */
+export function printedBy(event: StepEvent): string | undefined {
+  if (event.what === 'result') return `$ ${event.line}\n${event.output}${event.omitted > 0 ? '\n…' : ''}`;
+  return event.what === 'note' && event.text.length > maxNote ? event.text : undefined;
 }
 
 /** The machines that the events of a step are about. */

@@ -16,8 +16,8 @@ const commands: readonly StepEvent['what'][] = ['line', 'timed-out', 'initialize
 const quietEnd = 2 * second;
 /** The number of commands in a chapter whose log entries are followed. */
 const maxEntries = 2;
-/** Characters. A longer note would not fit above the picture. */
-const maxNote = 200;
+/** The number of services that a step draws, if its chapter concerns several. */
+const maxServices = 3;
 
 /**
  * @param events those after `from`, in order of time
@@ -81,7 +81,7 @@ function chapterSteps(
   const printed = entries.flatMap((entry) =>
     entry.at > from &&
     ((entry.what === 'result' && (entry.hasFailed || !hasChanged(entry.line, entry.at))) ||
-      (entry.what === 'note' && entry.text.length <= maxNote))
+      entry.what === 'note')
       ? entry
       : [],
   );
@@ -124,13 +124,24 @@ function eventSteps(
   const [main] = subjects;
   // Events without a picture of their own, such as faults, show on the machines.
   const showsMachines = main !== undefined && viewOf(main) === 'machines' && main.kind !== 'task';
+  const services = groupsOf(
+    own.flatMap((each) => each?.filter(({ kind }) => kind === 'service') ?? []),
+    ({ name }) => name,
+  ).map(([first]) => first);
   const steps = groups.map((merged, i): ChapterStep => {
     const event = lastOf(merged);
+    // One service's task can be the reason for another's failure, so they are drawn together.
+    const together = services.filter(
+      ({ name }) =>
+        !events.some((each) => each.what === 'created' && each.service === name && each.at > event.at),
+    );
+    const isTogether = own[i]?.[0]?.kind === 'service' && services.length <= maxServices;
     return {
       at: event.at,
       event,
       merged,
-      subjects: own[i] ?? (showsMachines && event.what !== 'result' ? subjects : []),
+      subjects:
+        (isTogether ? together : own[i]) ?? (showsMachines && event.what !== 'result' ? subjects : []),
     };
   });
   return { steps, subjects };

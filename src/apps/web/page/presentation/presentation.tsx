@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { machinesOf, type Step } from '../../../../tools/chapters/steps/step.ts';
+import { machinesOf, printedBy, type Step } from '../../../../tools/chapters/steps/step.ts';
 import { useFit } from '../diagram/fit.ts';
 import { Scene } from '../diagram/subject/scene.tsx';
 import { HarnessLogs, harnessLogs } from '../panels/chapters.tsx';
@@ -151,25 +151,35 @@ function useKeys(move: (by: number) => void, leave: () => void): void {
 function Picture({ step }: { readonly step: Step | undefined }): JSX.Element {
   useFit();
   const event = step?.event;
+  const printed = event && printedBy(event);
+  const key = step && printed === undefined ? keyOf(step) : undefined;
   return (
     <main>
       {/* It is inert, because the menus and explanations that a click would open are in the sandbox. */}
       <div
         class={`stage ${isCaptioned.value ? 'has-subject' : 'free'}`}
         id="stage"
-        inert={event?.what !== 'result'}
+        inert={printed === undefined}
       >
-        {event?.what === 'result' ? (
-          <pre
-            class={`printed ${event.hasFailed ? 'failed' : ''}`}
-          >{`$ ${event.line}\n${event.output}${event.omitted > 0 ? '\n…' : ''}`}</pre>
+        {printed !== undefined ? (
+          <pre class={`printed ${event?.what === 'result' && event.hasFailed ? 'failed' : ''}`}>
+            {printed}
+          </pre>
         ) : (
           event && (harnessLogs.value === undefined ? <Scene /> : <HarnessLogs />)
         )}
-        {step?.subjects[0]?.kind === 'vote' && <p class="ring-key">{words.value.ringKey}</p>}
+        {key !== undefined && <p class="picture-key">{key}</p>}
       </div>
     </main>
   );
+}
+
+/** The line below a picture that says how to read it. */
+function keyOf({ subjects }: Step): string | undefined {
+  const [main] = subjects;
+  if (main?.kind === 'vote') return words.value.ringKey;
+  const isPartial = swarm.value?.services.some(({ name }) => !subjects.some((each) => each.name === name));
+  return main?.kind === 'service' && isPartial && isCaptioned.value ? words.value.servicesKey : undefined;
 }
 
 function Offers({ leave }: { readonly leave: () => void }): JSX.Element {

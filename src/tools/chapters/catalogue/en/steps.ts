@@ -29,13 +29,13 @@ const exclusions: Readonly<Record<Exclusion['reason'], (constraints: Names) => s
 
 /** The tasks of a global service have no numbers, so their machines tell them apart. */
 function tasksText({ names, machines, rule }: TaskGroup): string {
-  const hasPlace = rule === 'global' || (names.length === 1 && machines.length === 1);
+  const hasPlace = rule === 'global' || machines.length === 1;
   return listOf(names) + (hasPlace ? ` on ${listOf(machines, 6)}` : '');
 }
 
 const verb = (names: Names, singular: string, plural: string) => (names.length === 1 ? singular : plural);
 const has = (group: TaskGroup) => `${tasksText(group)} ${verb(group.names, 'has', 'have')}`;
-const repeats = ({ times }: TaskGroup) => (times > 1 ? ` ${times} more times` : '');
+const repeats = ({ times }: TaskGroup) => (times > 1 ? ` ${times} more times since the first` : '');
 
 export const stepTexts = {
   sentences: (sentences: Names, others: number) =>
@@ -45,13 +45,14 @@ export const stepTexts = {
   violated: (property: string) => `The property “${property}” is violated.`,
   result: (hasFailed: boolean): string =>
     hasFailed ? 'This command fails.' : 'A command prints its result.',
+  longNote: 'The run prints this text.',
 
   timeout: (machine: string, term: number, isFirst: boolean) =>
     `The random election timeout of ${machine} runs out${isFirst ? ' first' : ''}, so it starts term ${term} as a candidate.`,
   asks: (machine: string, term: number) =>
     `${machine} votes for itself in term ${term}, and asks the other managers for their votes.`,
   timeouts: (machine: string, times: number, term: number) =>
-    `The election timeout of ${machine} runs out ${times} more times, and it is now a candidate in term ${term}.`,
+    `The election timeout of ${machine} has run out ${times} more times since the first, and it is now a candidate in term ${term}.`,
   voted: (voters: Names, candidate: string, term: number) =>
     `${listOf(voters)} ${verb(voters, 'votes', 'vote')} for ${candidate}: ${verb(voters, 'it has', 'they have')} not voted in term ${term} yet, and the candidate's log is up to date.`,
   wins: (machine: string, term: number, votes: number, managers: number) =>
@@ -74,15 +75,18 @@ export const stepTexts = {
     placed: ({ all, service, machines, rule }: TaskGroup) =>
       rule === 'global'
         ? `The global service ${service} gets a task on ${listOf(machines, 6)}.`
-        : `The scheduler ${rule === 'spread' ? 'follows the placement preferences' : `prefers the nodes with the fewest tasks of ${service}`}, and places ${listOf(all.map(({ task, machine }) => `${task} on ${machine}`))}.`,
+        : `The scheduler ${rule === 'spread' ? 'follows the placement preferences' : `prefers eligible nodes with few tasks of ${service}`}, and places ${listOf(all.map(({ task, machine }) => `${task} on ${machine}`))}.`,
     started: (group: TaskGroup) =>
       group.replaced === undefined
         ? `${has(group)} started${repeats(group)}, with ${group.image}.`
-        : `${tasksText(group)} now ${verb(group.names, 'runs', 'run')} ${group.image}, in place of ${group.replaced}.`,
-    stopped: (group: TaskGroup) => `${has(group)} stopped running ${group.image}.`,
+        : `${tasksText(group)} now ${verb(group.names, 'runs', 'run')} ${group.image}, ${group.sharesSlot ? 'beside' : 'in place of'} ${group.replaced}.`,
+    stopped: (group: TaskGroup) =>
+      group.sharesSlot
+        ? `The old ${verb(group.names, 'task', 'tasks')} of ${has(group)} stopped, and ${verb(group.names, 'its replacement runs', 'their replacements run')}.`
+        : `${has(group)} stopped running ${group.image}.`,
     finished: (group: TaskGroup) => `${has(group)} finished${repeats(group)}.`,
     failed: (group: TaskGroup) =>
-      `${has(group)} failed${repeats(group)}, with ${group.image}: “${group.error}”.`,
+      `${has(group)} ${group.isRejected ? 'been rejected' : 'failed'}${repeats(group)}, with ${group.image}: “${group.error}”.`,
   },
 };
 

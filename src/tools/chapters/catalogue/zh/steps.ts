@@ -22,7 +22,7 @@ const exclusions: Readonly<Record<Exclusion['reason'], (constraints: readonly st
 const on = (machines: readonly string[]) => `${list(machines)}${machines.length > 4 ? '节点' : ' '}上`;
 
 function tasksText({ names, machines, rule }: TaskGroup): string {
-  const hasPlace = rule === 'global' || (names.length === 1 && machines.length === 1);
+  const hasPlace = rule === 'global' || machines.length === 1;
   return (hasPlace ? `${on(machines)}的 ` : '') + list(names);
 }
 
@@ -32,12 +32,13 @@ export const stepTexts: StepTexts = {
   end: '运行到此结束。如果当时发生了别的事呢？',
   violated: (property) => `性质“${property}”被违反。`,
   result: (hasFailed) => (hasFailed ? '这条命令失败了。' : '一条命令输出了结果。'),
+  longNote: '运行输出了这段文字。',
 
   timeout: (machine, term, isFirst) =>
     `${machine} 的随机选举超时${isFirst ? '最先' : ''}到期，于是它作为候选人开启任期 ${term}。`,
   asks: (machine, term) => `${machine} 在任期 ${term} 投票给自己，并向其他管理节点请求投票。`,
   timeouts: (machine, times, term) =>
-    `${machine} 的选举超时又到期了 ${times} 次，它现在是任期 ${term} 的候选人。`,
+    `${machine} 的选举超时在第一次之后又到期了 ${times} 次，它现在是任期 ${term} 的候选人。`,
   voted: (voters, candidate, term) =>
     `${list(voters)} 投票给 ${candidate}：在任期 ${term} 还没有投过票，而且候选人的日志足够新。`,
   wins: (machine, term, votes, managers) =>
@@ -58,17 +59,21 @@ export const stepTexts: StepTexts = {
     placed: ({ all, service, machines, rule }) =>
       rule === 'global'
         ? `全局服务 ${service} 在 ${on(machines)}得到任务。`
-        : `调度器${rule === 'spread' ? '按照放置偏好' : `优先选择 ${service} 任务最少的节点`}，分配如下：${list(
+        : `调度器${rule === 'spread' ? '按照放置偏好' : `在符合条件的节点中优先选择 ${service} 任务少的`}，分配如下：${list(
             all.map(({ task, machine }) => `${task} 到 ${machine}`),
             '，',
           )}。`,
     started: (group) =>
       group.replaced === undefined
-        ? `${tasksText(group)} ${group.times > 1 ? `又启动了 ${group.times} 次` : '已启动'}，镜像是 ${group.image}。`
-        : `${tasksText(group)} 现在运行 ${group.image}，取代了 ${group.replaced}。`,
-    stopped: (group) => `${tasksText(group)} 已停止运行 ${group.image}。`,
-    finished: (group) => `${tasksText(group)} ${group.times > 1 ? `又完成了 ${group.times} 次` : '已完成'}。`,
-    failed: (group) =>
-      `${tasksText(group)} ${group.times > 1 ? `又失败了 ${group.times} 次` : '失败了'}，镜像是 ${group.image}：“${group.error}”。`,
+        ? `${tasksText(group)} ${group.times > 1 ? `在第一次之后又启动了 ${group.times} 次` : '已启动'}，镜像是 ${group.image}。`
+        : `${tasksText(group)} 现在运行 ${group.image}，${group.sharesSlot ? `${group.replaced} 也还在运行` : `取代了 ${group.replaced}`}。`,
+    stopped: (group) =>
+      `${tasksText(group)} ${group.sharesSlot ? '的旧任务已停止，替代它的任务正在运行' : `已停止运行 ${group.image}`}。`,
+    finished: (group) =>
+      `${tasksText(group)} ${group.times > 1 ? `在第一次之后又完成了 ${group.times} 次` : '已完成'}。`,
+    failed: (group) => {
+      const ended = group.isRejected ? '被拒绝了' : '失败了';
+      return `${tasksText(group)} ${group.times > 1 ? `在第一次之后又${ended} ${group.times} 次` : ended}，镜像是 ${group.image}：“${group.error}”。`;
+    },
   },
 };

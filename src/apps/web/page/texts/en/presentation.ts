@@ -11,6 +11,7 @@ export const presentationTexts = {
   next: 'Next step',
   leave: 'Sandbox',
   ringKey: 'A follower counts down its election timeout. ● request, ○ response',
+  servicesKey: 'The tasks of other services are not drawn.',
   excluded: 'excluded',
   takeOver: 'Try it in the sandbox',
   otherScenario: 'Choose a scenario',

@@ -12,6 +12,7 @@ export const presentationTexts: typeof english = {
   next: '下一步',
   leave: '沙盒',
   ringKey: '跟随者的圆圈里是选举超时的倒计时。● 请求，○ 应答',
+  servicesKey: '其他服务的任务没有画出。',
   excluded: '已排除',
   takeOver: '到沙盒里试一试',
   otherScenario: '选择一个场景',
