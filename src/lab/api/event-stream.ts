@@ -6,6 +6,7 @@
 import { second } from '../../simulation/model/duration.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { type AnyEventKind, isOfKind, type LabEvent } from '../observe/events/lab-event.ts';
+import { isQuietStep, type ManagerMarks, marksOf } from '../observe/events/quiet-steps.ts';
 import { changesBetween, snapshotOf, type ViewSnapshot } from '../observe/events/view-changes.ts';
 import { watchEvents } from '../observe/events/watch-events.ts';
 import type { Session } from '../session/session.ts';
@@ -23,6 +24,7 @@ export class EventStream {
   #isWatching = false;
   /** The views after the last step; undefined while no `change` event is wanted. */
   #snapshot: ViewSnapshot | undefined;
+  #marks: ManagerMarks | undefined;
   /** What the outermost call of the lab is doing. */
   #activity: 'acting' | 'waiting' | undefined;
   #kept: AnyEvent[] = [];
@@ -132,22 +134,31 @@ export class EventStream {
   /** Call it before events become wanted. */
   #prepare(): void {
     const session = this.#session;
-    if (this.#wantsChanges) this.#snapshot ??= snapshotOf(session.swarm, undefined);
+    if (this.#wantsChanges) this.#snapshot ??= this.#viewsAfter(undefined, undefined);
     if (this.#isWatching) return;
     this.#isWatching = true;
     const isWanted = (): boolean => this.#snapshot !== undefined || this.#listeners.size > 0;
-    const watch = (): void => watchEvents(session.swarm, (events) => this.#onStep(events), isWanted);
+    const watch = (): void =>
+      watchEvents(session.swarm, (events, host) => this.#onStep(events, host), isWanted);
     watch();
     session.onWorldReplaced(() => {
       this.#drop();
       watch();
-      this.#onStep([]);
+      this.#onStep([], undefined);
     }, /* isFirst */ true);
   }
 
-  #onStep(others: readonly AnyEvent[]): void {
+  /** @param host the only machine that may have changed since `before`, if there is one */
+  #viewsAfter(before: ViewSnapshot | undefined, host: string | undefined): ViewSnapshot {
+    const { swarm } = this.#session;
+    if (before && this.#marks && host !== undefined && isQuietStep(this.#marks, swarm, host)) return before;
+    this.#marks = marksOf(swarm);
+    return snapshotOf(swarm, before);
+  }
+
+  #onStep(others: readonly AnyEvent[], host: string | undefined): void {
     const before = this.#snapshot;
-    const after = this.#wantsChanges ? snapshotOf(this.#session.swarm, before) : undefined;
+    const after = this.#wantsChanges ? this.#viewsAfter(before, host) : undefined;
     this.#snapshot = after;
     const events =
       before && after && before !== after ? others.concat(changesBetween(before, after)) : others;

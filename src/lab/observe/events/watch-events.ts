@@ -16,12 +16,13 @@ import { ChangeFeed, feedNotes } from './change-feed.ts';
 import type { LabEvent } from './lab-event.ts';
 
 /**
- * @param onStep receives the events of each step of the world, once all effects of that step are visible
+ * @param onStep receives the events of each step of the world, once all effects of that step are visible, and
+ * the machine that has handled it, unless it is a fault
  * @param isWanted while it returns false, no events are built
  */
 export function watchEvents(
   swarm: Swarm,
-  onStep: (events: readonly LabEvent[]) => void,
+  onStep: (events: readonly LabEvent[], host: string | undefined) => void,
   isWanted = (): boolean => true,
 ): void {
   const pending: LabEvent[] = [];
@@ -53,7 +54,7 @@ export function watchEvents(
     note: (host, note) => feed.note(host, note),
     handled: (event, state) => {
       feed.handled(event, state);
-      if (isWanted()) onStep(pending.splice(0));
+      if (isWanted()) onStep(pending.splice(0), event.kind === 'fault' ? undefined : event.to);
     },
   });
 }
