@@ -80,7 +80,7 @@ interface TaskChange {
   readonly rule: 'global' | 'spread' | 'fewest tasks';
 }
 
-export type NarrationEvent =
+type NarrationEvent =
   | Extract<SavedEntry, { readonly what: 'result' | 'note' }>
   | ({ readonly at: number } & (
       | /** An `opening` is the caption at the start of its chapter, before what it describes has happened. */

@@ -22,7 +22,7 @@ import {
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
 import { cases, isFullRun, rotated } from '../../../support/cases.ts';
 import { exerciseText } from '../../../tools/lessons/lessons.ts';
-import { barriers, describePage, phone } from './in-browser.ts';
+import { barriers, describePage } from './in-browser.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
 
 const { SHOTS: shots } = process.env;
