@@ -76,7 +76,13 @@ function noteStopping(
     session.properties.assertions.addCaveat(stoppingCaveat(text, condition.service));
 }
 
-/** @returns the description of the assertion, which has held */
+/** The conditions whose words are too terse, or too wide, to show what was found. */
+function hidesValue(condition: Condition): boolean {
+  if (condition.kind === 'running') return condition.comparison !== '=';
+  return ['tasks', 'managers', 'failed'].includes(condition.kind);
+}
+
+/** @returns the line of the assertion, which has held */
 export function* expectCondition(
   session: Session,
   words: readonly string[],
@@ -105,7 +111,7 @@ export function* expectCondition(
     if (part !== undefined) assertions.addCaveat(partlyTrueCaveat(description, part));
     noteStopping(description, { condition, probe }, isNegated, session);
     assertions.add({ text: description, condition });
-    return description;
+    return !given && hidesValue(condition) ? `${description} (${probe.found()})` : description;
   }
   const found = unavailable ?? probe.found();
   session.unmetExpectation = { words, isNegated, found };

@@ -68,6 +68,8 @@ export class Story implements Watcher<SwarmTypes> {
   readonly #taskNames = new Map<string, string>();
   /** When each manager last heard from a leader, or was the leader. */
   readonly #lastLeaderContact = new Map<string, number>();
+  /** Why a manager will campaign next, if the cause is not the silence of the leader. */
+  readonly #campaignCauses = new Map<string, string>();
   /** Election attempts of each manager since it last heard from a leader or won. */
   readonly #campaigns = new Map<string, number>();
   /** When each node was last reported unreachable. Its peers detect that within seconds of each other. */
@@ -143,8 +145,13 @@ export class Story implements Watcher<SwarmTypes> {
       this.#line('command', 'operator', `${event.to} hands its leadership to ${event.body.successor}`);
     else if (event.kind === 'command') this.#setupCommand(event.to, event.body);
     else if (event.kind === 'message' && event.body.kind === 'raft') {
-      const { kind } = event.body.message;
+      const { kind, term } = event.body.message;
+      if (kind === 'timeout-now') this.#campaignCauses.set(event.to, 'the leader hands over to it');
       if (kind !== 'append' && kind !== 'heartbeat') return;
+      const state = this.#world?.stateOf(event.to);
+      if (state?.role === 'node' && term < (state.manager?.raft.term ?? 0))
+        this.#campaignCauses.set(event.to, `it does not follow the leader of the older term ${term}`);
+      else this.#campaignCauses.delete(event.to);
       this.#lastLeaderContact.set(event.to, event.at);
       this.#campaigns.delete(event.to);
     }
@@ -240,19 +247,22 @@ export class Story implements Watcher<SwarmTypes> {
       case 'raft.campaign': {
         const campaigns = (this.#campaigns.get(host) ?? 0) + 1;
         this.#campaigns.set(host, campaigns);
+        const cause = this.#campaignCauses.get(host);
+        this.#campaignCauses.delete(host);
         if (campaigns > maxReportedCampaigns) {
           if (campaigns === maxReportedCampaigns + 1)
             this.#line('raft', host, 'keeps requesting votes (further attempts are not shown)');
           return;
         }
         const heard = this.#lastLeaderContact.get(host);
-        const why = heard === undefined ? '' : `: no leader heard for ${seconds(this.#now - heard)}`;
+        const why = cause ?? (heard === undefined ? '' : `no leader heard for ${seconds(this.#now - heard)}`);
         const asks = note.preVote ? 'asks whether it could win' : 'asks for votes in';
-        this.#line('raft', host, `${asks} term ${note.term}${why}`);
+        this.#line('raft', host, `${asks} term ${note.term}${why && `: ${why}`}`);
         return;
       }
       case 'raft.elected':
         this.#campaigns.delete(host);
+        this.#campaignCauses.delete(host);
         this.#terms.set(host, note.term);
         this.#line('raft', host, `wins the election of term ${note.term}`);
         return;

@@ -305,6 +305,36 @@ test('a leader that sees a later term reports it', () => {
   expect(texts).toContain('manager1 steps down: another manager is in term 3');
 });
 
+test('a candidate that hears a leader does not report its silence', () => {
+  const texts = story({ managers: 3 }, (lab) => {
+    lab.cut(['manager1', 'manager2'], ['manager3']);
+    lab.wait('2m');
+    lab.heal();
+    lab.until('manager1 to give way', () => lab.term('manager1') > 2);
+    lab.untilStableLeader();
+    lab.node.demote(lab.untilLeader());
+    lab.wait('5s');
+  }).join('\n');
+  expect(texts).toMatch(
+    /manager3 asks for votes in term \d+: it does not follow the leader of the older term 2/,
+  );
+  expect(texts).toMatch(/asks for votes in term \d+: the leader hands over to it/);
+  expect(texts).not.toMatch(/no leader heard for [0-8]\./);
+});
+
+test('a condition that has held shows the value that its words hide', () => {
+  const { lines } = passes(small, (lab) => {
+    lab.service.create('web', { image: 'nginx', replicas: 2 });
+    lab.untilConverged('web');
+    for (const condition of ['web.running >= 1', 'web.running = 2', 'tasks web 2']) lab.expect(condition);
+  });
+  expect(lines.filter(({ kind }) => kind === 'kept').map(({ text }) => text)).toEqual([
+    'web.running >= 1 (2 of web run)',
+    'web.running = 2',
+    'tasks web 2 (the managers count 2 running tasks)',
+  ]);
+});
+
 test('repeated election attempts are reported up to a limit', () => {
   const asks = (preVote: boolean): string[] =>
     story({ managers: 3, preVote }, (lab) => {
