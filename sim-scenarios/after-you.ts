@@ -53,7 +53,11 @@ export default [
         update,
       });
       lab.untilConverged('edge');
-      lab.expectEqual('the nodes of edge', new Set(lab.running('edge').map(({ node }) => node)).size, 3);
+      lab.expectEqual(
+        'the number of nodes that run edge',
+        new Set(lab.running('edge').map(({ node }) => node)).size,
+        3,
+      );
 
       lab.say(
         'The first new task needs port 80, which the three old tasks hold. It waits, and nothing fails or rolls back.',
@@ -64,7 +68,7 @@ export default [
       );
 
       lab.say(
-        'With stop-first, the old tasks stop, and two slots get their ports. The task that waited stays pending, although a port is free.',
+        'With stop-first, all three old tasks stop, but only two new ones run. The task that waited stays pending, although a port is free.',
       );
       lab.service.update('edge', { update: { order: 'stop-first' } });
       lab.untilUpdate('edge', 'completed');
@@ -100,7 +104,11 @@ export default [
       lab.node.update('manager1', { availability: 'drain' });
       lab.service.create('edge', { image: 'edge:1', replicas: 3, maxReplicasPerNode: 1, update });
       lab.untilConverged('edge');
-      lab.expectEqual('the nodes of edge', new Set(lab.running('edge').map(({ node }) => node)).size, 3);
+      lab.expectEqual(
+        'the number of nodes that run edge',
+        new Set(lab.running('edge').map(({ node }) => node)).size,
+        3,
+      );
 
       lab.say('The first new task finds no node below the limit. It waits, and nothing fails or rolls back.');
       expectBlockedUpdate(

@@ -65,7 +65,7 @@ export default {
     lab.expectEqual('workers that accept requests without a manager', open(lab), workers);
 
     lab.say(
-      'The manager returns. To change the port to host mode, it is first removed from the routing mesh. That replaces every task.',
+      'The manager returns. Before a change to host mode, the ingress port is removed. That replaces every task, and no node accepts requests.',
     );
     lab.restart('manager1');
     lab.untilStableLeader();
@@ -92,7 +92,7 @@ export default {
     lab.wait('3s');
     lab.expectEqual('nodes that accept requests', open(lab), homes());
     const reply = lab.request(`${homes()[0]}:8080`);
-    lab.expect('the container sees the client address', reply.client.startsWith('192.168.'));
+    lab.expect(`web sees ${reply.client}, the address of the client`, reply.client.startsWith('192.168.'));
 
     lab.say('A host port allows one task per node, so a fourth task does not fit on three workers.');
     lab.service.scale('web', 4);
@@ -100,7 +100,7 @@ export default {
     lab.wait('1m');
     lab.expectEqual('running tasks', lab.running('web').length, 3);
     lab.expectEqual(
-      'the error of the fourth task',
+      'the error of the task that does not fit',
       lab.tasks('web').find(({ state }) => state === 'pending')?.error,
       'no suitable node (host-mode port already in use on 3 nodes; scheduling constraints not satisfied on 1 node)',
     );

@@ -47,7 +47,7 @@ export default [
       lab.expectEqual('failed requests', traffic.failed, 0);
 
       lab.say(
-        'worker1 is powered off. The balancer marks it down after three failed health checks. Until then, a third of the requests fail.',
+        'worker1 is powered off. The balancer needs several seconds to mark it down. Until then, its share of the requests fails: one in three.',
       );
       const off = lab.traffic({ to: 'lb', perSecond: 60, timeout: '5s' });
       lab.wait('1s');
@@ -55,11 +55,11 @@ export default [
       const crashed = lab.seconds;
       lab.until('the balancer to mark worker1 down', () => balancer.up().length === 2);
       const out = lab.seconds - crashed;
-      lab.expect(`detection took 4 to 8 s (${out.toFixed(1)} s)`, out >= 4 && out <= 8);
+      lab.expect(`the balancer marked worker1 down after ${out.toFixed(1)} s`, out >= 4 && out <= 8);
       lab.wait('10s');
       off.stop();
       lab.expect(
-        `a third of the requests in that time failed with 503 (${off.httpErrors})`,
+        `${off.httpErrors} of the about ${Math.round(out * 60)} requests in those ${out.toFixed(1)} s failed with 503`,
         off.httpErrors > out * 15 && off.httpErrors < out * 25,
       );
     },
@@ -80,10 +80,11 @@ export default [
       );
       lab.node.update('worker1', { availability: 'drain' });
       lab.until('the balancer to mark worker1 down', () => balancer.up().length === 2);
+      lab.expectEqual('backends that are up', balancer.up(), ['worker2:8080', 'worker3:8080']);
       lab.wait('10s');
       traffic.stop();
       lab.expect(
-        `every third request failed with 503 until then (${traffic.httpErrors})`,
+        `${traffic.httpErrors} requests failed with 503 until the balancer marked worker1 down`,
         traffic.httpErrors > 60 && traffic.httpErrors < 160 && traffic.failed === traffic.httpErrors,
       );
 

@@ -28,7 +28,9 @@ export default {
   cluster: { managers: 1, workers: 3 },
 
   script(lab) {
-    lab.say('web runs on worker1 and worker2. Then worker3, whose disk is full, becomes available.');
+    lab.say(
+      'web runs on worker1 and worker2. Then worker3 becomes available, with a fault that does not show yet: a full disk.',
+    );
     lab.node.update('manager1', { availability: 'drain' });
     lab.node.update('worker3', { availability: 'pause' });
     lab.service.create('web', { image: 'web:1', replicas: 4 });
@@ -49,10 +51,15 @@ export default {
       'no space left on device',
     );
 
-    lab.say('worker3 now ranks last. The replacement for a killed task goes to another node.');
+    lab.say(
+      'After those failures, the scheduler avoids worker3, although it is empty. The replacement for a killed task is not tried there.',
+    );
     const { slot, node } = lab.running('web').find(({ slot: each }) => each < 5) ?? { slot: 0, node: '' };
     const again = follow(lab, slot, () => lab.at(node).kill(`web.${slot}`));
-    lab.expect('the replacement starts on the first attempt', again.length === 1 && again[0] !== 'worker3');
+    lab.expect(
+      `the replacement starts at the first attempt, on ${again[0]}`,
+      again.length === 1 && again[0] !== 'worker3',
+    );
 
     lab.say(
       'Six minutes later the failures have expired. The next replacement is tried on worker3 five times again.',

@@ -83,7 +83,7 @@ export default [
 
     script(lab) {
       begin(lab, { parallelism: 1, delay: '15s' });
-      release(lab, 'The first slot fails.');
+      release(lab, 'The first slot that gets it fails.');
       lab.until('the first crash', () => lab.tasks('app').some(({ state }) => state === 'failed'));
       lab.expectEqual('slots with app:2', slotsOf(lab, 'app:2'), 1);
 
@@ -96,7 +96,7 @@ export default [
       lab.expectEqual('slots with app:1', slotsOf(lab, 'app:1'), 3);
 
       lab.say(
-        'Repeating the update resumes it. Three slots are left, so the next failure is 1 of 3 and pauses it again.',
+        'Repeating the update resumes it. It counts only the three slots that are left, so the first failure among them, 1 of 3, pauses it again. The two earlier slots keep crashing.',
       );
       const before = lab.updateStatus('app')?.message;
       // The updater waits out its delay before it exits. Until then, the same spec does not start a new update.

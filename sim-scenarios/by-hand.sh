@@ -24,17 +24,20 @@ lab expect managers 3
 
 lab say 'worker1 gets labels, by which it can be found.'
 docker node update --label-add foo --label-add bar=baz worker1
+docker node inspect worker1 --format '{{.Spec.Labels}}'
 docker node ls --filter node.label=bar=baz
 test "$(docker node ls --filter node.label=bar=baz --format '{{.Hostname}}')" = worker1
 
 lab say 'web gets six tasks, one on each node.'
 docker service create -d --name web --replicas 6 nginx
 lab wait converged web
+docker service ps web --format '{{.Name}} on {{.Node}}'
 for node in $(docker node ls --format '{{.Hostname}}'); do lab expect tasks web 1 $node; done
 
 lab say 'worker2 is drained, so its task is replaced on another node.'
 docker node update --availability drain worker2
 lab wait converged web
+docker service ps web --format '{{.Name}} on {{.Node}}: {{.DesiredState}}'
 lab expect tasks web 0 worker2
 lab expect tasks web 6
 
@@ -43,6 +46,7 @@ ssh worker3 docker swarm leave --force
 lab wait node worker3 down
 docker node ls
 docker node rm worker3
+docker node ls --format '{{.Hostname}} {{.Status}}'
 lab wait converged web
 lab expect tasks web 6 --message 'six tasks of web run'
 test "$(docker node ls -q | wc -l)" -eq 5

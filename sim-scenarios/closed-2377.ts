@@ -34,7 +34,7 @@ export default [
     script(lab) {
       deploy(lab);
       const traffic = lab.traffic({ to: 'worker1:8080', perSecond: 10 });
-      lab.say('Port 2377 is closed on manager1, the leader. It remains leader for now and can still send.');
+      lab.say('Port 2377 is closed on manager1, the leader. Three seconds later it is still the leader.');
       lab.closePort('manager1', '2377');
       lab.wait('3s');
       lab.expectEqual('the leader', lab.leader(), 'manager1');
@@ -64,7 +64,7 @@ export default [
       lab.expect('node manager1 down');
 
       lab.say(
-        'The port is reopened. manager1 has campaigned in higher terms, and the others now see its term. That forces another election.',
+        'The port is reopened. manager1 has campaigned in higher terms. Within a minute, the leader learns of that and steps down, so there is another election.',
       );
       lab.openPort('manager1', '2377');
       // The leader's connection recovers at its next TCP retransmission, within 53 s.
@@ -85,7 +85,7 @@ export default [
       const before = ['worker1', 'worker2'].map((worker) => lab.containers(worker));
       const traffic = lab.traffic({ to: 'worker1:8080', perSecond: 10 });
       lab.say(
-        'Port 2377 is closed on the only manager. After 15 s without heartbeats, all workers are Down. Their containers keep serving requests.',
+        'Port 2377 is closed on the only manager. About 15 s after their last heartbeats, both workers are Down. The order to shut down cannot reach them, so their containers keep serving requests.',
       );
       lab.closePort('manager1', '2377');
       lab.untilNode('worker1', 'down');
@@ -113,7 +113,7 @@ export default [
       lab.expect('the join timed out', answer?.includes('Timeout was reached before node joined') === true);
 
       lab.say(
-        'The port is reopened. The workers now learn that their tasks were shut down, and stop the containers.',
+        'The port is reopened. The workers now learn that their tasks were shut down, and stop the old containers. Replacements start.',
       );
       lab.openPort('manager1', '2377');
       lab.untilNode('worker1', 'ready');

@@ -23,7 +23,7 @@ function deploy(lab: Lab): void {
   lab.untilConverged('web');
   lab.wait('1s');
   for (const node of nodes)
-    lab.expectEqual(`the error of a request to ${node}`, lab.request(`${node}:8080`).error, '');
+    lab.expect(`${node} accepts the request`, lab.request(`${node}:8080`).error === '');
 }
 
 /** Checks that docker shows a healthy swarm. */
@@ -33,7 +33,7 @@ function expectHealthyStatus(lab: Lab): void {
     lab.node.ls().every(({ status }) => status === 'ready'),
   );
   lab.expectEqual(
-    'docker service ps: running',
+    'running tasks in docker service ps',
     lab.service.ps('web').filter(({ state }) => state === 'running').length,
     2,
   );
@@ -86,7 +86,7 @@ export default [
     script(lab) {
       deploy(lab);
       lab.say(
-        'The gossip port, 7946 TCP and UDP, is closed on worker2. Its outgoing messages still arrive. No request fails, but worker2 gets fewer than half of them.',
+        'The gossip port, 7946 TCP and UDP, is closed on worker2. No request fails, but the other nodes take worker2 for dead at times, so it serves less than its half.',
       );
       lab.closePort('worker2', '7946');
       const traffic = lab.traffic({ to: 'manager1:8080', perSecond: 20 });
@@ -95,10 +95,7 @@ export default [
       expectHealthyStatus(lab);
       lab.expectEqual('failed requests', traffic.failed, 0);
       const share = (traffic.byNode.get('worker2') ?? 0) / traffic.answered;
-      lab.expect(
-        `worker2 is healthy, but served less than half of the requests (${(100 * share).toFixed(0)} %)`,
-        share < 0.45,
-      );
+      lab.expect(`worker2 served ${(100 * share).toFixed(0)} % of the requests`, share < 0.45);
     },
   },
 ] satisfies Scenario[];

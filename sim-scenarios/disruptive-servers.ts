@@ -45,7 +45,11 @@ function badCable(lab: Lab, hasPreVote: boolean): void {
     lab.wait('30s');
     const next = lab.untilLeader('5m');
     if (hasPreVote) lab.expectEqual('the term', lab.term(next), before.term);
-    else lab.expect('there was an election', lab.term(next) > before.term);
+    else
+      lab.expect(
+        `an election raised the term from ${before.term} to ${lab.term(next)}`,
+        lab.term(next) > before.term,
+      );
     before = settled(lab);
   }
 }
@@ -72,24 +76,27 @@ export default [
     script(lab) {
       const { term } = begin(lab);
       lab.say(
-        'manager3 can send but no longer receives. It campaigns in ever higher terms. TCP needs both directions, so its connections stall and the others never see those terms.',
+        'manager3 can send but no longer receives. It campaigns in ever higher terms, but the others keep their leader and their term: TCP needs both directions, so nothing reaches them.',
       );
       lab.cut(['manager1', 'manager2'], ['manager3']);
       lab.wait('2m');
       const asked = lab.term('manager3') - term;
       // The first campaign starts 9 to 20 s after the last heartbeat, then one every 10 to 19 s.
-      lab.expect(`manager3 campaigned 6 to 12 times (${asked})`, asked >= 6 && asked <= 12);
+      lab.expect(`manager3 campaigned ${asked} times`, asked >= 6 && asked <= 12);
 
       lab.expectEqual('the leader', lab.leader(), 'manager1');
       lab.expectEqual('the terms of the others', [lab.term('manager1'), lab.term('manager2')], [term, term]);
 
       lab.say(
-        'The link is restored. manager3 responds to the leader with its higher term, which forces an election.',
+        'The link is restored. Within a minute, the leader learns of the higher term of manager3 and steps down. An election follows.',
       );
       lab.heal();
       lab.until('the leader to step down', () => lab.leader() === undefined, '1m');
       const next = lab.untilLeader('5m');
-      lab.expect('the new term is higher than any term of manager3', lab.term(next) > term + asked);
+      lab.expect(
+        `the new term is ${lab.term(next)}, above the ${term + asked} that manager3 reached while cut off`,
+        lab.term(next) > term + asked,
+      );
       settled(lab);
     },
   },
@@ -116,14 +123,17 @@ export default [
       );
 
       lab.say(
-        'The link is restored. manager3 has a higher term than the leader, but the others refuse its certificate. So it never learns of its removal, and keeps campaigning.',
+        'The link is restored, but nobody answers manager3, because it is no longer a member. It keeps campaigning, unaware of its removal.',
       );
       lab.heal();
       const healedTerm = lab.term('manager3');
       lab.until('manager3 to campaign twice more', () => lab.term('manager3') > healedTerm + 1, '1m');
-      lab.expect('manager3 still runs its manager', lab.managers().includes('manager3'));
+      lab.expect(
+        `manager3 still acts as a manager, now in term ${lab.term('manager3')}`,
+        lab.managers().includes('manager3'),
+      );
 
-      lab.say('There is no election: the other two keep their leader and their term.');
+      lab.say('Its campaigns have no effect: the other two keep their leader and their term.');
       lab.wait('2m');
       lab.expectEqual('the leader', lab.leader(), 'manager1');
       lab.expectEqual('the terms of the others', [lab.term('manager1'), lab.term('manager2')], [term, term]);

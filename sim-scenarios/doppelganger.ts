@@ -25,7 +25,7 @@ export default {
     lab.expect('counter.running = 1');
 
     lab.say(
-      `${first} is isolated. Its container keeps running, while the manager starts a replacement on ${second}.`,
+      `${first} is isolated. The manager starts a replacement on ${second}. Its order to shut down cannot reach ${first}, so that container keeps running.`,
     );
     lab.isolate(first);
     lab.untilNode(first, 'down');
@@ -34,12 +34,14 @@ export default {
     lab.expectEqual(`containers on ${second}`, lab.containers(second), ['counter.1']);
     lab.expectEqual('running tasks according to docker', lab.running('counter').length, 1);
 
-    lab.say('Each container writes to its own local volume. Ten minutes later, both still run.');
+    lab.say('Each container counts to 1 in its own local volume. Ten minutes later, both still run.');
     lab.volume(first, 'data').write('count', '1');
     lab.volume(second, 'data').write('count', '1');
     lab.wait('10m');
+    for (const name of [first, second])
+      lab.expectEqual(`the count in the volume on ${name}`, lab.volume(name, 'data').read('count'), '1');
     lab.expectEqual(
-      'containers of counter.1',
+      'running containers of counter.1',
       [first, second].flatMap((name) => lab.containers(name)).length,
       2,
     );
@@ -49,12 +51,8 @@ export default {
     );
     lab.heal();
     lab.until('the old container to stop', () => lab.containers(first).length === 0);
+    lab.expectEqual(`containers on ${first}`, lab.containers(first), []);
     lab.expectEqual('the node of the remaining task', lab.container('counter.1').node, second);
     lab.expect('the remaining task is the replacement', lab.container('counter.1').taskId !== taskId);
-    lab.expectEqual(
-      'the counts in the two volumes',
-      [first, second].map((name) => lab.volume(name, 'data').read('count')),
-      ['1', '1'],
-    );
   },
 } satisfies Scenario;

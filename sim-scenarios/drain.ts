@@ -22,7 +22,7 @@ export default {
     lab.expect('leader manager1');
 
     lab.say(
-      'worker1 is drained. Both of its tasks stop at once, and their replacements then start elsewhere.',
+      'worker1 is drained. Both of its tasks are shut down together, and their replacements then start elsewhere.',
     );
     lab.node.update('worker1', { availability: 'drain' });
     let fewest = 6;
@@ -50,7 +50,7 @@ export default {
     lab.service.scale('web', 12);
     lab.untilConverged('web');
     lab.expectEqual('the tasks on worker2', on('worker2'), 3);
-    lab.expectEqual('the tasks on worker1 and worker3', on('worker1') + on('worker3'), 9);
+    lab.expectEqual('the tasks on worker1 and worker3 together', on('worker1') + on('worker3'), 9);
 
     lab.say('A task that fails on the paused worker2 is replaced on another node 5 s later.');
     const [victim] = lab.containers('worker2');
@@ -58,7 +58,10 @@ export default {
     lab.until('the task to fail', () => lab.running('web').length === 11);
     const died = lab.seconds;
     lab.untilConverged('web');
-    lab.expect('the replacement started after at least 5 s', lab.seconds - died >= 5);
+    lab.expect(
+      `the replacement started ${(lab.seconds - died).toFixed(1)} s after the failure`,
+      lab.seconds - died >= 5,
+    );
     lab.expectEqual('the tasks on worker2', on('worker2'), 2);
 
     lab.say('worker2 is active again, and no task moves back.');

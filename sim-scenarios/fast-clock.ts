@@ -30,7 +30,7 @@ export default [
       begin(lab);
       const tasks = lab.tasks('web').map(({ id }) => id);
       lab.say(
-        'The clock of worker1 runs ten times as fast. It sends a heartbeat every half second, which is harmless.',
+        'The clock of worker1 runs ten times as fast. Early heartbeats are harmless: five minutes later it is still ready, and keeps its tasks.',
       );
       lab.clock('worker1', { percent: 1000 });
       lab.wait('5m');
@@ -41,7 +41,7 @@ export default [
       );
 
       lab.say(
-        'The clock runs at a fifth of normal speed. Heartbeats are 22.5 to 27.5 s apart, and the leader waits at most 16.5 s. So it marks the running worker down, again and again.',
+        'The clock runs at a fifth of normal speed. The heartbeats of worker1 now come too late, so the leader marks the running worker down, again and again.',
       );
       lab.clock('worker1', { percent: 20 });
       for (const status of ['down', 'ready', 'down', 'ready', 'down'] as const)
@@ -68,7 +68,7 @@ export default [
       begin(lab);
       const term = lab.term('manager1');
       lab.say(
-        'The clock of manager2 runs four times as fast. Its election timeout is 2.5 to 5 s, and heartbeats arrive every second, so nothing changes.',
+        'The clock of manager2 runs four times as fast. The heartbeats of the leader still arrive in time, so the leader and the term stay the same.',
       );
       lab.clock('manager2', { percent: 400 });
       lab.wait('5m');
@@ -76,14 +76,14 @@ export default [
       lab.expectEqual('the term', lab.term('manager2'), term);
 
       lab.say(
-        'At 25 times the speed, its election timeout is 0.4 to 0.8 s. It campaigns before the next heartbeat arrives, and wins.',
+        'At 25 times the speed, manager2 waits less than a second for the leader. It campaigns between two heartbeats, and becomes the leader.',
       );
       lab.clock('manager2', { percent: 2500 });
       lab.until('manager2 to lead', () => lab.leader() === 'manager2', '10s');
-      lab.expect('the term increased', lab.term('manager2') > term);
+      lab.expect(`the term rose from ${term} to ${lab.term('manager2')}`, lab.term('manager2') > term);
 
       lab.say(
-        'Node heartbeats arrive every 5 s, which is two minutes by the clock of its dispatcher. It marks healthy nodes down, and replaces their tasks.',
+        'By the fast clock of the new leader, every heartbeat is late. It keeps marking healthy nodes down, and replaces their tasks.',
       );
       const called = () => workers.find((name) => status(lab, name) === 'down');
       lab.until('a worker to be marked down', () => called() !== undefined, '15s');
@@ -93,7 +93,9 @@ export default [
       const made = lab.tasks('web').length;
       lab.expect('healthy tasks were replaced', made > 4);
 
-      lab.say('The clock is corrected. manager2 remains the leader, and the nodes become ready again.');
+      lab.say(
+        'The clock is corrected. Deadlines that were already set may still mark a node down. Then the nodes stay ready, and manager2 remains the leader.',
+      );
       lab.clock('manager2', { percent: 100 });
       for (const name of workers) lab.untilNode(name, 'ready');
       lab.untilConverged('web');

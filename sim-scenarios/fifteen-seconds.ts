@@ -17,7 +17,7 @@ interface Times {
 
 function crash(lab: Lab): Times {
   lab.say(
-    'worker1 loses power. After three heartbeat periods of silence it is marked down, and its tasks are replaced.',
+    'worker1 loses power. It is marked down three heartbeat periods after its last heartbeat, so two to three after the crash. Its tasks are then replaced.',
   );
   lab.crash('worker1');
   const crashed = lab.seconds;
@@ -44,10 +44,14 @@ function pullCable(lab: Lab): boolean {
 }
 
 function begin(lab: Lab): void {
-  lab.say('web has two tasks on each worker. By default, a node sends the manager a heartbeat every 5 s.');
+  lab.say('web has two tasks on each worker. The heartbeat period of the nodes is the default, 5 s.');
   lab.service.create('web', { image: 'nginx:1.27', replicas: 6, constraints: ['node.role==worker'] });
   lab.untilConverged('web');
   for (const name of ['worker1', 'worker2', 'worker3']) lab.expect(`tasks web 2 ${name}`);
+  lab.expect(
+    'docker info shows a period of 5 seconds',
+    lab.docker('info').includes('Heartbeat Period: 5 seconds'),
+  );
 }
 
 export default [
@@ -58,8 +62,14 @@ export default [
     script(lab) {
       begin(lab);
       const { noticed, replaced } = crash(lab);
-      lab.expect('worker1 is down 8 to 16.6 s after the crash', noticed >= 8 && noticed <= 16.6);
-      lab.expect('its tasks are replaced after the restart delay of 5 s', replaced >= 5 && replaced < 8);
+      lab.expect(
+        `worker1 was marked down ${noticed.toFixed(1)} s after the crash, with a period of 5 s`,
+        noticed >= 8 && noticed <= 16.6,
+      );
+      lab.expect(
+        `its tasks ran again ${replaced.toFixed(1)} s later, which includes the restart delay of 5 s`,
+        replaced >= 5 && replaced < 8,
+      );
 
       lab.say(
         'worker1 returns, and worker2 is disconnected for 20 s. The manager cannot tell that from a crash, so worker2 loses its tasks.',
@@ -91,7 +101,10 @@ export default [
       lab.expectEqual('the tasks on worker2', lab.containers('worker2'), before);
 
       const { noticed } = crash(lab);
-      lab.expect('worker1 is down 58 to 91.6 s after the crash', noticed >= 58 && noticed <= 91.6);
+      lab.expect(
+        `worker1 was marked down ${noticed.toFixed(1)} s after the crash, with a period of 30 s`,
+        noticed >= 58 && noticed <= 91.6,
+      );
     },
   },
 ] satisfies Scenario[];

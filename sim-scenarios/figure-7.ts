@@ -28,26 +28,26 @@ export default {
 
   script(lab) {
     lab.say(
-      'Seven standalone Raft nodes have the logs of the figure. A log is shown as the terms of its entries.',
+      'Seven standalone Raft nodes have the logs of the figure. A log is shown as the terms of its entries, and one entry as term/index.',
     );
     const harness = lab.raft([
       { name: 'leader', log: leader, term: 7 },
       ...followers.map(({ name, log }) => ({ name, log, term: 7 })),
     ]);
 
-    lab.expectEqual(
-      'the number of different logs',
-      new Set(['leader', ...followers.map(({ name }) => name)].map((name) => harness.log(name).join())).size,
-      7,
-    );
+    for (const { name, log } of [{ name: 'leader', log: leader }, ...followers])
+      lab.expectEqual(`the log of ${name}`, harness.log(name), log);
 
-    lab.say('The top node campaigns in term 8. A node votes for it unless its own log is more up to date.');
+    lab.say(
+      'The node named leader campaigns in term 8. c and d refuse, because their logs are more up to date. It wins with the fourth vote, its own included.',
+    );
     harness.campaign('leader');
     for (const { name } of followers) {
       harness.exchange('leader', name);
-      if (name === 'b') lab.expect('three votes of seven are not enough', !harness.leads('leader'));
+      if (name === 'b')
+        lab.expect('three votes of seven, with its own, are not enough', !harness.leads('leader'));
     }
-    lab.expect('five votes of seven are enough', harness.leads('leader'));
+    lab.expect('it leads, with five votes of seven in the end', harness.leads('leader'));
     const made = [...leader, 8];
     lab.expectEqual('the log of the leader, with the first entry of its term', harness.log('leader'), made);
 

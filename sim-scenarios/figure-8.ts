@@ -28,27 +28,27 @@ function holders(harness: RaftHarness, term: number, index: number): number {
 /** Plays parts (a) to (c) of the figure. */
 function untilC(lab: Lab): RaftHarness {
   lab.say(
-    'Five standalone Raft nodes each have one committed entry of term 1. Entries are shown as term/index.',
+    'Five standalone Raft nodes each have one committed entry of term 1. An entry is shown as term/index, and a log as the terms of its entries.',
   );
   const harness = lab.raft(
     all.map((name) => ({ name, log: [1], commit: 1 })),
     { oneByOne: true },
   );
 
-  lab.expectEqual('the nodes that have 1/1', holders(harness, 1, 1), 5);
+  lab.expectEqual('the number of nodes that have 1/1', holders(harness, 1, 1), 5);
 
   lab.say('(a) S1 is elected in term 2. Its first entry, 2/2, reaches S2; then S1 crashes.');
   ask(harness, 'S1', 'S2', 'S3', 'S4', 'S5');
   harness.exchange('S1', 'S2');
   harness.crash('S1');
-  lab.expectEqual('the nodes that have 2/2', holders(harness, 2, 2), 2);
+  lab.expectEqual('the number of nodes that have 2/2', holders(harness, 2, 2), 2);
 
   lab.say(
     '(b) S3 and S4, whose logs are not ahead, elect S5 in term 3. S5 crashes before it replicates its entry 3/2.',
   );
   ask(harness, 'S5', 'S2', 'S3', 'S4');
   lab.expect('S5 leads', harness.leads('S5'));
-  lab.expectEqual('the nodes that have 3/2', holders(harness, 3, 2), 1);
+  lab.expectEqual('the number of nodes that have 3/2', holders(harness, 3, 2), 1);
   harness.crash('S5');
 
   lab.say('(c) S1 restarts. S3 and S4 have already voted in term 3, so S1 campaigns again in term 4.');
@@ -60,12 +60,12 @@ function untilC(lab: Lab): RaftHarness {
   lab.expect('S1 leads in term 4', harness.leads('S1') && harness.term('S1') === 4);
 
   lab.say(
-    'S1 resumes replication. S2 already has 2/2, and S3 receives it now. A majority has it, but S1 does not commit an entry of an earlier term.',
+    'S1 resumes replication. S2 already has 2/2 and gets 4/3, while S3 gets only 2/2. A majority has 2/2, but S1 does not commit an entry of an earlier term.',
   );
   harness.exchange('S1', 'S2');
   harness.exchange('S1', 'S3');
   harness.exchange('S1', 'S3');
-  lab.expectEqual('the nodes that have 2/2', holders(harness, 2, 2), 3);
+  lab.expectEqual('the number of nodes that have 2/2', holders(harness, 2, 2), 3);
   lab.expectEqual('the commit index of S1', harness.commit('S1'), 1);
   return harness;
 }
@@ -95,7 +95,7 @@ export default [
       harness.heartbeat('S5');
       harness.deliverAll();
       for (const name of all) lab.expectEqual(`the log of ${name}`, harness.log(name), [1, 3, 5]);
-      lab.expectEqual('the nodes that have 2/2', holders(harness, 2, 2), 0);
+      lab.expectEqual('the number of nodes that have 2/2', holders(harness, 2, 2), 0);
       lab.expectEqual('the commit index of S5', harness.commit('S5'), 3);
     },
   },
@@ -109,7 +109,7 @@ export default [
         '(e) Before it crashes, S1 also replicates 4/3, an entry of its own term, to S3. S1, S2 and S3 are a majority, so 4/3 is committed, and with it 2/2.',
       );
       harness.exchange('S1', 'S3');
-      lab.expectEqual('the nodes that have 4/3', holders(harness, 4, 3), 3);
+      lab.expectEqual('the number of nodes that have 4/3', holders(harness, 4, 3), 3);
       lab.expectEqual('the commit index of S1', harness.commit('S1'), 3);
 
       lab.say('S1 crashes, and S5 restarts. Its last entry, 3/2, is behind 4/3: only S4 votes for it.');

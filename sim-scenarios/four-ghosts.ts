@@ -33,17 +33,17 @@ export default {
     lab.until('the task to run', () => lab.running('web').length === 1);
     lab.swarm.setTaskHistoryLimit(2);
     lab.wait('10s');
-    lab.expectEqual('the rows', rows('web'), 5);
-    lab.say('The next crash creates a task, and the history of the slot is pruned.');
+    lab.expectEqual('the rows of docker service ps', rows('web'), 5);
+    lab.say('The next crash creates a task, and only then is the history pruned to two rows.');
     nextTask();
-    lab.expectEqual('the rows', rows('web'), 2);
+    lab.expectEqual('the rows of docker service ps', rows('web'), 2);
 
-    lab.say('A service with three restart attempts keeps four rows, regardless of the history limit.');
+    lab.say('A service with three restart attempts keeps four rows, although the history limit is 2.');
     lab.service.remove('web');
     lab.image('job:1', { exits: { after: '1s', code: 1 } });
     lab.service.create('job', { image: 'job:1', restart: { maxAttempts: 3, delay: '1s' } });
     lab.wait('2m');
-    lab.expectEqual('the rows', rows('job'), 4);
+    lab.expectEqual('the rows of docker service ps', rows('job'), 4);
     lab.expectEqual('running tasks', lab.running('job').length, 0);
   },
 } satisfies Scenario;

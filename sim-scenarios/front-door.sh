@@ -6,6 +6,8 @@ lab say 'web has a task on each worker, and publishes port 8080 on every node.'
 lab image web:1 --response-time 5ms
 docker service create -d --name web --replicas 3 -p 8080:80 --constraint node.role==worker web:1
 lab wait converged web
+docker service ps web --format '{{.Name}} on {{.Node}}'
+printf 'manager1:8080 is answered by '
 curl -s manager1:8080
 lab expect web responds
 
@@ -17,12 +19,13 @@ curl -s front
 lab load front:80 --rate 50 --for 10s --max-failed 0
 lab expect web responds via front
 
-lab say 'A drained node runs no tasks, but still forwards requests, so none fails.'
+lab say 'worker1 is drained. Its task moves, but the node still forwards requests, so none fails.'
 docker node update --availability drain worker1
 lab load front:80 --rate 50 --for 10s --max-failed 0
+docker service ps web --format '{{.Name}} on {{.Node}}: {{.DesiredState}}'
 lab expect tasks web 0 worker1
 
-lab say 'The balancer marks a dead machine down after three failed checks. Requests fail only until the balancer and the routing mesh have noticed.'
+lab say 'worker2 loses power. Some requests of the first 30 s fail, until the balancer and the routing mesh have noticed. In the next 10 s, none fails.'
 lab crash worker2
 lab load front:80 --rate 50 --for 30s
 lab load front:80 --rate 50 --for 10s --max-failed 0

@@ -43,14 +43,14 @@ export default [
 
     script(lab) {
       begin(lab);
-      lab.say('Docker refuses to let a manager leave, and suggests --force.');
+      lab.say('Docker refuses a plain docker swarm leave on a manager, and suggests --force.');
       lab.expectEqual(
         'docker swarm leave',
         lab.rejection(() => lab.at('manager4').swarm.leave()),
         leaving,
       );
       lab.say(
-        'With --force, two managers leave without notifying the others. They remain members of the Raft group, and cannot be removed.',
+        'With --force, two managers leave without notifying the others. They remain members of the Raft group, and cannot be removed until they are demoted.',
       );
       for (const name of gone) lab.at(name).swarm.leave({ force: true });
       for (const name of gone) lab.untilNode(name, 'down');
@@ -62,7 +62,7 @@ export default [
         'manager5 down Unreachable',
       ]);
       lab.expect(
-        'a Raft member cannot be removed, even with --force',
+        'even with --force, a manager must be demoted before it is removed',
         lab
           .refusal(() => lab.node.remove('manager4', { force: true }))
           ?.endsWith(

@@ -33,10 +33,7 @@ export default {
       { zh: '约束限制任务可以在哪里运行。这条约束只允许工作节点：manager1 上的任务停止，其余任务不会重启。' },
     );
     lab.service.update('agent', { constraints: ['node.role==worker'] });
-    lab.until(
-      'agent to leave manager1',
-      () => !lab.containers('manager1').some((name) => name.startsWith('agent')),
-    );
+    lab.until('agent to leave manager1', () => lab.tasks('agent').some(({ state }) => state === 'shutdown'));
     lab.expectEqual('the nodes of agent', nodesOf(), workers);
     lab.expect('the workers keep their tasks', workers.map(idOn).join() === before.join());
 
@@ -58,21 +55,24 @@ export default {
     lab.expect('the task on worker1 is a new one', idOn('worker1') !== before[0]);
 
     lab.say(
-      'worker2 loses power. Nodes send the manager a heartbeat message every 5 s. About 15 s after the last one, worker2 is marked down. Its task is not replaced.',
+      'worker2 loses power. Its heartbeats, the regular messages to the manager, stop, so it is marked down. No other node gets its task.',
       {
-        zh: 'worker2 断电。节点每 5 秒向管理节点发送一次心跳消息。最后一次心跳过后约 15 秒，worker2 被标记为下线。它的任务不会被替换。',
+        zh: 'worker2 断电。它定期发给管理节点的心跳消息随之停止，于是被标记为下线。其他节点不会接手它的任务。',
       },
     );
     lab.crash('worker2');
     const crashed = lab.seconds;
     lab.untilNode('worker2', 'down');
     const noticed = lab.seconds - crashed;
-    lab.expect('worker2 is down 8 to 16.5 s after the crash', noticed >= 8 && noticed <= 16.6);
+    lab.expect(
+      `worker2 was marked down ${noticed.toFixed(1)} s after the crash`,
+      noticed >= 8 && noticed <= 16.6,
+    );
     lab.wait('1m');
     lab.expectEqual('the nodes of the desired tasks', wanted(), ['worker1', 'worker3']);
 
-    lab.say('worker2 restarts, is marked ready, and gets a new task.', {
-      zh: 'worker2 重启，被标记为就绪，并得到新任务。',
+    lab.say('worker2 restarts and is marked ready. It reports its old task as failed, and gets a new one.', {
+      zh: 'worker2 重启，被标记为就绪。它报告旧任务已失败，并得到新任务。',
     });
     lab.restart('worker2');
     lab.untilNode('worker2', 'ready');

@@ -39,6 +39,7 @@ function loseQuorum(lab: Lab): void {
 function expectHealed(lab: Lab): void {
   const whole = () => lab.converged('web') && containers(lab) === 6;
   lab.until('the dead task to be replaced', whole, '15m');
+  lab.expectEqual('running containers', containers(lab), 6);
   lab.expect(
     'the dead task was replaced, not restarted',
     lab.tasks('web').some(({ state }) => state === 'failed'),
@@ -52,7 +53,9 @@ export default [
 
     script(lab) {
       loseQuorum(lab);
-      lab.say('The managers restart, and elect a leader. It learns of the dead container and replaces it.');
+      lab.say(
+        'The managers restart and elect a leader, which can take several elections. The leader learns of the dead container and replaces it.',
+      );
       lab.restart('manager2', 'manager3');
       lab.untilLeader('5m');
       expectHealed(lab);
@@ -72,7 +75,7 @@ export default [
       lab.untilLeader('2s');
       lab.expectEqual('the leader', lab.leader(), 'manager1');
       lab.say(
-        'The service and the nodes are preserved. The other two managers have lost their votes, and are marked down. So is a worker, for a moment, if it is slow to find manager1.',
+        'The service and the nodes are preserved. A node that does not report within about 30 s is marked down: the two lost managers, and any worker that is slow to find manager1.',
       );
       lab.expectEqual('the number of nodes', lab.nodes().length, 6);
       lab.expectEqual(
@@ -83,11 +86,14 @@ export default [
       for (const name of ['manager2', 'manager3']) {
         lab.untilNode(name, 'down');
         const down = lab.seconds - forced;
-        lab.expect(`a new leader waits 27 to 33 s for ${name} to report`, down >= 27 && down <= 33.2);
+        lab.expect(
+          `${name} was marked down ${down.toFixed(1)} s after the new cluster began`,
+          down >= 27 && down <= 33.2,
+        );
       }
 
       lab.say(
-        'They can be removed without being demoted. Once the workers have reconnected, web has six containers again.',
+        'The lost managers can be removed without being demoted. Once the workers have reconnected, web has six containers again.',
       );
       for (const name of ['manager2', 'manager3']) lab.node.remove(name);
       expectHealed(lab);
@@ -108,11 +114,14 @@ export default [
       lab.wait('12h');
       lab.expectEqual('running containers', containers(lab), 5);
 
-      lab.say('worker2 loses power and restarts. Its containers are not started again.');
+      lab.say(
+        'worker2 loses power and restarts. Its containers are not started again, so fewer than five are left.',
+      );
       const kept = containers(lab) - lab.containers('worker2').length;
       lab.crash('worker2');
       lab.restart('worker2');
       lab.wait('10m');
+      lab.expectEqual('containers on worker2', lab.containers('worker2'), []);
       lab.expectEqual('running containers', containers(lab), kept);
     },
   },

@@ -40,19 +40,24 @@ export default [
       cutOff(lab);
       const asked = lab.term('manager3') - before;
       // The first campaign starts 9 to 20 s after the last heartbeat, then one every 10 to 19 s.
-      lab.expect('the term of manager3 increased by 3 to 6', asked >= 3 && asked <= 6);
+      lab.expect(`the term of manager3 rose from ${before} to ${before + asked}`, asked >= 3 && asked <= 6);
 
       lab.say(
-        'The link is restored. Once TCP has retransmitted, manager3 answers a heartbeat with its higher term. The leader steps down, and there is an election.',
+        'The link is restored. Within a minute, the leader learns of the higher term of manager3 and steps down. An election follows, which manager3 cannot win with its shorter log.',
       );
       const term = lab.term('manager3');
       lab.heal();
       lab.until('the leader to step down', () => lab.leader() === undefined, '1m');
       const next = lab.untilLeader('5m');
-      lab.expect('the new term is higher than any term of manager3', lab.term(next) > term);
-      lab.expect('the new leader is one of the two that have the committed change', next !== 'manager3');
+      lab.expect(
+        `the new term is ${lab.term(next)}, above the ${term} that manager3 reached while cut off`,
+        lab.term(next) > term,
+      );
+      lab.expect(`the new leader is ${next}, which has the committed change`, next !== 'manager3');
 
-      lab.say('Once it has a leader again, the swarm is stable, and nothing is lost.');
+      lab.say(
+        'With a leader again, the swarm is stable for five minutes, and web still has the four tasks that it was scaled to.',
+      );
       const settled = lab.term(next);
       expectNothingLost(lab);
       lab.wait('5m');
@@ -76,7 +81,9 @@ export default [
       cutOff(lab);
       lab.expectEqual('the term of manager3', lab.term('manager3'), term);
 
-      lab.say('The link is restored. manager3 is still in the same term and follows the leader.');
+      lab.say(
+        'The link is restored. manager3 is ready again within a minute or so. The leader and the term stay the same.',
+      );
       lab.heal();
       expectNothingLost(lab);
       lab.wait('5m');

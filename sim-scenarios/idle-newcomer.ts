@@ -17,14 +17,14 @@ function addWorker(lab: Lab): void {
   lab.node.update('manager1', { availability: 'drain' });
   lab.service.create('web', { image: 'nginx:1.27', replicas: 6 });
   lab.untilConverged('web');
-  lab.expectEqual('the tasks on each worker', spread(lab), [3, 3, 0]);
+  lab.expectEqual('the tasks on worker1, worker2', spread(lab).slice(0, 2), [3, 3]);
 
   lab.say('A third worker joins. Ten minutes later it still has no tasks.');
   lab.addMachine('worker3');
   lab.at('worker3').swarm.join('manager1', lab.swarm.joinToken('worker'));
   lab.untilNode('worker3', 'ready');
   lab.wait('10m');
-  lab.expectEqual('the tasks on each worker', spread(lab), [3, 3, 0]);
+  lab.expectEqual('the tasks on worker1, worker2, worker3', spread(lab), [3, 3, 0]);
 }
 
 export default [
@@ -37,7 +37,7 @@ export default [
       lab.say('Two replicas are added. Both go to the new worker, which has the fewest tasks of web.');
       lab.service.scale('web', 8);
       lab.untilConverged('web');
-      lab.expectEqual('the tasks on each worker', spread(lab), [3, 3, 2]);
+      lab.expectEqual('the tasks on worker1, worker2, worker3', spread(lab), [3, 3, 2]);
     },
   },
   {
@@ -50,7 +50,7 @@ export default [
       const before = lab.running('web').map(({ id }) => id);
       lab.service.update('web', { force: true });
       lab.untilUpdate('web', 'completed');
-      lab.expectEqual('the tasks on each worker', spread(lab), [2, 2, 2]);
+      lab.expectEqual('the tasks on worker1, worker2, worker3', spread(lab), [2, 2, 2]);
       lab.expectEqual(
         'tasks that have not been restarted',
         lab.running('web').filter(({ id }) => before.includes(id)).length,

@@ -119,6 +119,7 @@ export default {
     lab.node.update('worker3', { availability: 'active' });
     lab.until('db to be off worker3', () => !lab.containers('worker3').includes('db.1'));
     lab.until('a pending task', () => newest('db')?.error === noNode);
+    lab.expectEqual('the containers on worker3', lab.containers('worker3'), []);
     lab.expectEqual(
       'the state of the task on worker3',
       lab.tasks('db').find(({ node }) => node === 'worker3')?.state,

@@ -14,7 +14,8 @@ clean nodes.csv | tail -n +2 | while IFS=, read -r -a values; do
   for ((i = 1; i < ${#columns[@]}; i++)); do args+=(--label-add "${columns[i]}=${values[i]}"); done
   docker node update "${args[@]}" "${values[0]}" >/dev/null
   # Without -n, ssh would read the rest of the table.
-  echo "$(ssh -n "${values[0]}" hostname): ${values[*]:1}"
+  printf '%s: ' "$(ssh -n "${values[0]}" hostname)"
+  docker node inspect "${values[0]}" --format '{{json .Spec.Labels}}'
 done
 
 for zone in a b; do
@@ -23,10 +24,11 @@ for zone in a b; do
   ((expected == found)) || { echo "zone $zone: $found nodes, not $expected" >&2; exit 1; }
 done
 
-lab say 'db needs the label disk=hdd, and web is spread over the zones.'
+lab say 'db needs the label disk=hdd, which worker3 has. web gets one task in zone a, and one in zone b.'
 docker service create -d --name db --constraint node.labels.disk==hdd -e POSTGRES_PASSWORD=secret postgres:16 >/dev/null
 docker service create -d --name web --replicas 2 --placement-pref spread=node.labels.zone --constraint node.role==worker nginx >/dev/null
 lab wait converged
+docker service ps db web --format '{{.Name}} on {{.Node}}'
 lab expect tasks db 1 worker3
 lab expect tasks web 1 worker1 --message 'zone a has one of the two tasks of web'
 lab expect tasks web 2

@@ -38,7 +38,9 @@ function waitThenRefuse(lab: Lab, host: string): void {
   const waited = lab.seconds - asked;
   lab.expect('the command took 20 s', waited >= 20 && waited < 20.1);
 
-  lab.say('After more than 10 s without a leader, docker node ls fails at once.');
+  lab.say(
+    'Once the manager has been without a leader for a while, docker node ls no longer waits, and fails at once.',
+  );
   lab.wait('10s');
   const askedAgain = lab.seconds;
   lab.expectEqual('docker node ls', list(lab, host), noLeader);
@@ -77,7 +79,7 @@ export default [
       lab.until('manager1 to step down', () => lab.leader() === undefined);
       const deposed = lab.seconds - crashed;
       lab.expect(
-        'manager1 stepped down 10 to 20 s after the last responses',
+        `manager1 stepped down ${deposed.toFixed(1)} s after the crash`,
         deposed >= 9.9 && deposed <= 20,
       );
       waitThenRefuse(lab, 'manager1');
@@ -97,7 +99,7 @@ export default [
     script(lab) {
       begin(lab);
       lab.say(
-        'The leader and a follower lose power. manager3 still forwards a command to the dead leader, so it fails after 20 s.',
+        'The leader and a follower lose power. A command on manager3 gets no answer from a leader, and fails after 20 s.',
       );
       lab.crash('manager1', 'manager2');
       waitThenRefuse(lab, 'manager3');

@@ -40,12 +40,17 @@ export default {
     const first = untilReplaced(lab, 'worker1');
     // The last heartbeat was up to 5.5 s old.
     lab.expect(
-      'worker1 was marked down within 16.6 s',
+      `worker1 was marked down ${(first.down - alone).toFixed(1)} s after the crash`,
       first.down - alone >= 8 && first.down - alone <= 16.6,
     );
-    lab.expect('its tasks were replaced 5 s later', first.whole - first.down >= 5);
+    lab.expect(
+      `its tasks ran again ${(first.whole - alone).toFixed(1)} s after the crash`,
+      first.whole - first.down >= 5,
+    );
 
-    lab.say('worker1 restarts, and a forced update gives each worker two tasks again.');
+    lab.say(
+      'worker1 restarts and reports its old tasks as failed. A forced update gives each worker two tasks again.',
+    );
     lab.restart('worker1');
     lab.untilNode('worker1', 'ready');
     lab.until('all settled');
@@ -55,7 +60,7 @@ export default {
     expectEvenSpread(lab);
 
     lab.say(
-      'Now the leader and worker1 lose power at the same time. Nothing is replaced before the election.',
+      'Now the leader and worker1 lose power at the same time. Nothing is replaced before the election, so four of the six tasks run.',
     );
     lab.crash('manager1', 'worker1');
     const together = lab.seconds;
@@ -68,10 +73,16 @@ export default {
     );
     const second = untilReplaced(lab, 'worker1');
     lab.expect(
-      'worker1 was marked down 27 to 33 s after the election',
+      `worker1 was marked down ${(second.down - led).toFixed(1)} s after the election`,
       second.down - led >= 27 && second.down - led <= 33.2,
     );
-    lab.expect('its tasks were replaced 5 s later', second.whole - second.down >= 5);
-    lab.expect('the outage was longer by more than 20 s', second.whole - together > first.whole - alone + 20);
+    lab.expect(
+      `its tasks ran again ${(second.whole - second.down).toFixed(1)} s later`,
+      second.whole - second.down >= 5,
+    );
+    lab.expect(
+      `the outage lasted ${(second.whole - together).toFixed(1)} s, against ${(first.whole - alone).toFixed(1)} s for the worker alone`,
+      second.whole - together > first.whole - alone + 20,
+    );
   },
 } satisfies Scenario;

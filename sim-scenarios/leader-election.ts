@@ -18,13 +18,16 @@ function loseLeader(lab: Lab): string {
   const next = lab.untilLeader('5m');
   const wait = lab.seconds - crashed;
   const terms = lab.term(next) - term;
-  lab.expect('the new leader is another machine, in a higher term', next !== old && terms > 0);
   lab.expect(
-    'the followers waited at least 9 s: their last heartbeat came up to 1 s before the crash',
-    wait >= 9,
+    `${next} leads in term ${term + terms}, after ${old} in term ${term}`,
+    next !== old && terms > 0,
   );
-  lab.expect('each election round started within 20 s', wait <= longestWait * terms + 1);
-  lab.expect('a quorum has voted for it', lab.raftState().filter(({ vote }) => vote === next).length >= 3);
+  lab.expect(
+    `the swarm had no leader for ${wait.toFixed(1)} s`,
+    wait >= 9 && wait <= longestWait * terms + 1,
+  );
+  const votes = lab.raftState().filter(({ vote }) => vote === next).length;
+  lab.expect(`${votes} of the 5 managers have voted for it, and the quorum is 3`, votes >= 3);
   return next;
 }
 
@@ -52,10 +55,10 @@ export default {
     );
 
     lab.say(
-      'The leader loses power, so its heartbeat, a message every second, stops. The last one came up to 1 s earlier, and 10 to 19 s after it a follower asks for votes in a new term. It needs a quorum: more than half of all managers.',
+      'The leader loses power, so its heartbeat, a message every second, stops. After 9 to 20 s of silence, a follower asks for votes in a new term. It needs a quorum: more than half of all managers.',
       {
         subject: 'vote',
-        zh: '领导者断电，它每秒一次的心跳消息随之停止。最后一次心跳过后 10 到 19 秒，某个跟随者在新的任期请求投票。它需要达到法定人数，即超过全部管理节点的半数。',
+        zh: '领导者断电，它每秒一次的心跳消息随之停止。沉默 9 到 20 秒之后，某个跟随者在新的任期请求投票。它需要达到法定人数，即超过全部管理节点的半数。',
       },
     );
     const second = loseLeader(lab);

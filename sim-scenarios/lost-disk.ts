@@ -52,7 +52,7 @@ export default {
     ]);
 
     lab.say(
-      'It joins as a new manager, so the quorum is 3 of 4. The old member even shows as reachable, because the new one responds at its address.',
+      'It joins as a new manager, so four are listed and the quorum is three. The old manager3 is down, but shows as reachable, because the new one responds at its address.',
     );
     lab.at('manager3').swarm.join('manager1', lab.swarm.joinToken('manager'));
     lab.untilNode('manager1', 'ready');
@@ -64,7 +64,9 @@ export default {
       'manager3 ready reachable',
     ]);
 
-    lab.say('manager2 fails. Three members would tolerate that, but two of four are not a majority.');
+    lab.say(
+      'manager2 fails. The old manager3 still counts but cannot vote, so two of four are left, and there is no leader.',
+    );
     lab.crash('manager2');
     lab.until('the leader to step down', () => lab.leader() === undefined);
     lab.wait('1m');
@@ -95,7 +97,7 @@ export default {
       'manager3 ready reachable',
     ]);
 
-    lab.say('manager2 fails once more. Two of three are a majority again.');
+    lab.say('manager2 fails once more. Two of three are a majority, so the swarm accepts commands.');
     lab.crash('manager2');
     lab.until('a leader', () => lab.leader() !== undefined && lab.leader() !== 'manager2', '5m');
     lab.wait('1m');

@@ -11,23 +11,34 @@ export default {
     const inspect = (host: string, field: string) =>
       lab.atLeader().docker(`node inspect ${host} -f '{{${field}}}'`).trim();
 
-    lab.say('worker1 gets a new address. No manager dials a worker, so it only has to connect again.');
+    lab.say(
+      'worker1 gets a new address. That needs no repair: a minute later the swarm lists it as ready, at the new address.',
+    );
     lab.changeAddress('worker1', '192.168.99.150');
     lab.wait('1m');
     lab.expectEqual('the address of worker1', inspect('worker1', '.Status.Addr'), '192.168.99.150');
+    lab.expect('node worker1 ready');
 
     lab.say(
       'manager3 gets a new address. The other managers keep dialling the old one, so it is unreachable.',
     );
     lab.changeAddress('manager3', '192.168.99.151');
     lab.wait('1m');
-    lab.expectEqual('manager3', inspect('manager3', '.ManagerStatus.Reachability'), 'unreachable');
+    lab.expectEqual(
+      'the manager status of manager3',
+      inspect('manager3', '.ManagerStatus.Reachability'),
+      'unreachable',
+    );
 
-    lab.say('A restart does not help: Raft keeps the old address, and manager3 stays unreachable.');
+    lab.say('A restart of Docker does not help: Raft keeps the old address, and manager3 stays unreachable.');
     lab.daemonRestart('manager3');
     lab.wait('1m');
     lab.expectEqual('its address in Raft', inspect('manager3', '.ManagerStatus.Addr'), '192.168.99.102:2377');
-    lab.expectEqual('manager3', inspect('manager3', '.ManagerStatus.Reachability'), 'unreachable');
+    lab.expectEqual(
+      'the manager status of manager3',
+      inspect('manager3', '.ManagerStatus.Reachability'),
+      'unreachable',
+    );
 
     lab.say('The operator demotes manager3 first, so that Raft stops counting it, and then removes it.');
     lab.atLeader().docker('node demote manager3');
@@ -47,6 +58,7 @@ export default {
 
     lab.say('The swarm tolerates the loss of a manager again.');
     lab.crash('manager1');
-    lab.expect('another manager leads', lab.untilLeader('5m') !== 'manager1');
+    const next = lab.untilLeader('5m');
+    lab.expect(`${next} takes over from manager1`, next !== 'manager1');
   },
 } satisfies Scenario;

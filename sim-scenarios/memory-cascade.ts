@@ -30,15 +30,24 @@ function loseWorker(lab: Lab, reserves: boolean): { readonly db: number; readonl
   });
   lab.untilConverged('api');
   for (const node of ['worker2', 'worker3']) lab.expect(`tasks api 1 ${node}`);
+  for (const [node, used] of [
+    ['worker1', '3GiB'],
+    ['worker2', '2GiB'],
+  ] as const) {
+    const usage = lab.at(node).docker("stats --no-stream --format '{{.MemUsage}}'").trim();
+    lab.expectEqual(`the memory of ${lab.containers(node)[0]}, and of ${node}`, usage, `${used} / 4GiB`);
+  }
 
   lab.say(
     `worker3 loses power. Its task moves ${reserves ? 'to the worker that has room' : 'next to db, which the kernel then kills for lack of memory (exit 137)'}.`,
   );
+  const killed = { db: 0, api: 0 };
+  lab.on('task', ({ task }) => {
+    if (task.error.includes('(137)')) killed[task.name === 'db.1' ? 'db' : 'api']++;
+  });
   lab.crash('worker3');
   lab.wait('1m');
-  const killed = (service: string): number =>
-    lab.tasks(service).filter(({ error }) => error.includes('(137)')).length;
-  return { db: killed('db'), api: killed('api') };
+  return killed;
 }
 
 export default [
@@ -46,7 +55,8 @@ export default [
     title: 'Memory cascade: a lost worker takes down the database on another one',
     cluster,
     script(lab) {
-      lab.expect('the kernel has killed the database more than once', loseWorker(lab, false).db > 1);
+      const { db } = loseWorker(lab, false);
+      lab.expect(`the kernel has killed db ${db} times`, db > 1);
     },
   },
   {

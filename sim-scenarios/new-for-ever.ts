@@ -22,7 +22,7 @@ export default {
         .toSorted();
 
     lab.say(
-      'The network small has eight addresses, of which the first, the last and the gateway are reserved. The service old needs three: for its virtual IP, its task and its node.',
+      'The service old starts on the network small, whose /29 subnet has room for only a few addresses.',
     );
     lab.network.create('small', { subnet: '10.9.0.0/29' });
     lab.service.create('old', { image: 'nginx:1.27', networks: ['small'], constraints });
@@ -30,11 +30,11 @@ export default {
     lab.expect('old.running = 1');
 
     lab.say(
-      'web needs three more addresses, but only two are left. A task stays in the state New, and shows no error.',
+      'web needs more addresses than are left. One of its two tasks stays in the state New, and shows no error.',
     );
     lab.service.create('web', { image: 'nginx:1.27', replicas: 2, networks: ['small'], constraints });
     lab.wait('30m');
-    lab.expect('a task of web is new', states('web').includes('new'));
+    lab.expect('a task of web is still New after 30 minutes', states('web').includes('new'));
     const stuck = lab.tasks('web').find(({ state }) => state === 'new');
     lab.expectEqual('its message and error', [stuck?.message, stuck?.error], ['created', '']);
     const why = lab.explain(stuck?.name ?? '');
@@ -50,14 +50,14 @@ export default {
     lab.service.create('big', { image: 'big:1', constraints });
     lab.service.create('db', { image: 'postgres:17', constraints: ['node.labels.disk==ssd'] });
     lab.wait('10s');
-    lab.expectEqual('big', states('big'), ['preparing']);
-    lab.expectEqual('db', states('db'), ['pending']);
+    lab.expectEqual('the state of big', states('big'), ['preparing']);
+    lab.expectEqual('the state of db', states('db'), ['pending']);
 
     lab.say(
-      'The service old is removed and releases its addresses. After 30 minutes in New, web runs within seconds.',
+      'The service old is removed and releases its addresses. The task that was New for 30 minutes runs within seconds.',
     );
     lab.service.remove('old');
     lab.untilConverged('web', '15s');
-    lab.expectEqual('web', states('web'), ['running', 'running']);
+    lab.expectEqual('the states of web', states('web'), ['running', 'running']);
   },
 } satisfies Scenario;

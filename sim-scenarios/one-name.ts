@@ -19,14 +19,15 @@ function deploy(lab: Lab, endpointMode: 'vip' | 'dnsrr'): void {
   lab.wait('1s');
 }
 
-/** Sends 300 requests. Returns the difference between the most and the fewest served by a task of db. */
-function unevenness(lab: Lab): number {
+/** Sends 300 requests. Checks whether the tasks of db serve equal shares. */
+function expectSpread(lab: Lab, isEven: boolean): void {
   const traffic = lab.traffic({ from: 'api.1', to: 'db:5432', every: '10ms' });
   lab.wait('2990ms');
   traffic.stop();
   lab.expectEqual('failed requests', traffic.failed, 0);
   const counts = [...traffic.byTask.values()];
-  return Math.max(...counts) - Math.min(...counts);
+  const gap = Math.max(...counts) - Math.min(...counts);
+  lab.expect(`the tasks of db served ${counts.join(', ')} requests`, isEven ? gap <= 1 : gap > 1);
 }
 
 export default [
@@ -38,9 +39,13 @@ export default [
       lab.say('The name db resolves to one virtual IP, which spreads requests evenly over three tasks.');
       deploy(lab, 'vip');
       const kept = lab.resolve('db', { from: 'api.1' });
-      lab.expectEqual('addresses of db', kept.length, 1);
-      lab.expectEqual('addresses of tasks.db', lab.resolve('tasks.db', { from: 'api.1' }).length, 3);
-      lab.expect('requests are spread evenly', unevenness(lab) <= 1);
+      lab.expect(`db resolves to ${kept.join(', ')}`, kept.length === 1);
+      lab.expectEqual(
+        'the number of addresses of tasks.db',
+        lab.resolve('tasks.db', { from: 'api.1' }).length,
+        3,
+      );
+      expectSpread(lab, true);
 
       lab.say(
         'An update replaces every task while a client uses the cached address. The virtual IP stays, so no request fails.',
@@ -77,8 +82,8 @@ export default [
       );
       deploy(lab, 'dnsrr');
       const kept = lab.resolve('db', { from: 'api.1' });
-      lab.expectEqual('addresses of db', kept.length, 3);
-      lab.expect('requests are spread less evenly than by a virtual IP', unevenness(lab) > 1);
+      lab.expect(`db resolves to ${kept.join(', ')}`, kept.length === 3);
+      expectSpread(lab, false);
 
       lab.say(
         'An update replaces every task. A client that resolves the name for each request is not affected.',
@@ -91,10 +96,10 @@ export default [
       lab.expectEqual('failed requests', asking.failed, 0);
 
       lab.say('A client that cached the addresses now has three dead ones.');
-      lab.expectEqual('docker service ps: running', lab.running('db').length, 3);
+      lab.expectEqual('running tasks of db, at new addresses', lab.running('db').length, 3);
       for (const address of kept) {
         const { error } = lab.request(`${address}:5432`, { from: 'api.1' });
-        lab.expect(`${address} is dead: ${error}`, error.startsWith('curl: (28) Connection timed out'));
+        lab.expect(`${address} is dead`, error.startsWith('curl: (28) Connection timed out'));
       }
 
       lab.say(

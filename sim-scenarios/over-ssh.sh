@@ -21,6 +21,7 @@ lab say 'The first machine starts the swarm.'
 address="$(on $FIRST "hostname -I | awk '{ print \$1 }'")"
 log "init at $address"
 on $FIRST docker swarm init --advertise-addr "$address" >/dev/null
+docker node ls
 lab expect leader $FIRST
 
 declare -A token

@@ -47,7 +47,7 @@ export default [
       lab.expectEqual('the image in the service spec', lab.inspect('web').spec.task.container.image, 'app:1');
 
       lab.say(
-        'Now a new container of app:1 exits too. The rollback counts only its two slots, so one failure is a ratio of 0.5 and pauses it.',
+        'Now new containers of app:1 exit too. The rollback counts only its two slots, so the first failure is a ratio of 0.5 and pauses it.',
       );
       for (const on of workers) lab.image('app:1', { exits: { after: '5s', code: 1 } }, { on });
       lab.untilUpdate('web', 'rollback_paused');

@@ -38,7 +38,7 @@ export default [
     script(lab) {
       crowd(lab);
       lab.say(
-        'worker2 is drained. Its four tasks stop at once, and their replacements wait for them. For a moment, none runs.',
+        'worker2 is drained. Its four tasks are shut down together, and their replacements wait for them. For a moment, none runs.',
       );
       lab.expectEqual('the minimum number of running containers', drain(lab), 0);
       lab.expectEqual('the containers on worker1', lab.containers('worker1').length, 4);

@@ -9,23 +9,25 @@ lab say 'The image is private, and the client logs in to its registry.'
 lab image $image --private
 echo secret | docker login --username me --password-stdin registry.example.com
 
-lab say "The credentials stay on the client. Every task is rejected with \"No such image\"."
+lab say "The credentials stay on the client. The tasks are rejected with \"No such image\"."
 docker service create -d --name app --replicas 3 $image
 lab wait 20s
 lab expect tasks app 0 --message 'no machine can pull the image, although the client is logged in'
-state | grep '^Rejected' | head -n 1
+state | grep '^Rejected' | head -n 3
+docker service ls
 state | grep -q "No such image: $image"
 
-lab say 'With --with-registry-auth, the service stores the credentials and sends them to the node of each task.'
+lab say 'With --with-registry-auth, the service stores the credentials and sends them to the nodes. All three tasks run.'
 docker service update -d --with-registry-auth --force app
 lab wait converged app
+docker service ls
 lab expect tasks app 3
 
-lab say 'The registry denies one machine anyway. Its tasks are rejected, and later attempts go to other nodes.'
+lab say 'The registry denies worker1 anyway. It rejects its tasks, and in the end all six run on other nodes.'
 other=registry.example.com/other:1
 lab image $other --denied --on worker1
 docker service create -d --name other --replicas 6 --with-registry-auth $other
 lab wait converged other
-docker service ps other --filter node=worker1
+docker service ps other --format '{{.Name}} on {{.Node}}: {{.CurrentState}} {{.Error}}'
 lab expect tasks other 6
 lab expect tasks other 0 worker1 --message 'no task of other runs where its image cannot be pulled'

@@ -43,7 +43,9 @@ export default {
     lab.expectEqual('the nodes of agent', nodes(), ['worker2', 'worker3']);
     lab.explain('why-not worker1 for agent');
 
-    lab.say('worker2 is paused before its label is removed. Constraints are not enforced on paused nodes.');
+    lab.say(
+      'worker2 is paused before its label is removed. Ten minutes later its task still runs, because constraints are not enforced on paused nodes.',
+    );
     lab.node.update('worker2', { availability: 'pause' });
     lab.node.update('worker2', { removeLabels: ['agent'] });
     lab.wait('10m');
@@ -61,7 +63,7 @@ export default {
     lab.expectEqual('the nodes of agent', nodes(), ['worker1', 'worker2', 'worker3']);
 
     lab.say(
-      'An update reserves 3 CPUs per task. worker3 has 2, and a global task cannot move to another node. The update waits there indefinitely.',
+      'An update reserves 3 CPUs per task. worker3 has 2, and a global task cannot move to another node. After 30 minutes the update still waits there.',
     );
     lab.service.update('agent', { reserveCpus: 3 });
     lab.until('a pending task', () =>
@@ -69,6 +71,7 @@ export default {
     );
     lab.wait('30m');
     const stuck = lab.tasks('agent').find(({ state }) => state === 'pending');
+    lab.expectEqual('the CPUs of worker3', Number(lab.at('worker3').docker('info -f {{.NCPU}}')), 2);
     lab.expectEqual('the node of the pending task', stuck?.node, 'worker3');
     lab.expectEqual('its error', stuck?.error, 'insufficient resources on 1 node');
     lab.expectEqual('the state of the update', lab.updateStatus('agent')?.state, 'updating');

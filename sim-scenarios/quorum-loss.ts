@@ -42,9 +42,9 @@ export default [1, 3, 5, 7].map((managers) => {
       if (tolerated > 0) {
         const failing = followers.slice(0, tolerated);
         lab.say(
-          `${tolerated} of ${managers} managers may fail. The other ${managers - tolerated} are a quorum, so web can still be scaled.`,
+          `${tolerated} of ${managers} managers may fail. The other ${managers - tolerated} are a quorum, so web can still be scaled.${tolerated > 1 ? ' A worker that was connected to a failed manager may be marked down for a moment.' : ''}`,
           {
-            zh: `${managers} 个管理节点中可以有 ${tolerated} 个故障。其余 ${managers - tolerated} 个达到法定人数，所以 web 仍能扩容。`,
+            zh: `${managers} 个管理节点中可以有 ${tolerated} 个故障。其余 ${managers - tolerated} 个达到法定人数，所以 web 仍能扩容。${tolerated > 1 ? '连接着故障管理节点的工作节点可能被短暂标记为下线。' : ''}`,
           },
         );
         lab.crash(...failing);
@@ -90,7 +90,10 @@ export default [1, 3, 5, 7].map((managers) => {
       lab.expect('has quorum');
       lab.expectEqual('running containers', containers(), wanted);
       if (managers > 1) {
-        lab.expect('web has 6 replicas, or the 9 of the failed change', wanted === 6 || wanted === 9);
+        lab.expect(
+          `web has ${wanted} replicas: the failed scaling ${wanted === 9 ? 'took effect' : 'was discarded'}`,
+          wanted === 6 || wanted === 9,
+        );
       }
     },
   };
@@ -120,10 +123,10 @@ function loseOneMore(lab: Lab, failing: readonly string[]): void {
   );
 
   lab.say(
-    "A change is an entry in the managers' log, and counts once a quorum has stored it. This change waits until the leader steps down.",
+    "A change is an entry in the managers' log, and counts once a quorum has stored it. This change waits until the leader steps down, and then reports an error.",
     {
       subject: 'entry',
-      zh: '变更是管理节点日志中的一个条目，达到法定人数的节点保存它之后才算数。这次变更一直等到领导者退位。',
+      zh: '变更是管理节点日志中的一个条目，达到法定人数的节点保存它之后才算数。这次变更一直等到领导者退位，然后报错。',
     },
   );
   lab.expectEqual(
@@ -132,7 +135,10 @@ function loseOneMore(lab: Lab, failing: readonly string[]): void {
     lostLeader,
   );
   const deposed = lab.seconds - lost;
-  lab.expect('the leader noticed within 20 s', deposed >= 9 && deposed <= 20.1);
+  lab.expect(
+    `the leader stepped down ${deposed.toFixed(1)} s after the quorum was lost`,
+    deposed >= 9 && deposed <= 20.1,
+  );
 
   lab.say('Now there is no leader, and no election can be won. A command waits for 20 s and then fails.', {
     subject: 'quorum',
@@ -144,10 +150,13 @@ function loseOneMore(lab: Lab, failing: readonly string[]): void {
   lab.expect('the command took 20 s', waited >= 20 && waited < 20.1);
   lab.expect('there is no leader', lab.leader() === undefined);
 
-  lab.say('After more than 10 s without a leader, commands fail at once.', {
-    subject: 'quorum',
-    zh: '没有领导者超过 10 秒之后，命令会立即失败。',
-  });
+  lab.say(
+    'Once the manager has been without a leader for a while, commands no longer wait, and fail at once.',
+    {
+      subject: 'quorum',
+      zh: '管理节点失去领导者一段时间之后，命令不再等待，而是立即失败。',
+    },
+  );
   const askedAgain = lab.seconds;
   lab.expectEqual('docker node ls', refusedList(lab, 'manager1'), noLeader);
   lab.expect('the command took less than 0.1 s', lab.seconds - askedAgain < 0.1);

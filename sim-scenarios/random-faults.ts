@@ -113,7 +113,9 @@ export default {
     lab.untilConverged();
     lab.expect('all converged');
 
-    lab.say('Random faults and commands follow each other.');
+    lab.say(
+      'For ten minutes, random faults, repairs and commands follow each other. A repair goes to every machine, whether it has failed or not.',
+    );
     const blank = new Set<string>();
     for (let round = 1; round * pace < minutes * 60; round++) {
       lab.wait(`${pace / 2 + lab.random('pause', pace)}s`);

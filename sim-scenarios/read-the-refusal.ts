@@ -33,6 +33,7 @@ export default {
     });
     lab.untilConverged('edge');
     lab.expect('tasks edge 1 worker4');
+    lab.expectEqual('the CPUs of worker3', Number(lab.at('worker3').docker('info -f {{.NCPU}}')), 1);
 
     lab.say(
       'api needs two CPUs, host port 80 and the label rack=large. No node has all three, and the error counts each node under one reason.',
@@ -49,8 +50,11 @@ export default {
 
     lab.say('lab explain names the nodes, and the reasons why each is rejected.');
     const { nodes = [] } = lab.explain('api.1');
-    const reasons = (name: string) => nodes.find(({ node }) => node === name)?.rejected ?? [];
-    lab.expectEqual('why worker3 is rejected', reasons('worker3'), ['1 of 2 CPU unreserved']);
+    const reasons = (name: string) => {
+      const row = nodes.find(({ node }) => node === name);
+      return row?.reasons ?? row?.rejected;
+    };
+    lab.expectEqual('why worker3 is rejected', reasons('worker3'), ['1 CPU free (needs 2)']);
     lab.expectEqual('why worker4 is rejected', reasons('worker4'), ['host port in use']);
     lab.expectEqual('why manager1 is rejected', reasons('manager1'), [
       'drain',

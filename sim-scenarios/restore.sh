@@ -12,12 +12,16 @@ docker service create -q --name web --replicas 2 --constraint node.role==worker 
 address() { docker node inspect self --format '{{.ManagerStatus.Addr}}'; }
 ready_workers() { docker node ls --filter role=worker --format '{{.Status}}' | grep -c Ready || true; }
 old=$(address)
+docker node ls
+for node in spare second; do echo "swarm on $node: $(docker --context $node info --format '{{.Swarm.LocalNodeState}}')"; done
 lab expect managers 1
 
 lab say 'The only manager is backed up, and then lost.'
 ssh manager1 'systemctl stop docker; tar cf /tmp/backup.tar -C /var/lib/docker swarm'
 scp manager1:/tmp/backup.tar backup.tar
+ls backup.tar
 lab crash manager1
+if docker node ls; then exit 1; fi
 lab expect --not has quorum --message 'the swarm has no quorum'
 
 restore() {
@@ -35,7 +39,7 @@ restore spare
 [ "$(ready_workers)" = 0 ]
 lab expect node worker1 down
 
-lab say 'The new manager, second, counts for the quorum as soon as it joins, but responds to the old address. The swarm loses its leader.'
+lab say 'The new manager, second, tries to join, and times out because it sends its responses to the old address. It already counts for the quorum, so the swarm loses its leader.'
 docker --context second swarm join --token "$(docker swarm join-token -q manager)" spare:2377 || true
 sleep 30
 if docker node ls; then exit 1; fi

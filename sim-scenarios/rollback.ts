@@ -34,7 +34,7 @@ export default {
       rollback: { parallelism: 2, monitor: '20s', maxFailureRatio: 0.2 },
     });
     lab.untilConverged('web');
-    lab.expectEqual('the number of tasks with app:1', count('app:1'), 5);
+    lab.expectEqual('tasks that run app:1', count('app:1'), 5);
 
     lab.say(
       'app:2 exits 10 s after it starts. Two tasks are updated, and both fail. 2 of 5 is more than the ratio allows, so the update pauses.',
@@ -66,7 +66,7 @@ export default {
     stopCounting();
     lab.expect(`the other two slots kept crashing (${crashes} times)`, crashes >= 4);
     lab.expectEqual('the state of the update', lab.updateStatus('web')?.state, 'paused');
-    lab.expectEqual('the number of tasks with app:1', count('app:1'), 3);
+    lab.expectEqual('tasks that run app:1', count('app:1'), 3);
 
     lab.say(
       'A rollback restores the previous definition of the service, its spec. It replaces only the tasks that differ.',
@@ -75,7 +75,7 @@ export default {
     const untouched = lab.running('web').filter(({ image }) => image === 'app:1');
     lab.service.rollback('web');
     lab.untilUpdate('web', 'rollback_completed');
-    lab.expectEqual('the number of tasks with app:1', count('app:1'), 5);
+    lab.expectEqual('tasks that run app:1', count('app:1'), 5);
     lab.expect(
       'the three tasks that had app:1 still run',
       untouched.every(({ id }) => lab.running('web').some((task) => task.id === id)),
@@ -93,7 +93,7 @@ export default {
     lab.untilUpdate('web', 'rollback_started');
     lab.expectEqual('the image in the service spec', lab.inspect('web').spec.task.container.image, 'app:1');
     lab.untilUpdate('web', 'rollback_completed');
-    lab.expectEqual('the number of tasks with app:1', count('app:1'), 5);
+    lab.expectEqual('tasks that run app:1', count('app:1'), 5);
 
     lab.say('An automatic rollback uses up the previous spec, so Docker refuses a further rollback.', {
       subject: 'service web',
@@ -119,7 +119,7 @@ export default {
     lab.image('app:3', {}, { on: 'worker1' });
     lab.untilUpdate('web', 'completed');
     lab.untilConverged('web');
-    lab.expectEqual('the number of tasks with app:3', count('app:3'), 5);
+    lab.expectEqual('tasks that run app:3', count('app:3'), 5);
     lab.expectEqual(
       'the nodes of web',
       lab

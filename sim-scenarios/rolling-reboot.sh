@@ -3,14 +3,16 @@
 # costs no write. The leader goes last, so that there is only one election.
 set -euo pipefail
 
-lab say 'web has four replicas, of which two must run at all times.'
+lab say 'web has four replicas. The script requires that at least two keep running.'
 docker service create -d --name web --replicas 4 -p 8080:80 nginx >/dev/null
 lab wait converged web
 lab property 'web.running >= 2'
 lab property 'has quorum within 30s'
+docker service ls
 lab expect tasks web 4
 
 state() { docker node inspect "$1" --format '{{.Status.State}} {{with .ManagerStatus}}{{.Reachability}}{{end}}'; }
+show() { docker node ls --filter "name=$1" --format '{{.Hostname}}: {{.Status}}, {{.Availability}}'; }
 managers() { docker node ls --filter role=manager --format '{{.ManagerStatus}} {{.Hostname}}' | sed -n "s/^$1 //p" | sort; }
 
 wait_for() {
@@ -34,11 +36,15 @@ for node in $(docker node ls --filter role=worker --format '{{.Hostname}}' | sor
   docker node update --availability drain "$node" >/dev/null
   wait_for "waiting for $node to drain" is_empty "$node"
   wait_for 'waiting for the replacements' is_whole
+  show "$node"
   # The reboot drops the ssh connection.
   ssh "$node" sudo reboot || test $? -eq 255
   wait_for "waiting for $node to go down" is_gone "$node"
+  show "$node"
   wait_for "waiting for $node to return" is_back "$node"
   docker node update --availability active "$node" >/dev/null
+  show "$node"
+  printf 'a request is answered by '
   curl -fsS "$other:8080"
   lab expect node "$node" ready
 done

@@ -68,7 +68,7 @@ export default {
     const begun = lab.seconds;
     lab.service.update('web', { image: 'nginx:1.28' });
     const first = watchUpdate(lab, 'nginx:1.28', 4);
-    lab.expect('at least two of four tasks ran throughout', first.fewest >= 2 && first.fewest < 4);
+    lab.expect(`at the lowest, ${first.fewest} of 4 tasks ran`, first.fewest >= 2 && first.fewest < 4);
     lab.expect('at most four tasks ran', first.most === 4);
     lab.expect('the last two slots waited for the delay', first.up - begun > 10);
 
@@ -81,7 +81,10 @@ export default {
     );
     lab.untilUpdate('web', 'completed');
     const wait = lab.seconds - first.up;
-    lab.expect(`completed 21 s after the last task was up (${wait.toFixed(2)} s)`, about(wait, 21));
+    lab.expect(
+      `the update completed ${wait.toFixed(1)} s after the last task was up: a delay of 10 s, then 11 s of monitoring`,
+      about(wait, 21),
+    );
 
     lab.say(
       'With start-first, the old task stops once the new container has started. This time the parallelism is 1, with no delay. At least four tasks run throughout.',
@@ -96,7 +99,10 @@ export default {
     });
     const second = watchUpdate(lab, 'nginx:1.29', 4);
     lab.expect('four tasks ran throughout', second.fewest === 4);
-    lab.expect('a fifth task ran during the update', second.most > 4);
+    lab.expect(
+      `at the highest, ${second.most} tasks ran, counting old ones that were still stopping`,
+      second.most > 4,
+    );
 
     lab.say('Without a delay, the update completes when the monitor period of 5 s ends.', {
       subject: 'update web',
@@ -104,7 +110,7 @@ export default {
     });
     lab.untilUpdate('web', 'completed');
     const pause = lab.seconds - second.up;
-    lab.expect(`completed 5 s after the last task was up (${pause.toFixed(2)} s)`, about(pause, 5));
+    lab.expect(`the update completed ${pause.toFixed(1)} s after the last task was up`, about(pause, 5));
 
     lab.say('A new label or a fifth slot changes no existing task, so neither starts an update.', {
       subject: 'service web',

@@ -22,7 +22,11 @@ export default {
     lab.say('worker1 leaves the swarm. It stays in the node list as down.');
     lab.at('worker1').swarm.leave();
     lab.untilNode('worker1', 'down');
-    lab.expectEqual('nodes named worker1', entries().length, 1);
+    lab.expectEqual(
+      'the entries of worker1 in docker node ls',
+      entries().map(({ status }) => status),
+      ['down'],
+    );
 
     lab.say('It joins again, which adds a second entry with the same name, a new ID and no labels.');
     lab.at('worker1').swarm.join('manager1', lab.swarm.joinToken('worker'));
@@ -34,7 +38,8 @@ export default {
     const fresh = now.find(({ status }) => status === 'ready');
     const ghost = now.find(({ status }) => status === 'down');
     lab.expectEqual('the ID of the down node', ghost?.id, before?.id);
-    lab.expectEqual('labels of the ready node', fresh?.labels.size, 0);
+    lab.expect(`the ready node has a new ID, ${fresh?.id}`, fresh?.id !== before?.id);
+    lab.expectEqual('the number of labels of the ready node', fresh?.labels.size, 0);
 
     lab.say(
       'db stays pending, because only the old node has the label. The name worker1 is now ambiguous, so it cannot be used to add the label.',

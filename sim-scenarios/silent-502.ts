@@ -31,8 +31,14 @@ function deploy(lab: Lab, replicas: number): void {
   lab.expect(`web.running = ${replicas}`);
 }
 
+function expectExitCodes(lab: Lab, tasks: readonly { readonly id: string }[], code: number): void {
+  const ids = tasks.map(({ id }) => id).join(' ');
+  const codes = lab.docker(`inspect -f {{.Status.ContainerStatus.ExitCode}} ${ids}`).trim().split('\n');
+  lab.expectEqual('the exit codes of the old tasks', codes.map(Number), [code, code]);
+}
+
 const cluster = { managers: 1, workers: 2 };
-const twoReplicas = 'web has two replicas. During the update, a client sends it 50 requests per second.';
+const twoReplicas = 'web has two replicas behind port 8080.';
 /** A program that starts listening after 8 s. */
 const slow = { serves: { after: '8s' } };
 const slowWithCheck = { ...slow, health: { after: '8s' } };
@@ -46,7 +52,7 @@ export default [
       lab.say(twoReplicas);
       deploy(lab, 2);
       lab.say(
-        'The new version starts at once and listens 8 s later. Without a health check it gets requests before it listens, and refuses them.',
+        'web:2 is slow to start listening, and has no health check. Its tasks count as running at once, so many requests are refused, while the update completes without an error.',
       );
       lab.image('web:2', slow);
       const traffic = update(lab, 'web:2', 'stop-first');
@@ -66,7 +72,7 @@ export default [
       lab.say(twoReplicas);
       deploy(lab, 2);
       lab.say(
-        'The health check passes once the program listens. Only then is the task running and added to the routing mesh. An old task leaves the routing mesh before it stops, so no request fails.',
+        'The slow web:2 now has a health check. A new task counts as running only once it is healthy, about 10 s after its start. The update waits for that, and no request fails.',
       );
       lab.image('web:2', slowWithCheck);
       const traffic = update(lab, 'web:2', 'stop-first');
@@ -82,7 +88,7 @@ export default [
     cluster,
 
     script(lab) {
-      lab.say('web has one replica. During each update, a client sends it 50 requests per second.');
+      lab.say('web has one replica behind port 8080.');
       deploy(lab, 1);
       lab.say(
         'Stop-first: the only task stops before the new one starts. Requests are refused until it is healthy.',
@@ -90,10 +96,7 @@ export default [
       lab.image('web:2', slowWithCheck);
       const gap = update(lab, 'web:2', 'stop-first');
       const seconds = gap.refused / 50;
-      lab.expect(
-        `the outage was longer than the startup time of the program (${seconds.toFixed(1)} s)`,
-        seconds > 8 && seconds < 25,
-      );
+      lab.expect(`requests were refused for ${seconds.toFixed(1)} s`, seconds > 8 && seconds < 25);
       lab.say('Start-first: the old task stops once the new one is healthy, so no request fails.');
       lab.image('web:3', slowWithCheck);
       const none = update(lab, 'web:3', 'start-first');
@@ -106,26 +109,34 @@ export default [
 
     script(lab) {
       lab.say(
-        'Each request takes 4 s. Like most programs by default, web:1 exits at once on SIGTERM, so an update loses the requests in flight.',
+        'Like most programs, web:1 does not finish its requests when it is told to stop. So an update refuses no request, but closes those in flight.',
       );
       lab.image('web:1', { serves: { in: '4s' }, stop: '100ms' });
       lab.image('web:2', { serves: { in: '4s' }, stop: '4s' });
       deploy(lab, 2);
       const hasty = update(lab, 'web:2', 'start-first');
       lab.expect(
-        `requests in flight were lost, although none was refused (${hasty.closed} requests)`,
+        `${hasty.closed} requests in flight were lost, and none was refused`,
         hasty.closed > 50 && hasty.failed === hasty.closed,
       );
-      lab.say('web:2 finishes its requests within the grace period of 5 s, so the next update loses none.');
+      lab.say(
+        'web:2 finishes its requests and exits with 0, so the next update loses none. That takes 4 s of the grace period of 5 s. Docker itself adds about 3 s to each shutdown.',
+      );
       lab.image('web:3', { serves: { in: '4s' }, stop: '4s' });
+      const finishing = lab.running('web');
       const patient = update(lab, 'web:3', 'start-first');
+      expectExitCodes(lab, finishing, 0);
       lab.expectEqual('failed requests', patient.failed, 0);
-      lab.say('One update lowers the grace period to 1 s. In the next, SIGKILL interrupts the requests.');
+      lab.say(
+        'One update lowers the grace period to 1 s. In the next, the old tasks are killed (exit 137) before they have finished their requests.',
+      );
       lab.service.update('web', { stopGracePeriod: '1s' });
       lab.untilUpdate('web', 'completed');
       lab.untilConverged('web');
+      const interrupted = lab.running('web');
       const killed = update(lab, 'web:1', 'start-first');
-      lab.expect(`requests are lost again (${killed.closed})`, killed.closed > 20);
+      expectExitCodes(lab, interrupted, 137);
+      lab.expect(`${killed.closed} requests in flight were lost`, killed.closed > 20);
     },
   },
 ] satisfies Scenario[];

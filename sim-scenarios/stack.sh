@@ -42,20 +42,21 @@ docker network ls --filter name=shop_inside
 lab expect tasks shop_front 3
 lab expect tasks shop_db 1
 
-lab say 'The front service is reachable on every machine, whether or not it runs a task there.'
+lab say 'The front service is reachable through a machine whether or not it runs a task there.'
 for node in manager1 worker1 worker2 worker3; do
+  printf "$node:8080 is answered by "
   curl -s $node:8080
 done
 lab expect shop_front responds
 
-lab say 'Redeploying with another image starts a rolling update.'
+lab say 'Redeploying with another image updates front to nginx:1.28.'
 sed 's/nginx:1.27/nginx:1.28/' shop.yml > shop2.yml
 docker stack deploy -d -c shop2.yml shop
 lab wait update shop_front completed
 docker stack ps shop --filter desired-state=running --format '{{.Name}} {{.Image}}'
 lab expect image shop_front nginx:1.28
 
-lab say 'The flag --prune removes the services that are not in the file: here db. front loses its port and its config, so its tasks are replaced.'
+lab say 'The flag --prune removes the services that are not in the file: here db. front loses its port, which the file no longer has.'
 cat > less.yml <<YAML
 services:
   front:
@@ -69,6 +70,7 @@ YAML
 docker stack deploy -d --prune -c less.yml shop
 test "$(docker stack services shop --format '{{.Name}}')" = shop_front
 lab wait update shop_front completed
+docker stack services shop
 
 lab say 'Removing the stack removes all its objects.'
 docker stack rm shop

@@ -17,25 +17,29 @@ export default {
       lab.wait('3s');
     };
 
-    lab.say('web updates start-first: its old task stops only when the new task runs.');
+    lab.say(
+      'web runs web:1, and is set to update start-first: an old task is to stop only when the new one runs.',
+    );
     lab.image('web:2', { exits: { after: '0s', code: 1 } });
     lab.service.create('web', { image: 'web:1', update: { order: 'start-first' } });
     lab.untilConverged('web');
-    lab.expectEqual('containers of web:1', oldContainers(), 1);
+    lab.expectEqual('running containers of the old image', oldContainers(), 1);
 
     lab.say('web:2 exits at once. It still counts as running for a moment, so the old task stops.');
     release();
-    lab.expectEqual('containers of web:1', oldContainers(), 0);
+    lab.expectEqual('running containers of the old image', oldContainers(), 0);
 
-    lab.say('Start over with a health check. A task now counts as running only once it is healthy.');
+    lab.say(
+      'Start over with a health check. The task starts, and counts as running after its first check, 2 s later.',
+    );
     lab.docker('service rm web');
     lab.docker(
       'service create --name web --update-order start-first --health-cmd "curl -f localhost" --health-interval 2s web:1',
     );
-    lab.expectEqual('healthy containers of web:1', oldContainers(), 1);
+    lab.expectEqual('healthy containers of the old image', oldContainers(), 1);
 
-    lab.say('web:2 crashes again, before its first health check. This time the old task keeps running.');
+    lab.say('web:2 crashes again, and never counts as running. This time the old task is not shut down.');
     release();
-    lab.expectEqual('containers of web:1', oldContainers(), 1);
+    lab.expectEqual('running containers of the old image', oldContainers(), 1);
   },
 } satisfies Scenario;

@@ -8,7 +8,9 @@
 import type { Lab, Scenario } from 'swarmlab';
 
 function begin(lab: Lab): void {
-  lab.say('app is being updated to app:2, which crashes after 8 s. A failed update is set to roll back.');
+  lab.say(
+    'An update to app:2, a bad version, has replaced the first task. A failed update is set to roll back.',
+  );
   lab.image('app:2', { exits: { after: '8s', code: 1 } });
   lab.service.create('app', {
     image: 'app:1',
@@ -36,7 +38,7 @@ export default [
     script(lab) {
       begin(lab);
       lab.say(
-        'The service is scaled to five. That adds two tasks of the new version and restarts the update. When a task of that update fails, the rollback starts.',
+        'The service is scaled to five. That adds two tasks of the new version and restarts the update. The rollback starts only when a task fails that the restarted update has replaced.',
       );
       lab.service.scale('app', 5);
       lab.expectEqual('the service spec', asked(lab), '5 of app:2');
@@ -47,7 +49,9 @@ export default [
       );
 
       lab.untilUpdate('app', 'rollback_started');
-      lab.say('The rollback undoes only the scaling, so it completes with the bad version.');
+      lab.say(
+        'The rollback undoes only the scaling. It completes with three replicas of the bad version, app:2.',
+      );
       lab.expectEqual('the service spec', asked(lab), '3 of app:2');
       lab.untilUpdate('app', 'rollback_completed');
       lab.expectEqual(
@@ -77,7 +81,7 @@ export default [
     script(lab) {
       begin(lab);
       lab.say(
-        'The same update is sent again. That clears its status, so the failure of the new task starts no rollback. The update stops halfway.',
+        'The same update is sent again. That clears its status, so the failure of the new task starts no rollback. The update goes no further, and two tasks keep app:1.',
       );
       lab.service.update('app', { image: 'app:2' });
       lab.expect('app has no update status', lab.updateStatus('app') === undefined);

@@ -38,7 +38,7 @@ export default {
     });
     lab.service.create('plain', { image: 'api:1', replicas: 10 });
     lab.untilConverged('plain');
-    lab.expectEqual('the tasks of each worker', tasks('plain'), [2, 2, 2, 2, 2]);
+    lab.expectEqual('the tasks on worker1 to worker5', tasks('plain'), [2, 2, 2, 2, 2]);
 
     lab.say('A constraint excludes worker5, so the two racks share the tasks.', {
       subject: 'service strict',
@@ -50,7 +50,7 @@ export default {
       constraints: ['node.hostname!=worker5'],
     });
     lab.untilConverged('strict');
-    lab.expectEqual('the tasks of each worker', tasks('strict'), [2, 2, 2, 2, 0]);
+    lab.expectEqual('the tasks on worker1 to worker5', tasks('strict'), [2, 2, 2, 2, 0]);
 
     lab.say('Rack b is drained. A preference is not a requirement, so all tasks of strict move to rack a.', {
       subject: 'service strict',
@@ -58,6 +58,10 @@ export default {
     lab.node.update('worker3', { availability: 'drain' });
     lab.node.update('worker4', { availability: 'drain' });
     lab.untilConverged('strict');
-    lab.expectEqual('the tasks of rack a', tasks('strict').slice(0, 2), [4, 4]);
+    lab.expectEqual(
+      'the tasks of strict on worker1 and worker2, which are rack a',
+      tasks('strict').slice(0, 2),
+      [4, 4],
+    );
   },
 } satisfies Scenario;

@@ -43,20 +43,21 @@ export default [
       );
       const first = loseNode(lab);
       lab.expectEqual('running tasks', lab.running('db').length, 1);
-      lab.expect('the rows are missing', rows() === undefined);
+      lab.expect(`the volume pg on ${node(lab)} is empty`, rows() === undefined);
       lab.volume(node(lab), 'pg').write('rows', '7');
       lab.wait('1s');
+      lab.expectEqual('the rows', rows(), '7');
 
       lab.say('The second node fails too, and the database gets a third empty volume.');
       const second = loseNode(lab);
-      lab.expect('the rows are missing', rows() === undefined);
+      lab.expect(`the volume pg on ${node(lab)} is empty`, rows() === undefined);
 
       lab.say('The data is still there, in a separate volume on each node.');
       lab.restart(first, second);
       lab.untilNode(first, 'ready');
       lab.untilNode(second, 'ready');
       lab.expectEqual(
-        'the rows on the first and second nodes',
+        `the rows on ${first} and ${second}`,
         [first, second].map((name) => lab.volume(name, 'pg').read('rows')),
         ['42', '7'],
       );
@@ -98,6 +99,7 @@ export default [
       lab.volume('worker2', 'pg').write('rows', '42');
       lab.wait('1s');
       lab.expect('tasks db 1 worker2');
+      lab.expectEqual('the rows', lab.volume('worker2', 'pg').read('rows'), '42');
 
       lab.say('worker2 loses power. No other node meets the constraint, so db waits.');
       lab.crash('worker2');
@@ -105,7 +107,9 @@ export default [
       lab.wait('10m');
       lab.expectEqual('running tasks while the node is down', lab.running('db').length, 0);
 
-      lab.say('worker2 returns, and db finds its rows.');
+      lab.say(
+        'worker2 returns and reports the old task as failed. A new task starts there, and finds the rows.',
+      );
       lab.restart('worker2');
       lab.untilNode('worker2', 'ready');
       lab.untilConverged('db');

@@ -32,8 +32,8 @@ export default {
     lab.service.create('lax', { image: 'app:1', restart: { ...restart, window: '5s' } });
 
     const [strict, lax = 0] = watchTasks(lab, ['strict', 'lax'], 300);
-    lab.expectEqual('tasks created for strict', strict, 4);
-    lab.expect('lax has had more than twenty tasks', lax > 20);
+    lab.expectEqual('tasks created for strict, the first one and three restarts', strict, 4);
+    lab.expect(`tasks created for lax: ${lax}`, lax > 20);
 
     lab.say('Twenty minutes later, strict is still down, while lax keeps restarting.');
     const newest = lab.tasks('lax')[0]?.id;
@@ -50,12 +50,12 @@ export default {
     );
 
     lab.say(
-      'The image is fixed, and lax recovers. strict does not, even when it is scaled to one, because its failed task occupies the slot.',
+      'The image is fixed, and lax recovers with its next new task. strict gets no new task, even when it is scaled to one.',
     );
     lab.image('app:1', {});
     lab.service.scale('strict', 1);
     lab.wait('1m');
-    lab.expectEqual('tasks of strict', lab.tasks('strict').length, 4);
+    lab.expectEqual('tasks created for strict, as before', lab.tasks('strict').length, 4);
     lab.expect('strict.running = 0');
     lab.expect('lax.running = 1');
 

@@ -53,14 +53,17 @@ export default {
       lostLeader,
     );
     const noticed = lab.seconds - crashed;
-    lab.expect('the leader steps down 10 to 20 s after the last response', noticed >= 9.9 && noticed <= 20.1);
+    lab.expect(
+      `the leader stepped down ${noticed.toFixed(1)} s after the crash`,
+      noticed >= 9.9 && noticed <= 20.1,
+    );
 
     lab.say('For the next five minutes, manager1 campaigns in ever higher terms.');
     const term = lab.term('manager1');
     lab.wait('5m');
     const terms = lab.term('manager1') - term;
     // One round every 10 to 19 ticks.
-    lab.expect('manager1 campaigned 14 to 31 times', terms >= 14 && terms <= 31);
+    lab.expect(`manager1 campaigned ${terms} times`, terms >= 14 && terms <= 31);
     lab.expect('there is no leader', lab.leader() === undefined);
     lab.expectEqual(
       'docker node ls',

@@ -29,6 +29,7 @@ function loseWorker(lab: Lab): void {
   lab.untilConverged('web');
   lab.wait('1m');
   lab.expect('tasks web 1 worker1');
+  expectStates(lab, 'running', 'running');
 
   lab.say('worker1 loses power. Until that is detected, both the desired and the current state are running.');
   lab.crash('worker1');
@@ -48,12 +49,10 @@ function loseWorker(lab: Lab): void {
     3,
   );
 
-  lab.say('Logs are read from the nodes, so the logs of worker1 are missing.');
+  lab.say('Logs are read from the nodes, so docker service logs warns that some are missing.');
   const lines = lab.service.logs('web');
-  lab.expect(
-    'docker warns of an incomplete stream',
-    lines.some((line) => line.includes('incomplete log stream')),
-  );
+  const warning = lines.find((line) => line.includes('incomplete log stream'));
+  lab.expect(`docker warns: ${warning}`, warning !== undefined);
 }
 
 export default [

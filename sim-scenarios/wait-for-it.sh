@@ -41,7 +41,7 @@ await() {
       fi
       sleep 2
     done
-    echo "$service: $(docker service ls --filter "name=$service" --format '{{.Replicas}}')"
+    echo "$service: $(docker service ls --filter "name=$service" --format '{{.Replicas}} {{.Image}}') $(docker service inspect "$service" --format '{{with .UpdateStatus}}{{.Message}}{{end}}')"
   done
 }
 
@@ -51,7 +51,7 @@ await
 curl -fsS --max-time 5 localhost:8080
 lab expect converged
 
-lab say 'The next version replaces the tasks one at a time, and the script waits until the update is complete.'
+lab say 'The next version is nginx:1.28, and the script waits until the update is complete.'
 TAG=1.28 docker stack deploy -d -c "$work/stack.yml" "$STACK" && await
 lab expect image "${STACK}_front" nginx:1.28
 
@@ -59,6 +59,7 @@ lab say 'The version after it crashes, and the service rolls back to the last wo
 lab image nginx:broken --exit 1 --after 1s
 TAG=broken docker stack deploy -d -c "$work/stack.yml" "$STACK"
 await
+docker service ps "${STACK}_front" --format '{{.Image}} {{.CurrentState}} {{.Error}}' | grep Failed
 image=$(docker service inspect "${STACK}_front" --format '{{.Spec.TaskTemplate.ContainerSpec.Image}}')
 [[ $image == nginx:1.28* ]]
 lab expect update "${STACK}_front" rollback_completed

@@ -29,18 +29,22 @@ const privateImage = {
       2,
     );
 
-    lab.say('--with-registry-auth sends the credentials to every node.');
+    lab.say('--with-registry-auth sends the credentials to the nodes, and both tasks start.');
     lab.service.update('app', { withRegistryAuth: true, force: true });
     lab.untilConverged('app');
     lab.expectEqual('running tasks', lab.running('app').length, 2);
 
-    lab.say('The service stores the credentials, so the next update does not need the flag.');
+    lab.say(
+      'The service stores the credentials, so the nodes pull the next private image without the flag. Only the client warns that it cannot look up the digest.',
+    );
     lab.image('registry.example/app:2', { pull: 'private' });
     lab.service.update('app', { image: 'registry.example/app:2' });
     lab.untilUpdate('app', 'completed');
     lab.expectEqual('running tasks', lab.running('app').length, 2);
 
-    lab.say('A new service has no credentials, but starts on a node that already has the image.');
+    lab.say(
+      'A new service has no credentials, so the pull fails. It starts anyway, because worker1 already has the image.',
+    );
     lab.node.update('worker2', { availability: 'pause' });
     lab.service.create('copy', { image, replicas: 1 });
     lab.untilConverged('copy');
@@ -75,9 +79,11 @@ const expiredPassword = {
     lab.expectEqual('the node that rejected the task', rejected?.node, 'worker2');
     lab.expect(`its error: ${rejected?.error}`, rejected?.error.startsWith(missing) === true);
 
-    lab.say('After five failures, worker2 ranks last, and the task starts from the cached image on worker1.');
+    lab.say(
+      'After four more rejections, the scheduler turns to worker1, where the task starts from the cached image.',
+    );
     lab.untilConverged('app');
-    lab.expectEqual('rejected tasks', rejections, 5);
+    lab.expectEqual('rejected tasks in all', rejections, 5);
     lab.expectEqual(
       'the nodes of both tasks',
       lab.running('app').map(({ node }) => node),
