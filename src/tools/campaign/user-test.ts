@@ -15,7 +15,7 @@ import type { SavedCounterexample } from './saved.ts';
 import { campaignStrategy, runnerOf } from './strategy.ts';
 import { summaryOf } from './summary.ts';
 
-export interface RepeatedCampaign extends Pick<RunRecord, 'file' | 'test' | 'guesses'> {
+export interface RepeatedCampaign extends Pick<RunRecord, 'file' | 'test' | 'guesses' | 'notTried'> {
   readonly seeds: readonly string[];
   readonly saved?: readonly SavedCounterexample[] | undefined;
   readonly caveats?: CaveatOptions | undefined;
@@ -23,7 +23,8 @@ export interface RepeatedCampaign extends Pick<RunRecord, 'file' | 'test' | 'gue
 
 export function campaignTest(
   subject: TestDefinition,
-  { seeds, saved = [], caveats = {}, ...record }: RepeatedCampaign,
+  // The repeat also makes the runs that `--bail` has left out.
+  { seeds, saved = [], caveats = {}, notTried: _notTried, ...record }: RepeatedCampaign,
 ): UserTest {
   const faults: FaultOptions = record.test?.faults ?? {};
   return {

@@ -85,7 +85,7 @@ export function answerOf(
   const neededSets = allSets.filter(({ set }) =>
     properties.some((each) => !isSkipped(set, each.minimalFailures)),
   );
-  const tried = neededSets.filter((each) => each.runs.every(({ outcome }) => outcome !== undefined)).length;
+  const untried = neededSets.flatMap(({ set, runs }) => (runs.every(({ outcome }) => outcome) ? [] : [set]));
   const nearMissSets = answers.flatMap((each) => each.nearMisses);
   const runs = [
     ...neededSets.flatMap((each) => each.runs),
@@ -119,7 +119,7 @@ export function answerOf(
       seeds: seeds.map(({ seed }) => seed),
       sets: {
         total: countAllSets(plan),
-        tried,
+        tried: neededSets.length - untried.length,
         skipped: allSets.length - neededSets.length,
       },
       ...(hasBailed && { hasBailed }),
@@ -138,7 +138,7 @@ export function answerOf(
     },
     properties,
     notes: [
-      ...(hasBailed ? [bailNote(plan, neededSets.length - tried)] : []),
+      ...(hasBailed ? [bailNote(plan, untried)] : []),
       ...plan.notes,
       ...[...answers.flatMap(({ notes }) => notes), ...problems].map(sentence),
       ...failedCommandNotes(plan, made),

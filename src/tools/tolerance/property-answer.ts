@@ -81,7 +81,11 @@ export function propertyAnswer(
     false,
   );
   const problems = whole.problems.filter(({ subject }) => subject === text);
-  const gaps = whole.notes.filter(({ subject, properties }) => subject === text && properties === undefined);
+  // A set that was not tried may expose the property.
+  const gaps = whole.notes.filter(
+    ({ subject, properties }) =>
+      subject === text && properties === undefined && !(isCutShort && whole.properties[0]?.exposed === 0),
+  );
   let tolerates = baseline === undefined ? largestSurvivedSize(plan, judgements) : -1;
   // Sets that never exposed the property do not show that it tolerates anything.
   if (problems.length > 0) tolerates = Math.min(tolerates, 0);

@@ -21,9 +21,11 @@ export function announcement(plan: SearchPlan, { size, planned, budget }: EveryS
   return `${plan.name}: up to ${count(size, 'run')} (${parts.join('; ')})`;
 }
 
-/** @param untried how many sets lack some or all of their runs */
-export function bailNote(plan: SearchPlan, untried: number): string {
-  const what = untried === 0 ? 'near misses' : `runs of ${count(untried, nounOf(plan))}`;
+/** @param untried the sets that lack some or all of their runs */
+export function bailNote(plan: SearchPlan, untried: readonly FailureSet[]): string {
+  const sets = untried.map((set) => memberNames(set, plan).join('+'));
+  const what =
+    sets.length === 0 ? 'near misses' : `runs of ${count(sets.length, nounOf(plan))} (${listOf(sets, 6)})`;
   return `Not tried: ${what}, because --bail stopped at the first violation.`;
 }
 

@@ -2,8 +2,9 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { tolerance } from '../../../src/testing.ts';
+import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
 import { held, type RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { atFirstFailure, Sweep } from '../../../src/tools/sweep/sweep.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
@@ -74,6 +75,28 @@ test('a campaign plans no further seed, and each format says what was not tried'
   expect([code, out.replace(/\s+/g, ' ')]).toEqual([1, expect.stringMatching(notTried)]);
 });
 
+test('the runs that were left out do not count against a fix', async () => {
+  fixSearch.isEnabled = true;
+  onTestFinished(() => {
+    fixSearch.isEnabled = false;
+  });
+  const { out } = await swarmlab('campaign pinned.sh --bail --seeds 1 --fault-kinds crash --rounds 1');
+  expect(out.replace(/\s+/g, ' ')).toContain('Tested in the same campaign.');
+});
+
+test('a service on a machine that was not tried is not called independent of the targets', async () => {
+  write(
+    'both.sh',
+    'lab cluster --managers 1 --workers 2',
+    ...[1, 2].map(
+      (n) => `docker service create -q --name db${n} --constraint node.hostname==worker${n} redis`,
+    ),
+  );
+  const { out } = await swarmlab('tolerance both.sh --spare manager1 --seeds 1 --bail --json');
+  expect(out).toContain('Not tried');
+  expect(out).not.toContain('none of the chosen targets');
+});
+
 test('a campaign without a violation has the same results', async () => {
   const resultsOf = async (flag: string) => {
     const { out } = await swarmlab(
@@ -110,7 +133,9 @@ test('a tolerance search claims nothing for other properties and later files', a
       { ...incomplete, search: { runs: 0, hasBailed: true } },
     ],
   ]);
-  expect(JSON.parse(out).files[0].notes[0]).toMatch(/^Not tried: runs of 4 sets, because --bail/);
+  expect(JSON.parse(out).files[0].notes[0]).toMatch(
+    /^Not tried: runs of 4 sets \(worker3, worker1\+worker2, .*\), because --bail/,
+  );
 });
 
 test('a set that is larger than --require does not stop the search', async () => {

@@ -95,7 +95,7 @@ function fileReport(
       ...(context.required === undefined ? [] : [`Required: a tolerance of ${context.required}.`]),
       scopeText(search),
       ...(caveats.length === 0 ? [] : [`The answers have ${caveatCount(caveats)}.`]),
-      certaintyText(search),
+      ...(search.hasBailed ? [] : [certaintyText(search)]),
       ...(search.hasDefaultProperties
         ? ['No property was given, so these are the default ones. Set others with --property.']
         : []),
