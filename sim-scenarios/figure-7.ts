@@ -53,7 +53,7 @@ export default {
 
     for (const { name, log, appends } of followers) {
       lab.say(
-        `Follower (${name}) has ${log.join(' ')}. After ${appends === 1 ? 'one append' : 'two appends'}, it has the log of the leader.`,
+        `Follower (${name}) had ${log.join(' ')}. After ${appends === 1 ? 'one append' : 'two appends'}, it has the log of the leader.`,
       );
       let needed = 0;
       while (harness.log(name).join() !== made.join()) {

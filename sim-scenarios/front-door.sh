@@ -22,10 +22,12 @@ lab expect web responds via front
 lab say 'worker1 is drained. Its task moves, but the node still forwards requests, so none fails.'
 docker node update --availability drain worker1
 lab load front:80 --rate 50 --for 10s --max-failed 0
+printf 'worker1:8080 is answered by '
+curl -s worker1:8080
 docker service ps web --format '{{.Name}} on {{.Node}}: {{.DesiredState}}'
 lab expect tasks web 0 worker1
 
-lab say 'worker2 loses power. Some requests of the first 30 s fail, until the balancer and the routing mesh have noticed. In the next 10 s, none fails.'
+lab say 'worker2 loses power. Some requests of the first 30 s fail, and the balancer marks it down. In the next 10 s, none fails.'
 lab crash worker2
 lab load front:80 --rate 50 --for 30s
 lab load front:80 --rate 50 --for 10s --max-failed 0

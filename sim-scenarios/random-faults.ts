@@ -114,7 +114,7 @@ export default {
     lab.expect('all converged');
 
     lab.say(
-      'For ten minutes, random faults, repairs and commands follow each other. A repair goes to every machine, whether it has failed or not.',
+      'For ten minutes, random faults, repairs and commands follow each other. Repairs are listed as faults too, and also go to healthy machines, where they change nothing.',
     );
     const blank = new Set<string>();
     for (let round = 1; round * pace < minutes * 60; round++) {

@@ -73,16 +73,16 @@ export default {
     lab.expect('the last two slots waited for the delay', first.up - begun > 10);
 
     lab.say(
-      'All tasks are new, but the update is not complete. It waits for the delay once more, and then watches for failures. That monitor period is 5 s by default, but a longer delay stretches it, here to 11 s.',
+      'All tasks are new, but the update is not complete. It waits for the delay once more, and then for one more monitor period. That period is 5 s by default, but a longer delay stretches it, here to 11 s.',
       {
         subject: 'update web',
-        zh: '所有任务都已更新，但更新还没完成。它再等一个间隔，然后观察是否有任务失败。这段观察期默认是 5 秒，但会被更长的间隔拉长，这里是 11 秒。',
+        zh: '所有任务都已更新，但更新还没完成。它再等一个间隔，然后再等一个观察期。观察期默认是 5 秒，但会被更长的间隔拉长，这里是 11 秒。',
       },
     );
     lab.untilUpdate('web', 'completed');
     const wait = lab.seconds - first.up;
     lab.expect(
-      `the update completed ${wait.toFixed(1)} s after the last task was up: a delay of 10 s, then 11 s of monitoring`,
+      `the update completed ${wait.toFixed(1)} s after the last task was up: a delay of 10 s, then a period of 11 s`,
       about(wait, 21),
     );
 

@@ -83,6 +83,18 @@ test('the services of a chapter are drawn together once they exist, and a reject
   expect(sentences(steps).join(' ')).toContain('db.1 on manager1 has been rejected');
 });
 
+test('repeated failures are counted over the run, and then decide the placement', async () => {
+  const steps = await stepsOf(`lab cluster --managers 1 --workers 1
+    docker service create --name web --constraint node.role==manager web:1
+    docker service update -d --constraint-rm node.role==manager web
+    lab image web:1 --exit 1 --after 1s --on worker1
+    lab say Fail; docker service scale -d web=2; sleep 60
+    lab say Avoid; lab kill web manager1; sleep 10`);
+  expect(sentences(steps).join(' ')).toMatch(
+    /web.2 on worker1 has failed 5 times by now.*avoids nodes on which web has failed repeatedly, and places web.\d on manager1/,
+  );
+});
+
 test('a run without chapters has steps, also as a saved session', async () => {
   const { narration, ...plan } = storyOf(
     'lab cluster --managers 3 --workers 0; sleep 1; lab crash manager1; sleep 30',

@@ -33,7 +33,8 @@ export function watchElections(swarm: Swarm, onEvent: OnEvent): void {
       if (manager === undefined || manager.members.size < 2) return;
       const { term, role, leader } = manager.raft;
       if (body.kind === 'manager.tick' && role === 'candidate' && term !== terms.get(machine)) {
-        onEvent({ what: 'timeout', at, machine, term, isFirst: isFirst && swarm.leader() === undefined });
+        const isRace = swarm.leader() === undefined && swarm.managers().length > 1;
+        onEvent({ what: 'timeout', at, machine, term, isFirst: isFirst && isRace });
         isFirst = false;
       }
       terms.set(machine, term);

@@ -95,16 +95,15 @@ function taskGroupOf(last: TaskEvent, step: Step): TaskGroup {
   const all = step.merged.filter(isTaskEvent).sort((a, b) => compareNatural(a.task, b.task));
   const names = [...new Set(all.map(({ task }) => task))];
   const machines = machinesOf(step);
+  const slots = groupsOf(all, ({ task, machine, rule }) => (rule === 'global' ? machine : task));
   return {
     ...last,
     all,
     names,
     machines,
-    times: Math.min(
-      ...groupsOf(all, ({ task, machine, rule }) => (rule === 'global' ? machine : task)).map(
-        ({ length }) => length,
-      ),
-    ),
+    times: slots.some(({ length }) => length > 1)
+      ? Math.min(...slots.map((changes) => Math.max(...changes.map(({ nth }) => nth))))
+      : 1,
     sharesSlot: all.every(({ sharesSlot }) => sharesSlot),
     replaced: all.every(({ replaced }) => replaced === last.replaced) ? last.replaced : undefined,
   };

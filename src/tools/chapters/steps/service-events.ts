@@ -1,12 +1,12 @@
 // Reports the verdicts of the scheduler's filters, the changes of tasks, and the start of each update.
 
 import { groupsOf } from '../../../lab/base/groups.ts';
-import { type Commit, watchCommits } from '../../../lab/observe/events/change-feed.ts';
+import { watchCommits } from '../../../lab/observe/events/change-feed.ts';
 import { cardName } from '../../../lab/observe/view-model/task-view.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import { compareNatural } from '../../../simulation/docker/output/format.ts';
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
-import { evaluateNodes } from '../../../simulation/manager/scheduler/verdict.ts';
+import { evaluateNodes, type NodeVerdict } from '../../../simulation/manager/scheduler/verdict.ts';
 import type { Node, Task } from '../../../simulation/model/objects.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
 import { TaskState } from '../../../simulation/model/state.ts';
@@ -36,6 +36,10 @@ export function watchServices(swarm: Swarm, onEvent: (event: ServiceEvent) => vo
   const latest = new Map(
     running.flatMap((task) => (task.status.state === TaskState.Running ? [[slotOf(task), task]] : [])),
   );
+  /** How often each change has happened to a slot with an image. */
+  const counts = new Map<string, number>();
+  /** The services for which the scheduler ranked an eligible node last, when it was last asked. */
+  const avoiding = new Set<string>();
   watchCommits(world, ({ manager, events }) => {
     const state = reader(manager.store);
     const filtered = new Set<string>();
@@ -59,7 +63,12 @@ export function watchServices(swarm: Swarm, onEvent: (event: ServiceEvent) => vo
       };
       if (task.status.state === TaskState.Pending && task.nodeId === '' && !filtered.has(service)) {
         filtered.add(service);
-        const reasons = exclusions(manager, task, world.now);
+        const scheduler = manager.leadership?.reactors?.scheduler;
+        const verdicts = scheduler === undefined ? [] : evaluateNodes(scheduler, task, state, world.now);
+        if (verdicts.some(({ failing, rank }) => failing.length === 0 && rank.failures > 0))
+          avoiding.add(service);
+        else avoiding.delete(service);
+        const reasons = exclusions(verdicts, state);
         if (reasons.length > 0)
           onEvent({ what: 'excluded', ...common, reasons, constraints: placement.constraints });
       }
@@ -70,8 +79,12 @@ export function watchServices(swarm: Swarm, onEvent: (event: ServiceEvent) => vo
       const other = latest.get(slotOf(task));
       const [image, former] = [imageOf(task.spec), other && imageOf(other.spec)];
       if (what === 'started') latest.set(slotOf(task), task);
+      const key = `${slotOf(task)} ${task.status.state} ${image}`;
+      const nth = (counts.get(key) ?? 0) + 1;
+      counts.set(key, nth);
       onEvent({
         what,
+        nth,
         ...common,
         task: cardName(task),
         machine: hostOf(state, task.nodeId),
@@ -80,10 +93,16 @@ export function watchServices(swarm: Swarm, onEvent: (event: ServiceEvent) => vo
         sharesSlot: other !== undefined && isServing(state.get('task', other.id)),
         error: task.status.err,
         isRejected: task.status.state === TaskState.Rejected,
-        rule: task.slot === 0 ? 'global' : placement.spread.length > 0 ? 'spread' : 'fewest tasks',
+        rule: ruleOf(task, avoiding.has(service)),
       });
     }
   });
+}
+
+function ruleOf({ slot, spec }: Task, avoidsFailures: boolean): TaskEvent['rule'] {
+  if (slot === 0) return 'global';
+  if (spec.placement.spread.length > 0) return 'spread';
+  return avoidsFailures ? 'fewest failures' : 'fewest tasks';
 }
 
 function unavailability(node: Node | undefined): Exclusion['reason'] | undefined {
@@ -91,11 +110,8 @@ function unavailability(node: Node | undefined): Exclusion['reason'] | undefined
   return node?.spec.availability === 'active' ? undefined : node?.spec.availability;
 }
 
-function exclusions({ leadership, store }: Commit['manager'], task: Task, now: number): readonly Exclusion[] {
-  const scheduler = leadership?.reactors?.scheduler;
-  if (scheduler === undefined) return [];
-  const state = reader(store);
-  const rejected = evaluateNodes(scheduler, task, state, now)
+function exclusions(verdicts: readonly NodeVerdict[], state: Reader): readonly Exclusion[] {
+  const rejected = verdicts
     .flatMap(({ nodeId, failing: [filter] }) => {
       const reason = unavailability(state.get('node', nodeId)) ?? filter;
       return reason === undefined ? [] : { reason, machine: hostOf(state, nodeId) };

@@ -25,7 +25,7 @@ export type StepEvent = SwarmEvent | RaftEvent | ServiceEvent | NarrationEvent;
 
 /** The details of Raft that the timeline leaves out. */
 export type RaftEvent = { readonly at: number; readonly machine: string; readonly term: number } & (
-  | /** `isFirst`: there is no leader, and no other election timeout has expired since the last one won. */
+  | /** `isFirst`: there is no leader, and the timeout of no other running manager has expired since the last one won. */
   { readonly what: 'timeout'; readonly isFirst: boolean }
   | { readonly what: 'voted'; readonly candidate: string }
   /** A manager that has missed an election learns who won it. */
@@ -66,6 +66,8 @@ export interface Exclusion {
 
 interface TaskChange {
   readonly what: 'placed' | 'started' | 'stopped' | 'finished' | 'failed';
+  /** How often its slot has changed in this way with this image, including now. */
+  readonly nth: number;
   readonly task: string;
   readonly machine: string;
   readonly image: string;
@@ -77,7 +79,7 @@ interface TaskChange {
   readonly error: string;
   readonly isRejected: boolean;
   /** How the scheduler chooses its node. */
-  readonly rule: 'global' | 'spread' | 'fewest tasks';
+  readonly rule: 'global' | 'spread' | 'fewest failures' | 'fewest tasks';
 }
 
 type NarrationEvent =

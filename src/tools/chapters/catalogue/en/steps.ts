@@ -5,7 +5,7 @@ import type { EntryEvent, Exclusion, TaskEvent } from '../../steps/step.ts';
 
 type Names = readonly string[];
 
-/** Tasks of one service and image that have changed in the same way. Each slot has changed at least `times` times. */
+/** Tasks of one service and image that have changed in the same way. If a slot changes repeatedly, each has changed at least `times` times in the run. */
 export type TaskGroup = TaskEvent & {
   readonly all: readonly TaskEvent[];
   readonly names: Names;
@@ -27,6 +27,12 @@ const exclusions: Readonly<Record<Exclusion['reason'], (constraints: Names) => s
   volumes: () => 'the cluster volume is not available',
 };
 
+const rules = {
+  spread: () => 'follows the placement preferences',
+  'fewest failures': (service: string) => `avoids nodes on which ${service} has failed repeatedly`,
+  'fewest tasks': (service: string) => `prefers eligible nodes with few tasks of ${service}`,
+};
+
 /** The tasks of a global service have no numbers, so their machines tell them apart. */
 function tasksText({ names, machines, rule }: TaskGroup): string {
   const hasPlace = rule === 'global' || machines.length === 1;
@@ -35,7 +41,7 @@ function tasksText({ names, machines, rule }: TaskGroup): string {
 
 const verb = (names: Names, singular: string, plural: string) => (names.length === 1 ? singular : plural);
 const has = (group: TaskGroup) => `${tasksText(group)} ${verb(group.names, 'has', 'have')}`;
-const repeats = ({ times }: TaskGroup) => (times > 1 ? ` ${times} more times since the first` : '');
+const repeats = ({ times }: TaskGroup) => (times > 1 ? ` ${times} times by now` : '');
 
 export const stepTexts = {
   sentences: (sentences: Names, others: number) =>
@@ -75,11 +81,11 @@ export const stepTexts = {
     placed: ({ all, service, machines, rule }: TaskGroup) =>
       rule === 'global'
         ? `The global service ${service} gets a task on ${listOf(machines, 6)}.`
-        : `The scheduler ${rule === 'spread' ? 'follows the placement preferences' : `prefers eligible nodes with few tasks of ${service}`}, and places ${listOf(all.map(({ task, machine }) => `${task} on ${machine}`))}.`,
+        : `The scheduler ${rules[rule](service)}, and places ${listOf([...new Set(all.map(({ task, machine }) => `${task} on ${machine}`))])}.`,
     started: (group: TaskGroup) =>
       group.replaced === undefined
         ? `${has(group)} started${repeats(group)}, with ${group.image}.`
-        : `${tasksText(group)} now ${verb(group.names, 'runs', 'run')} ${group.image}, ${group.sharesSlot ? 'beside' : 'in place of'} ${group.replaced}.`,
+        : `${tasksText(group)} ${verb(group.names, 'now runs', 'have started with')} ${group.image}, ${group.sharesSlot ? 'beside' : 'in place of'} ${group.replaced}.`,
     stopped: (group: TaskGroup) =>
       group.sharesSlot
         ? `The old ${verb(group.names, 'task', 'tasks')} of ${has(group)} stopped, and ${verb(group.names, 'its replacement runs', 'their replacements run')}.`

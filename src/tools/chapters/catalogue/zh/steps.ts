@@ -18,6 +18,12 @@ const exclusions: Readonly<Record<Exclusion['reason'], (constraints: readonly st
   volumes: () => '集群卷不可用',
 };
 
+const rules = {
+  spread: () => '按照放置偏好',
+  'fewest failures': (service: string) => `避开 ${service} 多次失败的节点`,
+  'fewest tasks': (service: string) => `在符合条件的节点中优先选择 ${service} 任务少的`,
+};
+
 /** A long list ends in a count, which needs its noun. */
 const on = (machines: readonly string[]) => `${list(machines)}${machines.length > 4 ? '节点' : ' '}上`;
 
@@ -59,21 +65,21 @@ export const stepTexts: StepTexts = {
     placed: ({ all, service, machines, rule }) =>
       rule === 'global'
         ? `全局服务 ${service} 在 ${on(machines)}得到任务。`
-        : `调度器${rule === 'spread' ? '按照放置偏好' : `在符合条件的节点中优先选择 ${service} 任务少的`}，分配如下：${list(
-            all.map(({ task, machine }) => `${task} 到 ${machine}`),
+        : `调度器${rules[rule](service)}，分配如下：${list(
+            [...new Set(all.map(({ task, machine }) => `${task} 到 ${machine}`))],
             '，',
           )}。`,
     started: (group) =>
       group.replaced === undefined
-        ? `${tasksText(group)} ${group.times > 1 ? `在第一次之后又启动了 ${group.times} 次` : '已启动'}，镜像是 ${group.image}。`
-        : `${tasksText(group)} 现在运行 ${group.image}，${group.sharesSlot ? `${group.replaced} 也还在运行` : `取代了 ${group.replaced}`}。`,
+        ? `${tasksText(group)} ${group.times > 1 ? `至今已启动 ${group.times} 次` : '已启动'}，镜像是 ${group.image}。`
+        : `${tasksText(group)} ${group.names.length === 1 ? '现在运行' : '已先后启动'} ${group.image}，${group.sharesSlot ? `${group.replaced} 也还在运行` : `取代了 ${group.replaced}`}。`,
     stopped: (group) =>
       `${tasksText(group)} ${group.sharesSlot ? '的旧任务已停止，替代它的任务正在运行' : `已停止运行 ${group.image}`}。`,
     finished: (group) =>
-      `${tasksText(group)} ${group.times > 1 ? `在第一次之后又完成了 ${group.times} 次` : '已完成'}。`,
+      `${tasksText(group)} ${group.times > 1 ? `至今已完成 ${group.times} 次` : '已完成'}。`,
     failed: (group) => {
       const ended = group.isRejected ? '被拒绝了' : '失败了';
-      return `${tasksText(group)} ${group.times > 1 ? `在第一次之后又${ended} ${group.times} 次` : ended}，镜像是 ${group.image}：“${group.error}”。`;
+      return `${tasksText(group)} ${group.times > 1 ? `至今已${ended} ${group.times} 次` : ended}，镜像是 ${group.image}：“${group.error}”。`;
     },
   },
 };
