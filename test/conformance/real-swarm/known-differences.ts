@@ -149,6 +149,14 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     isUnusual: true,
   },
   {
+    script: 'updates-history-303',
+    cause:
+      'with one seed, the leader is lost before it has reached a returned manager, whose old log then delays the election',
+    observations: ['never'],
+    missing: [],
+    isUnusual: true,
+  },
+  {
     script: 'updates-history-304',
     cause: 'the update has over twelve outcomes here, and this one occurs in about one of 100 trials',
     observations: ['b4 exits-later 3 start-first rollback 1 4s 0.4 lost-leader'],
