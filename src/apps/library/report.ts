@@ -14,7 +14,7 @@ import { causeAmong, causeOf } from '../../lab/observe/cause/cause-of.ts';
 import { namesRead } from '../../lab/observe/cause/reads.ts';
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import { ContainerTracker } from '../../lab/observe/running.ts';
-import type { ProbedCondition } from '../../lab/properties/properties.ts';
+import type { ProbedCondition } from '../../lab/properties/stated-property.ts';
 import { harmText, racesMetIn } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';

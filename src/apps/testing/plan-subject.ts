@@ -1,7 +1,7 @@
 // What a plan of `swarmlab/testing` tests: its workload, with the properties that `holds` was given.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
-import type { CustomProperty } from '../../lab/properties/properties.ts';
+import type { CustomProperty } from '../../lab/properties/stated-property.ts';
 import { withMachines } from '../../lab/setup/cluster.ts';
 import { assert } from '../../simulation/sim/assert.ts';
 import type { Change, UserTest } from '../../tools/diagnosis/user-test.ts';

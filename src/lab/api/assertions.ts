@@ -6,7 +6,7 @@ import { endProperty, expectCondition, expectInstantly, stateProperty } from '..
 import { measure } from '../operations/measure.ts';
 import type { Probe } from '../properties/conditions/probe.ts';
 import type { Measurement, Meter } from '../properties/meter.ts';
-import type { CustomProperty } from '../properties/properties.ts';
+import type { CustomProperty } from '../properties/stated-property.ts';
 import type { LabProperty, MeasuredCondition } from './custom-property.ts';
 import { alwaysProperty, customProperty } from './custom-property.ts';
 import { isDeepEqual, NotEqual, valueText } from './equality.ts';

@@ -7,7 +7,7 @@ import { parseWithin } from '../../lab/properties/conditions/parse.ts';
 import type { Probe } from '../../lab/properties/conditions/probe.ts';
 import type { PropertyHost } from '../../lab/properties/host.ts';
 import { InvalidCondition } from '../../lab/properties/monitor.ts';
-import type { CustomProperty } from '../../lab/properties/properties.ts';
+import type { CustomProperty } from '../../lab/properties/stated-property.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { callback, discardIfPromise, options } from '../base/validate.ts';
 import { namesRead } from '../observe/cause/reads.ts';

@@ -28,7 +28,7 @@ import {
 } from '../operations/setup.ts';
 import { storyOf } from '../operations/story.ts';
 import { fork, loadWorld } from '../operations/worlds.ts';
-import type { CustomProperty } from '../properties/properties.ts';
+import type { CustomProperty } from '../properties/stated-property.ts';
 import { checkSay, type SayOptions } from '../session/narrator.ts';
 import type { Plan } from '../session/plan/plan.ts';
 import { Session } from '../session/session.ts';

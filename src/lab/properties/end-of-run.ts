@@ -8,8 +8,8 @@ import { Quiescence, quietPeriod } from '../observe/quiescence.ts';
 import type { Operator } from './conditions/condition.ts';
 import type { PropertyHost } from './host.ts';
 import type { Monitor } from './monitor.ts';
-import type { StatedProperty } from './properties.ts';
 import { addCaveat, type PropertyCaveat } from './result.ts';
+import type { StatedProperty } from './stated-property.ts';
 
 /** In a swarm that keeps changing, the last command counts as having taken effect after this long. */
 const effectHorizon = 5 * minute;

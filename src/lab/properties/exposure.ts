@@ -10,7 +10,7 @@ import { type Condition, conditionOf } from './conditions/condition.ts';
 import { type Dependency, dependenciesOf, managersOf, servicesBehind } from './dependencies.ts';
 import type { PropertyHost } from './host.ts';
 import { Obligations, type ObligationsState, type OpenTarget } from './obligations.ts';
-import type { StatedProperty } from './properties.ts';
+import type { StatedProperty } from './stated-property.ts';
 
 export interface Impact {
   readonly hosts: readonly string[];

@@ -8,9 +8,9 @@ import { createProbe } from './conditions/probes.ts';
 import type { PropertyHost } from './host.ts';
 import { measureLine } from './lines.ts';
 import { Monitor } from './monitor.ts';
-import type { CustomProperty, SavedMonitor, StatedProperty } from './properties.ts';
 import type { Outage, PropertyResult } from './result.ts';
 import { ServiceHistory } from './service-history.ts';
+import type { CustomProperty, SavedMonitor, StatedProperty } from './stated-property.ts';
 
 /** A period in which a measured condition was false. */
 export interface MeasuredOutage {

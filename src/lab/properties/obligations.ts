@@ -10,7 +10,6 @@ import { detectionLimit } from './default-limits.ts';
 import { type Dependency, managersOf } from './dependencies.ts';
 import type { PropertyHost } from './host.ts';
 import { type Target, targetsOf } from './obligation-table.ts';
-import type { StatedProperty } from './properties.ts';
 import {
   allowanceOf,
   kindOfObligation,
@@ -21,6 +20,7 @@ import {
   reactionTime,
   restartsNeeded,
 } from './result.ts';
+import type { StatedProperty } from './stated-property.ts';
 
 export interface OpenTarget extends Target {
   /** A fault meets it by lasting longer than this, in microseconds. */

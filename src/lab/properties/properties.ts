@@ -2,10 +2,8 @@
 // condition over time, such as `always web responds` (docs/reference/properties.md). A test *states* a
 // property to start monitoring it, and the property is *closed* when it gets its verdict.
 
-import type { MachineShape } from '../../simulation/cluster/shape.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
-import { minute, second } from '../../simulation/model/duration.ts';
-import { equalData } from '../../simulation/model/equal.ts';
+import { second } from '../../simulation/model/duration.ts';
 import { copyPlain } from '../../simulation/sim/copy.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { leaderBlocker } from '../observe/blockers.ts';
@@ -15,16 +13,15 @@ import {
   conditionOf,
   errorBudgetOf,
   nodeOf,
-  type Operator,
   type Property,
   serviceOf,
 } from './conditions/condition.ts';
-import type { Probe, ProbeState } from './conditions/probe.ts';
+import type { Probe } from './conditions/probe.ts';
 import { createProbe } from './conditions/probes.ts';
 import { noteStaleRecords } from './conditions/recorded.ts';
 import { clientStates, restoreClients, type SavedClients } from './conditions/service-client.ts';
 import type { SubjectsState } from './conditions/subjects.ts';
-import { electionLimit, quorumLimit } from './default-limits.ts';
+import { quorumLimit } from './default-limits.ts';
 import {
   EndOfRun,
   endIfTornDown,
@@ -39,33 +36,20 @@ import { hiddenCauses } from './hidden-causes.ts';
 import type { PropertyHost } from './host.ts';
 import { propertyLine } from './lines.ts';
 import { Meter } from './meter.ts';
-import { Monitor, type MonitorState } from './monitor.ts';
+import { Monitor } from './monitor.ts';
 import { noteOpenOutage, type PropertyResult } from './result.ts';
 import { ServiceHistory } from './service-history.ts';
 import { Startups } from './startups.ts';
+import {
+  type CustomProperty,
+  isSame,
+  limitOf,
+  type ProbedCondition,
+  type SavedMonitor,
+  type StatedProperty,
+  savedMonitor,
+} from './stated-property.ts';
 import { TickWait, Wakeups } from './wakeups.ts';
-
-/** A property whose condition is a function, as `swarmlab/testing` accepts it. */
-export interface CustomProperty extends Omit<Property, 'condition'> {
-  readonly createProbe: (host: PropertyHost) => Probe;
-}
-
-export interface ProbedCondition {
-  /** Undefined for a condition in TypeScript. */
-  readonly condition: Condition | undefined;
-  readonly probe: Probe;
-}
-
-export interface StatedProperty {
-  readonly property: Property | CustomProperty;
-  readonly monitor: Monitor;
-  /** Virtual time, microseconds. */
-  readonly statedAt: number;
-  /** Whether it also applies to the worlds that replace this one. */
-  readonly isPersistent: boolean;
-  /** Returns a message if the condition names something, such as a service, that has never existed. */
-  readonly unknownSubject: () => string | undefined;
-}
 
 /** The properties of a run at one moment, as plain data. */
 export interface SavedProperties {
@@ -78,27 +62,12 @@ export interface SavedProperties {
   readonly assertions: AssertionLogState;
 }
 
-export interface SavedMonitor extends Pick<StatedProperty, 'statedAt' | 'isPersistent'> {
-  readonly property: Property;
-  /** The same object as its entry in `SavedProperties.results`. */
-  readonly result: PropertyResult;
-  readonly monitor: MonitorState;
-  readonly probe: ProbeState | undefined;
-}
-
 export interface FinishOptions {
   /** A `sometimes` property that was never true is no failure, because another run may satisfy it. Default: false. */
   readonly sharesSometimes?: boolean;
   /** `eventually` properties must come true while the faults stay in force. Default: false. */
   readonly skipsRepair?: boolean;
 }
-
-/** Defaults of `within`. A swarm of healthy services stays inside them when it loses a machine. */
-const defaultWithin: Partial<Record<Condition['kind'], number>> = {
-  responds: 10 * second,
-  'all settled': 15 * minute,
-};
-const defaultEventually = 5 * minute;
 
 const metProbe: Probe = { holds: () => true, found: () => 'it has been true' };
 
@@ -607,50 +576,6 @@ export class Properties {
       subject,
     });
   }
-}
-
-/** Empty for a condition in TypeScript. */
-function savedMonitor({
-  property,
-  monitor,
-  statedAt,
-  isPersistent,
-}: StatedProperty): readonly SavedMonitor[] {
-  const { result, state, probe } = monitor;
-  return 'condition' in property
-    ? [{ property, statedAt, isPersistent, result, monitor: state, probe: probe.state }]
-    : [];
-}
-
-/** A property's time limit in microseconds: its `within`, or the default for its operator and condition. */
-export function limitOf(property: Property | CustomProperty, machines: readonly MachineShape[]): number {
-  return property.within ?? defaultWithinOf(property.operator, conditionOf(property), machines);
-}
-
-function defaultWithinOf(
-  operator: Operator,
-  condition: Condition | undefined,
-  machines: readonly MachineShape[],
-): number {
-  if (operator === 'never' || operator === 'sometimes') return 0;
-  if (condition?.kind === 'has quorum') return electionLimit(machines);
-  const limit = condition && defaultWithin[condition.kind];
-  if (operator === 'always') return limit ?? 0;
-  // Skip the short limit of `responds`, which is for a failover: after a repair, tasks may have to start.
-  if (condition?.kind === 'responds') return defaultEventually;
-  // Add the window of `success`, because the failures from before the repair have to leave it first.
-  return limit ?? defaultEventually + (condition?.kind === 'success' ? condition.window : 0);
-}
-
-/** Whether `other` names the stated property. It may be spelled differently, and may leave out `within`. */
-function isSame(stated: Property | CustomProperty, other: Property | CustomProperty): boolean {
-  if (!('condition' in other)) return stated.text === other.text;
-  const { operator, condition, within } = other;
-  return (
-    stated.operator === operator &&
-    equalData(conditionOf(stated), condition) &&
-    (within ?? stated.within) === stated.within
-  );
 }
 
 function whyUndecided({ result, metSince, hasEvidence, probe }: Monitor): string | undefined {

@@ -4,7 +4,7 @@
 
 import { Quiescence } from '../observe/quiescence.ts';
 import type { PropertyHost } from './host.ts';
-import type { StatedProperty } from './properties.ts';
+import type { StatedProperty } from './stated-property.ts';
 
 export class Startups {
   readonly #host: PropertyHost;

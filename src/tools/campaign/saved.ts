@@ -8,7 +8,7 @@ import { runningContainersOn } from '../../lab/observe/running.ts';
 import { conditionOf, type Property } from '../../lab/properties/conditions/condition.ts';
 import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { servicesBehind } from '../../lab/properties/dependencies.ts';
-import { limitOf } from '../../lab/properties/properties.ts';
+import { limitOf } from '../../lab/properties/stated-property.ts';
 import { type FaultSource, withRaces } from '../../lab/session/faults/injector.ts';
 import { type FaultSchedule, parseSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import { type LostZone, withZoneLabels } from '../../lab/session/faults/zones.ts';

@@ -7,8 +7,8 @@ import { isCrashLoop, isLasting, longestCause } from '../../lab/observe/cause/ou
 import { quorumCause } from '../../lab/observe/cause/votes.ts';
 import { Quiescence, quietPeriod } from '../../lab/observe/quiescence.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
-import type { StatedProperty } from '../../lab/properties/properties.ts';
 import type { Outage } from '../../lab/properties/result.ts';
+import type { StatedProperty } from '../../lab/properties/stated-property.ts';
 import { fromSchedule } from '../../lab/session/faults/injector.ts';
 import { endOf, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';

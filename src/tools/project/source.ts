@@ -2,7 +2,7 @@
 // or recording), a project of stack files, or a workload that starts from a deployed project.
 
 import { asUsageError, UsageError } from '../../lab/base/failure.ts';
-import type { CustomProperty } from '../../lab/properties/properties.ts';
+import type { CustomProperty } from '../../lab/properties/stated-property.ts';
 import { readFolder } from '../io/folder.ts';
 import type { TestDefinition } from '../run/check-test.ts';
 import { parseStandIn } from '../run/stand-ins.ts';

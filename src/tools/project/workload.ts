@@ -3,7 +3,7 @@
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import type { Property } from '../../lab/properties/conditions/condition.ts';
 import { propertyLine } from '../../lab/properties/lines.ts';
-import type { CustomProperty } from '../../lab/properties/properties.ts';
+import type { CustomProperty } from '../../lab/properties/stated-property.ts';
 import type { ServiceAmendment, Session } from '../../lab/session/session.ts';
 import type { ClusterRequest } from '../../lab/setup/cluster.ts';
 import { clusterShape } from '../../lab/setup/cluster.ts';

@@ -8,7 +8,7 @@ import { startedContainers } from '../../lab/observe/programs.ts';
 import { serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { quorumProbe } from '../../lab/properties/conditions/quorum.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
-import type { ProbedCondition } from '../../lab/properties/properties.ts';
+import type { ProbedCondition } from '../../lab/properties/stated-property.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
 import type { Session } from '../../lab/session/session.ts';
 

@@ -5,7 +5,7 @@ import { groupsOf } from '../../lab/base/groups.ts';
 import { measuredProperty } from '../../lab/operations/measure.ts';
 import type { Property } from '../../lab/properties/conditions/condition.ts';
 import type { Measurement } from '../../lab/properties/meter.ts';
-import type { CustomProperty } from '../../lab/properties/properties.ts';
+import type { CustomProperty } from '../../lab/properties/stated-property.ts';
 import type { Session } from '../../lab/session/session.ts';
 import type { Workload } from './workload.ts';
 

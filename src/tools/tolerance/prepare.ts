@@ -2,7 +2,7 @@
 // user's file, runs it without faults for each seed (the "baseline"), and plans what to try.
 
 import { asUsageError, inFile } from '../../lab/base/failure.ts';
-import type { CustomProperty } from '../../lab/properties/properties.ts';
+import type { CustomProperty } from '../../lab/properties/stated-property.ts';
 import { leadersOf } from '../../lab/setup/layout.ts';
 import { lasts } from '../../simulation/faults/inject.ts';
 import { kindOf } from '../../simulation/faults/kinds.ts';

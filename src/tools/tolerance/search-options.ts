@@ -3,7 +3,7 @@
 import { asUsageError, ScenarioFailure, UsageError } from '../../lab/base/failure.ts';
 import { invalidChoice, type Seed } from '../../lab/base/validate.ts';
 import { checkProperty, parseProperty } from '../../lab/properties/conditions/parse.ts';
-import type { CustomProperty } from '../../lab/properties/properties.ts';
+import type { CustomProperty } from '../../lab/properties/stated-property.ts';
 import { type FaultName, isFaultName, kindOf } from '../../simulation/faults/kinds.ts';
 import type { StackOptions } from '../project/load/files.ts';
 import { type ToleranceFault, toleranceFaults } from './result.ts';
