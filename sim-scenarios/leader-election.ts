@@ -86,6 +86,8 @@ export default {
     for (const worker of ['worker1', 'worker2']) lab.untilNode(worker, 'ready');
     lab.at(third).service.scale('web', 3);
     lab.untilConverged('web');
+    // A worker that keeps choosing the two dead managers is marked down, and its old container runs until it reconnects.
+    lab.until('web.running = 3', '2m');
     lab.expect('web.running = 3');
 
     lab.say('Both managers restart, and catch up with the current term.', {
