@@ -7,6 +7,7 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { afterAll, expect, test } from 'vitest';
+import { dataIds, decompress } from '../../../../src/apps/web/one-file/format.ts';
 import { lessonTexts as w } from '../../../../src/apps/web/page/texts/en/lessons.ts';
 import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
 import { cli } from '../../../support/built.ts';
@@ -48,6 +49,20 @@ async function audit(page: Page, name: string): Promise<void> {
   if (process.env.SHOTS) await page.screenshot({ path: join(process.env.SHOTS, `one-file-${name}.png`) });
   expect(await barriers(page)).toEqual([]);
 }
+
+test('a page with several files hides the passwords of each', async () => {
+  const script = (password: string) =>
+    `docker service create -d --name db -e DB_PASSWORD=${password} nginx\n`;
+  expect(write('two.html', { 'one.sh': script('Tr0ub4dor1'), 'two.sh': script('Tr0ub4dor2') }).status).toBe(
+    0,
+  );
+  const html = readFileSync(join(folder, 'two.html'), 'utf8');
+  const own = await decompress(new RegExp(`id="${dataIds.own}">([^<]*)`).exec(html)?.[1] ?? '');
+  expect(JSON.parse(own).scenarios).toMatchObject(
+    Array(2).fill({ text: expect.stringContaining('DB_PASSWORD=') }),
+  );
+  expect(own + html).not.toContain('Tr0ub4dor');
+});
 
 describePage('the playground as one file', 'vite.web.config.ts', (open) => {
   const openFile = (name: string, options: BrowserContextOptions = {}, before?: () => void) =>
