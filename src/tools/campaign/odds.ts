@@ -22,6 +22,8 @@ interface Rerun {
   readonly seed: string;
   /** Whether the run failed in the same way as the original. */
   readonly fails: boolean;
+  /** Whether the run was stopped before it could fail or pass. */
+  readonly isUndecided: boolean;
   /** Whether a fault hit a machine that it did not hit in the original. */
   readonly hasMoved: boolean;
 }
@@ -59,6 +61,7 @@ export class Reruns {
       if (!this.#cache.has(cacheKey(schedule, seed)) && !(await mayContinue(this.events))) break;
       const rerun = await this.run(schedule, seed);
       if (rerun.seed !== seed) break;
+      if (rerun.isUndecided) continue;
       reruns.push(rerun);
       if (reruns.length === certainSeeds && reruns.every(({ fails }) => fails)) break;
     }
@@ -82,9 +85,11 @@ export class Reruns {
     const { properties, beginning, swarm, faults } = run.session;
     this.events += swarm.world.handled;
     const planned = targetsOf(schedule);
+    const fails = [workloadFailure, ...properties.failures].some((each) => isSameFailure(each, failure));
     return {
       seed: beginning.seed,
-      fails: [workloadFailure, ...properties.failures].some((each) => isSameFailure(each, failure)),
+      fails,
+      isUndecided: !fails && run.error !== undefined,
       hasMoved: targetsOf(faults.schedule).some((machine) => !planned.includes(machine)),
     };
   }

@@ -76,11 +76,13 @@ export class Runner {
 
   async check(chosen: Case, options?: CheckOptions): Promise<CheckedRun> {
     if (chosen.schedule === undefined) return await this.#cases.runOnce(chosen, options);
-    const limit = (await this.baseline(chosen.seed)).checked.run.workloadEnd + patience;
-    return await this.#cases.runOnce(chosen, {
-      ...options,
-      isOverdue: ({ swarm }) => swarm.world.now > limit,
-    });
+    return await this.#cases.runOnce(chosen, { ...options, ...(await this.deadline(chosen.seed)) });
+  }
+
+  /** Abandons a workload that a fault holds up. */
+  async deadline(seed: string): Promise<Pick<CheckOptions, 'isOverdue'>> {
+    const limit = (await this.baseline(seed)).checked.run.workloadEnd + patience;
+    return { isOverdue: ({ swarm }) => swarm.world.now > limit };
   }
 }
 

@@ -163,6 +163,7 @@ describe('after `lab faults begin`', () => {
     expect(report.properties[1]?.counterexamples[1]?.cause).toContain(
       'line 3 fails because of a fault: it still waits',
     );
+    expect(report.properties[1]?.counterexamples[1]?.odds).toEqual({ failed: 5, seeds: 5 });
   });
 });
 

@@ -74,7 +74,7 @@ async function diagnoseExample(
       ? await withOutage(subject, { checked, failure })
       : await diagnose(subject, checked, failure, test);
   return {
-    ...(await withOdds(subject, found)),
+    ...(await withOdds({ ...subject, ...(await runner.deadline(example.seed)) }, found)),
     failsAlone: test !== undefined && (await failsAlone(runner, example, failure)),
   };
 }
