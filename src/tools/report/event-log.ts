@@ -18,7 +18,10 @@ const maxEvents = 12;
 export function eventLog(session: Session, subject: string | undefined, outage?: WholeOutage): string {
   const story = session.story.slice(-maxEvents).map((line) => storyText(line, noColour));
   const why = subject && explained(outage?.world ?? session.swarm.world, subject);
-  const when = outage === undefined ? '' : ` at ${formatTime(outage.world.now)}, if the run goes on`;
+  const when =
+    outage === undefined
+      ? ''
+      : ` at ${formatTime(outage.world.now)}, if the run goes on and no fault is repaired`;
   return [
     section('The last events', story.join('\n')),
     ...(why ? [section(`\`lab explain ${subject}\` says${when}`, why)] : []),
