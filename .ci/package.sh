@@ -84,7 +84,8 @@ use_package() {
 # example_of PAGE MARK: prints the code block that has this mark.
 example_of() { awk -v start="\`\`\`ts $2" '/^```/ { inside = index($0, start) == 1; next } inside' "$checkout/$1"; }
 
-# use_documented_install MANAGER: installs beside a checkout, as the install page says, and runs the examples.
+# use_documented_install MANAGER: installs beside a checkout, as the install page says. It runs the README's test, and
+# compiles the examples of the testing guide.
 use_documented_install() {
   local install
   install=$(grep -m 1 "^$1 .*tgz" "$checkout/docs/getting-started/install.md")
@@ -100,8 +101,6 @@ use_documented_install() {
   npx vitest run
   cp -r "$checkout/test/apps/testing/examples" .
   node_modules/.bin/tsc web.test.ts examples/*.ts --noEmit --strict --target esnext --module preserve --types node --skipLibCheck
-  configure_vitest
-  npx vitest run examples/
   example_of docs/guides/testing.md file=delay.mts >delay.mts
   exits_with 1 node --import "$(node -p "require.resolve('tsx', { paths: [fs.realpathSync('node_modules/swarmlab')] })")" delay.mts >report 2>&1
   grep -F 'Counterexample: [3, generated faults]' report

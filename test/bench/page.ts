@@ -8,11 +8,12 @@ import { gzipSync } from 'node:zlib';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { findChromium } from '../apps/web/page/browser.ts';
 import type { BenchRow } from './budget.ts';
+import { sized } from './size.ts';
 
 const page = 'dist/web';
-const rounds = 5;
+const rounds = sized(5, 1);
 /** The number of positions that the timeline is dragged to. */
-const moments = 60;
+const moments = sized(60, 6);
 
 interface Shape {
   readonly managers: number;
@@ -44,8 +45,14 @@ export async function benchPage(): Promise<BenchRow[]> {
       return path;
     };
     const small = world('small.json', planOf({ managers: 3, workers: 5 }, 20));
-    const large = world('large.json', planOf({ managers: 7, workers: 50 }, 500));
-    const thousands = world('thousands.json', planOf({ managers: 5, workers: 4_995 }, 10_000, '2m'));
+    const large = world(
+      'large.json',
+      planOf({ managers: 7, workers: 50 }, sized(500, 50), sized('10m', '2m')),
+    );
+    const thousands = world(
+      'thousands.json',
+      planOf({ managers: 5, workers: sized(4_995, 495) }, sized(10_000, 500), '2m'),
+    );
     return [
       ...(await firstRender(browser)),
       await drags(browser, small, '8 machines'),

@@ -3,6 +3,7 @@
 import { runScenario } from '../../src/tools/run/scenario.ts';
 import type { BenchRow } from './budget.ts';
 import { heapReference, OPERATIONS } from './hold.ts';
+import { sized } from './size.ts';
 
 const ways = [
   { name: 'a published port', requests: { to: 'worker1:8080' } },
@@ -11,7 +12,7 @@ const ways = [
 ] as const;
 
 const perSecond = 1_000;
-const rounds = 12;
+const rounds = sized(12, 1);
 
 export function benchTraffic(): Promise<BenchRow[]> {
   const heap = heapReference();

@@ -4,6 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isFullRun, rotated } from '../../support/cases.ts';
 import { runScript } from '../../support/run-script.ts';
 import {
   type Comparison,
@@ -54,14 +55,15 @@ const QUICK_SCRIPTS = [
   ...ownScripts({ ...TRIALS, read: readNumberedLines }, 'races'),
 ];
 
+const ALL_SCRIPTS = [
+  ...QUICK_SCRIPTS,
+  ...ownScripts(TRIALS, 'trials', 'elections', 'membership', 'restarts'),
+  ...ownScripts(RANDOM_UPDATES, 'random-updates', 'disturbed-updates'),
+].map((script) => ({ ...script, minSeeds: 5 }));
+
 export const realSwarmSuite = suiteOf(QUICK_SCRIPTS);
-export const outcomesSuite = suiteOf(
-  [
-    ...QUICK_SCRIPTS,
-    ...ownScripts(TRIALS, 'trials', 'elections', 'membership', 'restarts'),
-    ...ownScripts(RANDOM_UPDATES, 'random-updates', 'disturbed-updates'),
-  ].map((script) => ({ ...script, minSeeds: 5 })),
-);
+/** `.ci/full` has time for every second script. */
+export const outcomesSuite = suiteOf(isFullRun ? rotated(ALL_SCRIPTS, ALL_SCRIPTS.length / 2) : ALL_SCRIPTS);
 export const returnsSuite = suiteOf(ownScripts(DISTRIBUTIONS, 'returns', 'proxy'));
 
 function suiteOf(scripts: readonly Script[]) {

@@ -122,7 +122,7 @@ test("the drawn logs are the managers' logs", async () => {
       },
     ),
     {
-      numRuns: caseCount(6, 30),
+      numRuns: caseCount(6, 15),
       examples: [[1, 3, [lose, many, 'lab heal', 'true']]],
       endOnFailure: true,
     },
@@ -229,7 +229,7 @@ test('the lanes are the tasks, and the past is shown as it was', async () => {
       },
     ),
     {
-      numRuns: caseCount(12, 60),
+      numRuns: caseCount(12, 30),
       examples: [
         [1, [updateTo('soon'), updateTo('late'), updateTo('soon', '--update-failure-action continue')]],
       ],

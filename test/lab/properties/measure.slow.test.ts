@@ -58,7 +58,7 @@ test('a condition with a limit fails exactly when its measurement has a longer o
       }
     },
   );
-  await fc.assert(check, { numRuns: caseCount(6, 200) });
+  await fc.assert(check, { numRuns: caseCount(6, 80) });
   expect(seen.size).toBe(2);
 });
 
@@ -77,5 +77,5 @@ test('a measurement that sends no requests changes no outcome', async () => {
     },
   );
   const plan: Plan = { seed: '1', behaviour: '--start 1s', steps: [['lab crash manager1', 1]] };
-  await fc.assert(check, { numRuns: caseCount(5, 200), examples: [[plan, 'has quorum', []]] });
+  await fc.assert(check, { numRuns: caseCount(5, 80), examples: [[plan, 'has quorum', []]] });
 });

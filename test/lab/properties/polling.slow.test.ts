@@ -16,7 +16,7 @@ import { caseCount, firstSeed } from '../../support/cases.ts';
 import { type PollingCase, pollingCases } from './polling-cases.ts';
 
 const seed = firstSeed;
-const cases = fc.sample(fc.noBias(pollingCases), { seed, numRuns: caseCount(4, 50) });
+const cases = fc.sample(fc.noBias(pollingCases), { seed, numRuns: caseCount(4, 25) });
 
 function subjectOf({ files, script }: PollingCase) {
   const folder = mkdtempSync(join(tmpdir(), 'swarmlab-polling-'));

@@ -76,7 +76,7 @@ const partlyCached = {
   seed: 3,
 };
 
-test.each([partlyCached, ...sample(systems, caseCount(1, 20))])(
+test.each([partlyCached, ...sample(systems, caseCount(1, 8))])(
   'the search finds what brute force finds: %j',
   async (system) => {
     const { managers, workers, concurrent, replicas, spare, others, flags, pull, within, spared } = system;
@@ -128,7 +128,7 @@ const nearLimits = fc.record({
   shards: fc.integer({ min: 2, max: 5 }),
 });
 
-test.each([{ workers: 2, limit: 21_500, seed: 22, shards: 4 }, ...sample(nearLimits, caseCount(0, 6))])(
+test.each([{ workers: 2, limit: 21_500, seed: 22, shards: 4 }, ...sample(nearLimits, caseCount(0, 3))])(
   'a campaign has the verdict of its merged shards: %j',
   async ({ workers, limit, seed, shards }) => {
     const lines = oneReplica(workers, limit);

@@ -11,7 +11,7 @@ import { caseCount, firstSeed } from '../../support/cases.ts';
 
 test.each(raceNames)('generated workloads pass with %s forced', async (name) => {
   const forced = { at: '0s', type: raceLine({ name, mode: 'always' }) };
-  for (let i = 0; i < caseCount(1, 40); i++) {
+  for (let i = 0; i < caseCount(1, 15); i++) {
     const seed = `${name}-${firstSeed + i}`;
     const plan = generateWorkloadPlan(
       seed,

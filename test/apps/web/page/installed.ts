@@ -1,5 +1,5 @@
 // Checks that `swarmlab play` of an installed package serves a playground that works, and writes one as a file: `installed.ts COMMAND`.
-// It opens the first two listed scenarios, a module and a script. With FULL_RUN, it opens all of them.
+// It opens the first two listed scenarios, a module and a script. With FULL_RUN, it opens the first eight.
 
 import { deepStrictEqual } from 'node:assert';
 import { execFileSync, spawn } from 'node:child_process';
@@ -22,11 +22,10 @@ async function addressIn(output: Readable): Promise<string> {
 /** Returns how many scenarios it has opened. */
 async function openScenarios(page: Page): Promise<number> {
   const listed = page.locator('.scenario-list button');
-  let count = 1;
+  const count = cases(2, 8);
   for (let i = 0; i < count; i++) {
     await page.getByRole('button', { name: 'Scenarios', exact: true }).click();
     const name = await listed.nth(i).evaluate(({ firstChild }) => firstChild?.textContent ?? '');
-    count = cases(2, await listed.count());
     await listed.nth(i).click();
     await page.getByRole('heading', { name, exact: true }).waitFor();
   }

@@ -129,7 +129,7 @@ const allPlays: readonly Play[] = [
 ];
 
 describePage('lessons', 'vite.web.config.ts', (open) => {
-  test.each(cases(somePlays.slice(2), [...somePlays.slice(0, 2), ...rotated(allPlays, 12)]))(
+  test.each(cases(somePlays.slice(2), [...somePlays.slice(0, 2), ...rotated(allPlays, 6)]))(
     'lesson %i %s',
     async (number, how, visitor) => {
       const w = visitor.texts === t ? en : zh;

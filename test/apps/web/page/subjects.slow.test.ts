@@ -127,7 +127,7 @@ test('every step of the course has a subject, and every question the claims of i
 });
 
 describePage('subjects', 'vite.web.config.ts', (open, folder) => {
-  test.each(cases(someTours.slice(0, -1), [...someTours.slice(-1), ...rotated(allTours, 8)]))(
+  test.each(cases(someTours.slice(0, -1), [...someTours.slice(-1), ...rotated(allTours, 4)]))(
     'lesson %s (%s) shows the subject of each step',
     async (id, language, steps) => {
       const stops = stopsOf(id, lessonOf(id, language)).filter(

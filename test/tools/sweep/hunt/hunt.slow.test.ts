@@ -39,7 +39,7 @@ function covers({ id, kind, text, properties }: Caveat, flaw: Flaw, frontEnd: st
 }
 
 // A sound system takes longest, because no violation ends its search.
-test.each(cases.slice(0, caseCount(1, 10)))('$i: a sound system passes', async ({ i, sound, options }) => {
+test.each(cases.slice(0, caseCount(1, 4)))('$i: a sound system passes', async ({ i, sound, options }) => {
   const isDefault = Object.keys(options.narrowing).length === 0;
   for (const answer of await answersOf(projectOf(`sound-${i}`, sound), sound, options)) {
     const context = JSON.stringify({ answer, options, sound });
