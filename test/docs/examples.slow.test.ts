@@ -10,7 +10,7 @@ import { examplePages, withCurrentOutput } from './examples.ts';
 const read = (path: string) => readFileSync(path, 'utf8');
 
 /** Their long searches repeat what the tests of those commands and the README's examples show. */
-const longPages = ['tolerance', 'campaigns', 'checking', 'projects', 'many-machines'].map(
+const longPages = ['tolerance', 'campaigns', 'checking', 'projects', 'many-machines', 'testing'].map(
   (name) => `docs/guides/${name}.md`,
 );
 

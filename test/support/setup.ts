@@ -4,7 +4,7 @@ import process from 'node:process';
 import fc from 'fast-check';
 import './source-maps.ts';
 import { afterEach } from 'vitest';
-import { fixSearch } from '../../src/tools/diagnosis/fix-search.ts';
+import { reportSteps } from '../../src/tools/diagnosis/report-steps.ts';
 import { forgetValues } from '../../src/tools/io/hiding/masks.ts';
 import { firstSeed } from './cases.ts';
 import { measureCpuTime } from './cpu-time.ts';
@@ -24,5 +24,7 @@ process.env.NODE_OPTIONS = `--import=${new URL('compiler-flags.js', import.meta.
 
 fc.configureGlobal({ seed: firstSeed });
 
-// A report takes up to a million events to find a fix. The test files that are about fixes turn this on again.
-fixSearch.isEnabled = false;
+// A report takes up to a million events to find a fix, and up to 20 runs for its odds. The test files that are about a
+// step turn it on again.
+reportSteps.findsFix = false;
+reportSteps.triesOtherSeeds = false;

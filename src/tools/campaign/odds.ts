@@ -7,6 +7,7 @@ import { layoutOf } from '../../lab/setup/layout.ts';
 import { races } from '../../simulation/model/races.ts';
 import type { CheckedFailure, Odds, RunFailure } from '../diagnosis/diagnose.ts';
 import type { OutageLength } from '../diagnosis/outage.ts';
+import { reportSteps } from '../diagnosis/report-steps.ts';
 import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { eventLimitOf } from '../run/event-limit.ts';
 import { optionalStep } from '../run/optional-step.ts';
@@ -44,7 +45,7 @@ export class Reruns {
     this.#original = original;
     this.seeds = Array.from({ length: maxSeeds + 1 }, (_, i) => String(i + 1))
       .filter((seed) => seed !== original.checked.run.session.beginning.seed)
-      .slice(0, maxSeeds);
+      .slice(0, reportSteps.triesOtherSeeds ? maxSeeds : 0);
   }
 
   async run(schedule: FaultSchedule, seed: string): Promise<Rerun> {

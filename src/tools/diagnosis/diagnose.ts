@@ -16,8 +16,8 @@ import type { CheckedRun, TestDefinition } from '../run/check-test.ts';
 import { optionalStep, type StepErrors } from '../run/optional-step.ts';
 import type { CommandError } from '../run/workload.ts';
 import { findCulprit } from './culprit.ts';
-import { fixSearch } from './fix-search.ts';
 import { type WholeOutage, wholeOutage } from './outage.ts';
+import { reportSteps } from './report-steps.ts';
 import type { UserTest } from './user-test.ts';
 
 export interface Advice {
@@ -70,7 +70,7 @@ export async function diagnose(
   return await optionalStep<CheckedFailure>('look for a fix', found, async () => {
     const culprit = await findCulprit(subject, checked, failure);
     const hasCause = causeOfFailure(found) !== undefined || racesBehind(found).length > 0;
-    if (culprit !== undefined || !fixSearch.isEnabled || !hasCause) return { ...found, culprit };
+    if (culprit !== undefined || !reportSteps.findsFix || !hasCause) return { ...found, culprit };
     // Imported late, because find-fix.ts loads the search code, which a passing run does not need.
     const { findFix } = await import('./find-fix.ts');
     return { ...found, ...(await findFix(subject, found, test)) };

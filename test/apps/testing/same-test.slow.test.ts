@@ -15,7 +15,10 @@ import {
 } from 'swarmlab/testing';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readPlan } from '../../../src/lab/session/plan/read.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { errorOf, inFolderWith } from './folder.ts';
+
+reportSteps.triesOtherSeeds = true;
 
 inFolderWith({
   'shop.yml': `services:

@@ -32,6 +32,7 @@ test('a function is a setup', async () => {
   const property = holds('web.running >= 1 within 2m');
   await property.assert(
     plans({
+      ...small,
       setup: (lab) => {
         lab.service.create('web', { image: 'nginx', replicas: 3 });
       },
@@ -42,11 +43,11 @@ test('a function is a setup', async () => {
 });
 
 test('a comment does not replace the default property, and a property does', async () => {
-  expect(await reportOf(holds().assert(plans({ file: 'pending.sh' }), few))).toMatch(
+  expect(await reportOf(holds().assert(plans({ ...small, file: 'pending.sh' }), few))).toMatch(
     /all converged: violated/,
   );
   const property = holds();
-  await property.assert(plans({ setup: (lab) => lab.property('has quorum within 5m') }), few);
+  await property.assert(plans({ ...small, setup: (lab) => lab.property('has quorum within 5m') }), few);
   expect(property.summary).toContain('has quorum');
   expect(property.summary).not.toContain('all converged');
 });

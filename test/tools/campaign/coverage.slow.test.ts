@@ -6,11 +6,14 @@ import { describe, expect, test } from 'vitest';
 import { campaignCommand } from '../../../src/apps/cli/campaign/campaign.ts';
 import type { CampaignFlags } from '../../../src/apps/cli/campaign/flags.ts';
 import type { Gaps } from '../../../src/tools/campaign/gaps.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { firstFailingRun, flaws, runBudget } from '../../bench/flaws.ts';
 import { isFullRun, sampled } from '../../support/cases.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
 import { casesOf, script } from './harness.ts';
+
+reportSteps.triesOtherSeeds = true;
 
 const { folder, write } = temporaryFolder();
 const upTo = (last: number) => Array.from({ length: last }, (_, i) => String(i + 1));

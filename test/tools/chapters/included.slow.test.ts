@@ -48,7 +48,7 @@ const highlights: Readonly<Record<string, RegExp>> = {
 };
 
 /** Finding the steps replays a run once more, so only `FULL_RUN=1` does it for every scenario. */
-const presented = ['tour', 'replication', 'two-managers', 'healing-hurts', 'rollback', 'third-rack'];
+const presented = ['tour', 'replication', 'healing-hurts', 'rollback'];
 
 function checkSteps(branch: PageBranch): void {
   const steps = stepsOfBranch(branch);

@@ -14,10 +14,13 @@ import { fromSchedule } from '../../../src/lab/session/faults/injector.ts';
 import { endOf, type FaultSchedule, parseSchedule } from '../../../src/lab/session/faults/schedule.ts';
 import type { Session } from '../../../src/lab/session/session.ts';
 import { minute, second } from '../../../src/simulation/model/duration.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { runTest } from '../../../src/tools/run/test.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { cases } from '../../support/cases.ts';
 import { unwrapped } from '../report/unwrapped.ts';
+
+reportSteps.triesOtherSeeds = true;
 
 const folder = fileURLToPath(new URL('failing-systems/', import.meta.url));
 const lateRepair = 10 * minute;

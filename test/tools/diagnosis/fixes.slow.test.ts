@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { fromSchedule } from '../../../src/lab/session/faults/injector.ts';
 import { parseSchedule } from '../../../src/lab/session/faults/schedule.ts';
 import { diagnose } from '../../../src/tools/diagnosis/diagnose.ts';
-import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { givenRuns } from '../../../src/tools/diagnosis/user-test.ts';
 import { checkDefinition } from '../../../src/tools/run/check-test.ts';
 import { scriptWorkload } from '../../../src/tools/run/script-workload.ts';
@@ -12,7 +12,7 @@ import { fixesIn, withFix } from '../../pairs/apply-fix.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
-fixSearch.isEnabled = true;
+reportSteps.findsFix = true;
 
 const { campaign, run } = commandsOnScripts();
 const script = (image: string, flags: string, property: string) => [

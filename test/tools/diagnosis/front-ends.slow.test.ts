@@ -3,12 +3,12 @@
 import { expect, test } from 'vitest';
 import type { Lab } from '../../../src/index.ts';
 import { assertScenario, holds, plans } from '../../../src/testing.ts';
-import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { folderWith } from '../project/folders.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 
-fixSearch.isEnabled = true;
+reportSteps.findsFix = true;
 
 const reportOf = (script: (lab: Lab) => void, options = {}) =>
   assertScenario(script, { seeds: [1], ...options }).then(

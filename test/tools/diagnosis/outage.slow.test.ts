@@ -3,9 +3,12 @@
 import { inspect } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { assertScenario, holds, plans, tolerance } from '../../../src/testing.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { folderWith } from '../project/folders.ts';
 import { unwrapped } from '../report/unwrapped.ts';
+
+reportSteps.triesOtherSeeds = true;
 
 const small = 'lab cluster --managers 1 --workers 2';
 const onWorkers = 'docker service create -q --name web --constraint node.role==worker';

@@ -6,13 +6,13 @@ import { TrialProgress } from '../../../src/apps/cli/check/progress.ts';
 import { TestProgress } from '../../../src/apps/testing/progress.ts';
 import { edits } from '../../../src/lab/fixes/catalogue.ts';
 import { assertScenario, holds, plans } from '../../../src/testing.ts';
-import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { Progress } from '../../../src/tools/io/output.ts';
 import { ViolationCauses } from '../../../src/tools/run/violation-causes.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { folderWith } from '../project/folders.ts';
 
-fixSearch.isEnabled = true;
+reportSteps.findsFix = true;
 
 const create = 'docker service create -q --name web --constraint node.hostname==worker1 nginx';
 const property = 'web.running >= 1 within 30s';

@@ -2,14 +2,14 @@
 
 import { expect, test } from 'vitest';
 import { assertScenario } from '../../../src/testing.ts';
-import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { fixesIn, withFix } from '../../pairs/apply-fix.ts';
 import { folderWith } from '../project/folders.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
-fixSearch.isEnabled = true;
+reportSteps.findsFix = true;
 
 const { search } = commandsOnScripts();
 const quorum = 'has quorum within 1m';

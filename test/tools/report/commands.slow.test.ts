@@ -6,8 +6,11 @@ import { mergeCommand } from '../../../src/apps/cli/campaign/merge.ts';
 import { checkCommand } from '../../../src/apps/cli/check/check.ts';
 import { HtmlFile } from '../../../src/apps/cli/html-file.ts';
 import { toleranceCommand, toleranceMergeCommand } from '../../../src/apps/cli/tolerance.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { captured } from '../../apps/cli/captured.ts';
 import { gridsOf, pinned, reportWriter } from './reports.ts';
+
+reportSteps.triesOtherSeeds = true;
 
 const { file, report, check, tolerance } = reportWriter();
 const script = file('pinned.sh', pinned);

@@ -3,12 +3,12 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Lab, tolerance, toleranceText } from '../../../src/testing.ts';
-import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { shortReplay } from '../../../src/tools/report/repeat.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 import { unwrapped } from './unwrapped.ts';
 
-fixSearch.isEnabled = true;
+reportSteps.findsFix = true;
 
 const { run, campaign, search, write } = commandsOnScripts();
 const small = 'lab cluster --managers 1 --workers 2';

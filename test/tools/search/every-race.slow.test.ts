@@ -5,8 +5,11 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { reactors } from '../../../src/simulation/manager/reactors.ts';
 import { type RaceName, raceNames, races } from '../../../src/simulation/model/races.ts';
 import { holds, planOf, plans } from '../../../src/testing.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { check } from '../stack-check/checks.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
+
+reportSteps.triesOtherSeeds = true;
 
 afterEach(() => vi.restoreAllMocks());
 

@@ -8,13 +8,13 @@ import { checkPlan } from '../../../src/lab/session/plan/read.ts';
 import { holds, planOf, plans } from '../../../src/testing.ts';
 import { fromSaved } from '../../../src/tools/campaign/saved.ts';
 import { shrinkSchedule } from '../../../src/tools/campaign/shrink-schedule.ts';
-import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { checkTest } from '../../../src/tools/run/check-test.ts';
 import { planWorkload } from '../../../src/tools/run/plan-workload.ts';
 import { unwrapped } from '../report/unwrapped.ts';
 import { commandsOnScripts } from '../sweep/commands.ts';
 
-fixSearch.isEnabled = true;
+reportSteps.findsFix = true;
 
 const { run, campaign, search, write } = commandsOnScripts();
 const cluster = 'lab cluster --managers 1 --workers 1';

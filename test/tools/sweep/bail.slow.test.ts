@@ -4,12 +4,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { tolerance } from '../../../src/testing.ts';
-import { fixSearch } from '../../../src/tools/diagnosis/fix-search.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { held, type RunOutcome } from '../../../src/tools/sweep/outcome.ts';
 import { atFirstFailure, Sweep } from '../../../src/tools/sweep/sweep.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { countWork } from '../../bench/count-work.ts';
 import { temporaryFolder } from '../tolerance/files.ts';
+
+reportSteps.triesOtherSeeds = true;
 
 const { folder, write } = temporaryFolder();
 const swarmlab = (line: string) => inProcess(line.split(' '), folder);
@@ -76,9 +78,9 @@ test('a campaign plans no further seed, and each format says what was not tried'
 });
 
 test('the runs that were left out do not count against a fix', async () => {
-  fixSearch.isEnabled = true;
+  reportSteps.findsFix = true;
   onTestFinished(() => {
-    fixSearch.isEnabled = false;
+    reportSteps.findsFix = false;
   });
   const { out } = await swarmlab('campaign pinned.sh --bail --seeds 1 --fault-kinds crash --rounds 1');
   expect(out.replace(/\s+/g, ' ')).toContain('Tested in the same campaign.');

@@ -179,7 +179,7 @@ test.each([
   ['sleep 2; docker service ls | grep -q 1/1', true],
   ['sleep 60; docker service ps web | grep -q Running', true],
   ['sleep 60; ! docker service ps -f desired-state=running web | grep -q Running', false],
-  ['until docker service ls | grep -q 0/1; do sleep 1; done', false],
+  ['until docker service ls | grep -q 0/1; do sleep 20; done', false],
   ['sleep 60; docker node ps worker1 | grep -q Running', true],
   ['docker service ls', false],
 ])('after a crash, `%s` rests on stale records: %s', async (check, isStale) => {

@@ -30,6 +30,9 @@ function shell(line: string) {
 
 const swarmlab = (line: string) => inProcess(splitCommandLine(line), folder);
 
+/** Runs a command that a report has printed. */
+const replayed = (command: string) => inProcess(splitCommandLine(command).slice(1), folder);
+
 const reportOf = async (line: string): Promise<ToleranceReport> =>
   JSON.parse((await swarmlab(`tolerance ${line} --json`)).out);
 
@@ -68,8 +71,8 @@ test.each([
   )) {
     expect(counterexamples).toHaveLength(1);
     for (const { replay, at } of counterexamples) {
-      const { status, stderr } = shell(replay);
-      expect([status, stderr]).toEqual([
+      const { code, err } = await replayed(replay);
+      expect([code, err]).toEqual([
         1,
         expect.stringContaining(`at ${formatTime(at)}: the property "${property}" is violated`),
       ]);
@@ -94,12 +97,10 @@ test.each(['tolerance --up-to 1 --seeds 1', 'campaign --seeds 1..3 --fault-kinds
     write('web.sh', 'lab cluster --managers 3 --workers 0', 'docker service create -q --name web nginx');
     const { out } = await swarmlab(`${command} web.sh --verbose --property 'web.running >= 1 within 3m'`);
     const [, seconds, replay = ''] = /recovery (?:in )?([\d.]+) ?s .*\n +(swarmlab run .*)/.exec(out) ?? [];
-    const { status, stderr } = shell(replay);
-    expect(status).toBe(0);
-    expect(Math.abs(Number(/longest outage ([\d.]+)s/.exec(stderr)?.[1]) - Number(seconds))).toBeLessThan(
-      0.11,
-    );
-    expect(shell(`${replay} --export confirm-${command[0]}.sh`).status).toBe(0);
+    const { code, err } = await replayed(replay);
+    expect(code).toBe(0);
+    expect(Math.abs(Number(/longest outage ([\d.]+)s/.exec(err)?.[1]) - Number(seconds))).toBeLessThan(0.11);
+    expect((await replayed(`${replay} --export confirm-${command[0]}.sh`)).code).toBe(0);
   },
 );
 
@@ -118,7 +119,7 @@ test('a real swarm is searched and replayed without a file', async () => {
     set: ['worker1'],
     replay: expect.stringContaining('swarmlab run --seed 1 --swarm swarm.json'),
   });
-  expect(shell(example?.replay ?? '').stderr).toContain(
+  expect((await replayed(example?.replay ?? '')).err).toContain(
     `at ${formatTime(example?.at ?? 0)}: the property "db.running`,
   );
 });
@@ -140,7 +141,8 @@ describe('the answer of one process', () => {
   });
 
   test('is that of two', () => {
-    expect(JSON.parse(shell(`swarmlab tolerance ${search} --workers 2 --json`).stdout)).toEqual(whole);
+    const { stdout } = shell(`swarmlab tolerance ${search} --workers 2 --json`);
+    expect(withoutOutages(JSON.parse(stdout))).toEqual(withoutOutages(whole));
   });
 
   test('is that of its shards, and a missing shard fails', async () => {

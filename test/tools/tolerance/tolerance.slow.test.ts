@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { setsOf } from '../../../src/lab/base/subsets.ts';
 import { tolerance, toleranceText } from '../../../src/testing.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { Sweep } from '../../../src/tools/sweep/sweep.ts';
 import { answerOf } from '../../../src/tools/tolerance/answer.ts';
 import { prepareSearch } from '../../../src/tools/tolerance/prepare.ts';
@@ -10,6 +11,8 @@ import { EverySet } from '../../../src/tools/tolerance/search.ts';
 import { groupSets } from '../../../src/tools/tolerance/set-groups.ts';
 import { temporaryFolder } from './files.ts';
 import { withoutOutages } from './without-outages.ts';
+
+reportSteps.triesOtherSeeds = true;
 
 const { write } = temporaryFolder();
 
