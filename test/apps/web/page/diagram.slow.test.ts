@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import type { ToPage } from '../../../../src/apps/web/protocol.ts';
 import { Playground } from '../../../../src/apps/web/worker/playground.ts';
 import type { Plan } from '../../../../src/lab/session/plan/plan.ts';
-import { barriers, describePage, phone } from './in-browser.ts';
+import { barriers, describePage, onScreen, phone } from './in-browser.ts';
 import { plans } from './scenes-from-plans.ts';
 
 const { SHOTS: shots } = process.env;
@@ -238,7 +238,7 @@ describePage('the diagram', 'test/apps/web/page/vite.config.ts', (open) => {
     const { page } = await show(plans.surroundings);
     expect(await textsOf(machine(page, 'manager1').locator('.status'))).toEqual(['Docker is stopped']);
     expect(await page.getByRole('tab', { name: 'manager1 (Docker is stopped)' }).count()).toBe(1);
-    await page.locator('.xterm-rows').getByText('(Docker is stopped)').waitFor();
+    await onScreen(page, '(Docker is stopped)');
     expect(await page.getByRole('button', { name: /^Switch to/ }).count()).toBe(0);
     expect(await textsOf(suggestions(page).first().locator('code'))).toEqual(['systemctl start docker']);
     expect(await textsOf(machine(page, 'Old entry of worker3').locator('.status'))).toEqual(['old entry']);

@@ -128,3 +128,8 @@ export async function barriers(page: Page): Promise<readonly string[]> {
   );
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(' ')}`);
 }
+
+/** Waits for text in the terminal. The page has up to three copies of it, of which two are for screen readers. */
+export function onScreen(page: Page, text: string): Promise<void> {
+  return page.locator('.screen').getByText(text).first().waitFor();
+}

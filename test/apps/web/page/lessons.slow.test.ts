@@ -22,7 +22,7 @@ import {
 import { parseLesson } from '../../../../src/tools/lessons/parse.ts';
 import { cases, isFullRun, rotated } from '../../../support/cases.ts';
 import { exerciseText } from '../../../tools/lessons/lessons.ts';
-import { barriers, describePage } from './in-browser.ts';
+import { barriers, describePage, onScreen } from './in-browser.ts';
 import { keyboard, mouse, thumb, type Visitor } from './visitor.ts';
 
 const { SHOTS: shots } = process.env;
@@ -304,7 +304,7 @@ describePage('lessons', 'vite.web.config.ts', (open) => {
     await press('ArrowLeft');
     await press('ArrowRight');
     await page.keyboard.type('o "sum $((40 + 2))"\n');
-    await page.locator('.screen').getByText('sum 42').waitFor();
+    await onScreen(page, 'sum 42');
     await atSection(page, second);
     await page.locator('#step-title').click();
     await press('ArrowRight');

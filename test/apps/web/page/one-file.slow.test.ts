@@ -11,7 +11,7 @@ import { dataIds, decompress } from '../../../../src/apps/web/one-file/format.ts
 import { lessonTexts as w } from '../../../../src/apps/web/page/texts/en/lessons.ts';
 import { en as t } from '../../../../src/apps/web/page/texts/en.ts';
 import { cli } from '../../../support/built.ts';
-import { barriers, describePage, phone, plainHost } from './in-browser.ts';
+import { barriers, describePage, onScreen, phone, plainHost } from './in-browser.ts';
 import { mouse } from './visitor.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'one-file-'));
@@ -22,7 +22,6 @@ const markup = '</script><!--<img src=x onerror=alert(1)> $& </body>';
 const lesson = `# Title \`${markup}\`\n\nAn introduction.\n\n## Greet\n\nPrint a greeting.\n\n\`\`\`sh\necho hello\n\`\`\`\n`;
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const onScreen = (page: Page, text: string) => page.locator('.screen').getByText(text).first().waitFor();
 
 function write(target: string, files: Record<string, string> = {}, ...flags: string[]) {
   for (const [name, text] of Object.entries(files)) {

@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { en } from '../../../../src/apps/web/page/texts/en.ts';
 import { zh } from '../../../../src/apps/web/page/texts/zh.ts';
-import { barriers, describePage, phone } from './in-browser.ts';
+import { barriers, describePage, onScreen, phone } from './in-browser.ts';
 
 const property = 'web.running >= 1 within 5s';
 const plan = {
@@ -68,7 +68,7 @@ describePage('properties', 'vite.web.config.ts', (open) => {
     const lines = [{ at: '0s', type: `echo '${stack}' > shop.yml` }];
     const page = await open('/');
     await drop(page, 'out.json', JSON.stringify({ swarmlab: 'plan', cluster: { managers: 1 }, lines }));
-    await page.locator('.screen').getByText('> shop.yml').first().waitFor();
+    await onScreen(page, '> shop.yml');
     await page.getByRole('textbox', { name: 'Terminal input' }).focus();
     await page.keyboard.type(`swarmlab ${command}\n`);
     await page.getByRole('heading', { level: 1, name: heading }).waitFor();

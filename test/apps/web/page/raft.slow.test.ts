@@ -3,7 +3,7 @@
 import type { Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { cases, isFullRun } from '../../../support/cases.ts';
-import { barriers, describePage, phone } from './in-browser.ts';
+import { barriers, describePage, onScreen, phone } from './in-browser.ts';
 
 const laptop = { viewport: { width: 1366, height: 768 } };
 
@@ -135,7 +135,7 @@ describePage('the Raft view and the update view', 'vite.web.config.ts', (open) =
     const page = await open('/#lesson=e2&seed=1', laptop);
     await page.getByRole('heading', { name: 'Scale the service' }).waitFor();
     await page.getByRole('tab', { name: 'manager2', exact: true }).click();
-    await page.locator('.xterm-rows').getByText('manager2:~$').waitFor();
+    await onScreen(page, 'manager2:~$');
     expect(await page.locator('.hands .dead').count()).toBe(0);
     expect(await page.locator('.hands').textContent()).not.toMatch(/stopped|systemctl/);
   });

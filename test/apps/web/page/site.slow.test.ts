@@ -7,7 +7,7 @@ import process from 'node:process';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { serveFolder } from './browser.ts';
-import { barriers, launchBrowser, phone } from './in-browser.ts';
+import { barriers, launchBrowser, onScreen, phone } from './in-browser.ts';
 
 const folder = 'site/dist';
 
@@ -140,7 +140,7 @@ describe.runIf(process.env.TEST_SITE)('the site', () => {
   test('an example opens in the playground, and runs as it did for the link', async () => {
     const page = await open('docs/getting-started/tutorial.html', laptop);
     await page.getByRole('link', { name: 'Open in the playground' }).nth(1).click();
-    await page.locator('.xterm').getByText('Reachable').first().waitFor();
+    await onScreen(page, 'Reachable');
     await shot(page, 'example');
     expect(await page.locator('body').textContent()).not.toContain('produced a different run');
   });
