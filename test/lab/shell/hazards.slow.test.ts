@@ -54,7 +54,7 @@ test.each<[string, string]>([
   ...cases<[string, string][]>([], [['for ((;;)); do\n  ((i++))\ndone', `line 3: ${withoutRest}`]]),
   ['while sleep 0; do true; done', `line 2: ${withoutRest}`],
   [
-    'until docker service ls | grep -q web; do sleep 10; done',
+    `until docker service ls | grep -q web; do sleep ${cases(10, 1)}; done`,
     'line 2: stopped: the script has polled an unchanged swarm for an hour; give the loop a limit, such as `timeout 10m`',
   ],
   ['f() { f; }; f', 'line 2: f: maximum function nesting level exceeded (2000)'],

@@ -213,6 +213,17 @@ describe('the odds', () => {
     expect(await report(script, 'campaign', '--property', property, ...search)).toMatch(certain);
   });
 
+  test('do not count a run that is stopped at its limit of events', async () => {
+    const folder = folderWith({
+      'a.ts': `export default { title: 'a', cluster: { managers: 1, workers: 2 }, script(lab) {
+        if (lab.seed === '2') lab.wait('24h');
+        lab.docker('${create}');
+      } };`,
+    });
+    const { out } = await inProcess(['campaign', 'a.ts', '--property', property, ...search], folder);
+    expect(unwrapped(out)).toMatch(certain);
+  });
+
   test('are in the reports of tolerance and holds', async () => {
     const flags = ['--seeds', '1', '--processes', '1', '--up-to', '1', '--spare', 'manager1'];
     expect(await report(script, 'tolerance', '--property', property, ...flags)).toMatch(certain);

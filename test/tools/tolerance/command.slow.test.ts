@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { splitCommandLine } from '../../../src/lab/base/shell-words.ts';
 import { formatTime } from '../../../src/lab/base/time.ts';
 import type { ToleranceReport } from '../../../src/testing.ts';
+import { reportSteps } from '../../../src/tools/diagnosis/report-steps.ts';
 import { workloadProperty } from '../../../src/tools/tolerance/plan.ts';
 import { inProcess } from '../../apps/cli/in-process.ts';
 import { cli } from '../../support/built.ts';
@@ -137,12 +138,14 @@ const search = 'three.sh --seeds 1..2';
 describe('the answer of one process', () => {
   let whole: ToleranceReport;
   beforeAll(async () => {
+    reportSteps.triesOtherSeeds = true;
     whole = await reportOf(`${search} --workers 1`);
   });
 
   test('is that of two', () => {
     const { stdout } = shell(`swarmlab tolerance ${search} --workers 2 --json`);
-    expect(withoutOutages(JSON.parse(stdout))).toEqual(withoutOutages(whole));
+    expect(stdout).toContain('"odds"');
+    expect(JSON.parse(stdout)).toEqual(whole);
   });
 
   test('is that of its shards, and a missing shard fails', async () => {
