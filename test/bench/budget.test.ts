@@ -28,6 +28,10 @@ test('recording a slower figure keeps the base, and the table marks the miss', (
   expect(tableOf(recorded)).toContain('| a | 210 s | at most 200 (base 100) | **no** |');
 });
 
+test('the table marks a miss that is smaller than the last digit of the budget', () => {
+  expect(tableOf(withRows({}, [row({ atMost: 1.05 }, 1.052)]))).toContain('| at most 1.05 | **no** |');
+});
+
 test('the manual has the recorded figures', () => {
   expect(readFileSync(page, 'utf8').replaceAll('\r\n', '\n')).toContain(`\n${tableOf(readRecorded())}\n`);
 });

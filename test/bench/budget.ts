@@ -71,7 +71,8 @@ export function withRows(recorded: Recorded, rows: readonly BenchRow[]): Recorde
   const entries = rows.map(({ name, kind, figure, ratio, value }) => {
     const base = typeof kind === 'string' && { base: recorded[name]?.base ?? rounded(value) };
     const text = [figure, ratio].filter((each) => each !== undefined && each !== '-').join('; ');
-    return [name, { kind, ...base, value: rounded(value), text }] as const;
+    // The value is not rounded, because that could turn a narrow miss into a pass.
+    return [name, { kind, ...base, value, text }] as const;
   });
   return { ...recorded, ...Object.fromEntries(entries) };
 }
@@ -94,7 +95,7 @@ export function tableOf(recorded: Recorded): string {
     budget: budgetOf({ name, ...row }, recorded),
   }));
   const shared = rows.filter(({ name, budget }) => name.startsWith('scheduler:') && budget.isMet);
-  const values = shared.map(({ value }) => value);
+  const values = shared.map(({ value }) => rounded(value));
   const range = `${Math.min(...values)} to ${Math.max(...values)} of SwarmKit's time`;
   const lines = rows.flatMap((row) => {
     if (row === shared[0]) return [[`scheduler: ${shared.length} loads`, range, 'one for each', 'yes']];
