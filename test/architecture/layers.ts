@@ -81,7 +81,7 @@ const corePackages: ReadonlyMap<string, readonly string[]> = new Map([
   // Managers edit records in drafts.
   ['immer', ['store', 'manager']],
   ['seedrandom', ['sim']],
-  ['@noble/hashes/sha2.js', ['model']],
+  ['@noble/hashes/sha2.js', ['sim', 'model']],
   ['@noble/hashes/utils.js', ['model']],
   ['fflate/browser', ['text']],
   // Compose files.

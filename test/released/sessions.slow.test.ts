@@ -80,7 +80,7 @@ const later = {
   },
 };
 
-describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17])('format %i', (format) => {
+describe.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18])('format %i', (format) => {
   test.each(Object.entries(later))('%s', (name, expected) => {
     const session = open(releasedSession(format, name));
     session.swarm.advance(10 * minute);

@@ -15,6 +15,7 @@ import {
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
 import { racesMember } from '../../lab/session/races.ts';
+import { recordedSeed } from '../../lab/session/seed-format.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { wholeNumber } from '../../tools/search/fault-options.ts';
 import type { TestPlan } from './plan-options.ts';
@@ -64,7 +65,7 @@ export function planOfReplay({ seed, lines, ...rest }: LinesReplay): Plan {
   return {
     swarmlab: 'plan',
     version: 1,
-    seed: String(seed),
+    ...recordedSeed(String(seed)),
     ...rest,
     ...racesMember({ seed: String(seed) }),
     lines: lines.map((line) => (typeof line === 'string' ? { at: '0s', type: line } : line)),

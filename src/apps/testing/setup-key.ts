@@ -10,8 +10,9 @@ export class SetupKeys {
 
   /** A key that is equal only for plans that are known to differ in nothing but seed, faults and swarm. */
   of(plan: TestPlan): string {
-    // `races` follows from the seed.
-    const { seed, races, cluster, machines, projectSwarm, swarms, ...rest } = systemPlanOf(plan) ?? plan;
+    // `seedFormat` and `races` follow from the seed.
+    const { seed, seedFormat, races, cluster, machines, projectSwarm, swarms, ...rest } =
+      systemPlanOf(plan) ?? plan;
     // `chain` creates new functions for each plan, but the same choices give functions that do the same.
     const code = choicesOf(plan) ?? [plan.scenario?.script, plan.client];
     const hasCode = (plan.scenario ?? plan.client) !== undefined;

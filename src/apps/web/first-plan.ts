@@ -7,6 +7,7 @@ export const emptyPlan: Plan = {
   swarmlab: 'plan',
   version: 1,
   seed: 'swarm',
+  seedFormat: 2,
   cluster: { managers: 3, workers: 3 },
   lines: [],
 };

@@ -4,6 +4,7 @@
 
 import { assert } from '../../simulation/sim/assert.ts';
 import { copyPlain } from '../../simulation/sim/copy.ts';
+import { plainSeed } from '../../simulation/sim/seed.ts';
 import { Rejection, ScenarioFailure } from '../base/failure.ts';
 import { callback, discardIfPromise, options, text } from '../base/validate.ts';
 import type { Explanation } from '../explain/explanation.ts';
@@ -264,7 +265,7 @@ export class Lab extends LabAssertions {
 
   /** The seed of the run. In a clone with a seed, it is that seed. */
   get seed(): string {
-    return this.#session.seeds.at(-1) ?? '';
+    return plainSeed(this.#session.seeds.at(-1) ?? '');
   }
 
   /**

@@ -3,6 +3,7 @@
 import { between, noArguments } from '../../simulation/docker/command-line/command.ts';
 import { bool } from '../../simulation/docker/command-line/flag.ts';
 import { alignColumns, listStyle } from '../../simulation/docker/output/table.ts';
+import { plainSeed } from '../../simulation/sim/seed.ts';
 import { NegativeAnswer } from '../base/failure.ts';
 import { storyFormatter, storyLines } from '../observe/story/story-text.ts';
 import { statusOf } from '../operations/questions.ts';
@@ -25,7 +26,7 @@ const status = {
       services,
     } = statusOf(session);
     terminal.out(
-      `time    ${session.inspector.time}\nseed    ${session.beginning.seed}\nleader  ${leader}\n\n`,
+      `time    ${session.inspector.time}\nseed    ${plainSeed(session.beginning.seed)}\nleader  ${leader}\n\n`,
     );
     const machineRows = machines.map(({ name, power, node, isEngineStopped, containers }) => [
       name,

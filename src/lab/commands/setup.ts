@@ -13,6 +13,7 @@ import type { Flags } from '../../simulation/docker/command-line/flags.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { defaultEngine, parseEngine } from '../../simulation/model/engine-versions.ts';
 import { maxTick } from '../../simulation/model/raft-ticks.ts';
+import { plainSeed } from '../../simulation/sim/seed.ts';
 import { NegativeAnswer, ScenarioFailure } from '../base/failure.ts';
 import { invalidChoice, isNonNegativeInteger } from '../base/validate.ts';
 import { registry as setRegistry } from '../operations/machine-faults.ts';
@@ -302,7 +303,7 @@ const seed = {
   arity: atMost(1),
   run: ({ args, session, terminal }) => {
     const [newSeed] = args;
-    if (newSeed === undefined) terminal.out(`${session.beginning.seed}\n`);
+    if (newSeed === undefined) terminal.out(`${plainSeed(session.beginning.seed)}\n`);
     else if (newSeed === '') throw new ScenarioFailure('the seed must not be empty');
     else session.reset({ ...session.beginning, seed: newSeed });
   },

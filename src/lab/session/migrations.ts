@@ -2,6 +2,7 @@
 // world as plain data, and modifies it in place. A released migration must never change.
 
 import { isRecord } from '../../simulation/model/is-record.ts';
+import { legacySeed } from '../../simulation/sim/seed.ts';
 import { booleanOf, type Fields, fieldsOf, listOf, mapOf, numberOf, rowsOf, textOf } from './fields.ts';
 
 export type Migration = (session: Fields) => void;
@@ -41,7 +42,20 @@ export const migrations: readonly Migration[] = [
   () => {},
   // Format 17 only adds: the new seed of a clone.
   () => {},
+  markLegacySeeds,
 ];
+
+/** Format 18 derives other streams from a seed, so earlier seeds get the suffix that keeps their runs. */
+function markLegacySeeds(session: Fields): void {
+  const lasting = fieldsOf(fieldsOf(fieldsOf(session, 'swarm'), 'world'), 'lasting');
+  const given = rowsOf(lasting, 'journal').map((entry) => fieldsOf(entry, 'input').fault);
+  const pending = rowsOf(lasting, 'inputs').map(({ body }) => body);
+  // A pending input may be the same object as its entry in the journal.
+  const reseeds = new Set([...given, ...pending].filter(isRecord).filter(({ kind }) => kind === 'reseed'));
+  const beginning = fieldsOf(session, 'beginning');
+  for (const fields of [beginning, lasting, ...reseeds]) fields.seed = legacySeed(textOf(fields, 'seed'));
+  if (typeof lasting.currentSeed === 'string') lasting.currentSeed = legacySeed(lasting.currentSeed);
+}
 
 /** Format 14 renames the fields and phases of the updater, so that a saved update continues under the new names. */
 function renameUpdaterState(session: Fields): void {

@@ -39,6 +39,7 @@ import type { Plan } from './plan/plan.ts';
 import { harmlessExcept, type MetRace, racesMetIn } from './races.ts';
 import { RunningCommands } from './running-commands.ts';
 import { openSession, sessionText } from './saved-session.ts';
+import { chosenSeed } from './seed-format.ts';
 import type { ValueWatcher } from './value-watcher.ts';
 
 export type { WorldSetup as Beginning } from '../setup/world-setup.ts';
@@ -257,7 +258,7 @@ export class Session implements PropertyHost {
 
   /** Replaces the world with a new one. */
   reset(setup: WorldSetup): void {
-    const { seed } = this.#keepsSeed ? this.#beginning : setup;
+    const seed = chosenSeed(this.#keepsSeed ? undefined : setup.seed, this.#beginning.seed);
     const beginning = { ...this.#beginning, ...setup, seed, cluster: this.amendCluster(setup.cluster) };
     const [storyLines, story] = [this.#storyLines, this.#story];
     let swarm: Swarm;

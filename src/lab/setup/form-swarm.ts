@@ -1,5 +1,5 @@
 // Forms a swarm from the machines of a cluster, and creates its initial networks, secrets, configs and
-// services.
+// services. All of that takes a moment, so the timers then get the unrelated phases that they have in a real swarm.
 
 import { assembleSwarm } from '../../simulation/cluster/bootstrap.ts';
 import { hasPath } from '../../simulation/cluster/daemon/volumes.ts';
@@ -40,7 +40,11 @@ export function formSwarm(swarm: Swarm, { content, nodes = {} }: ClusterRequest)
     swarm,
     Object.keys(nodes).filter((name) => nodes[name]?.off === true),
   );
-  if (content === undefined) return;
+  if (content !== undefined) deployContent(swarm, content);
+  swarm.drawPhases();
+}
+
+function deployContent(swarm: Swarm, content: SwarmContent): void {
   const services = (content.services ?? []).map(readSpec);
   scriptJobImages(swarm, services);
   for (const [name, program] of Object.entries(content.programs ?? {}))

@@ -7,7 +7,7 @@ import { turn, until } from '../bash/processes.ts';
 import { runText } from '../bash/programs.ts';
 import type { Shell } from '../bash/shell.ts';
 import { parseScript } from '../bash/syntax.ts';
-import { lineByLine } from '../session/export/script-text.ts';
+import { lineByLine, withRecordedSeed } from '../session/export/script-text.ts';
 import type { Session } from '../session/session.ts';
 
 export function isLineByLine(text: string): boolean {
@@ -23,8 +23,8 @@ export function* runMainScript(shell: Shell, text: string, session: Session): Fi
     yield* shell.printError(error.message);
     return 2;
   }
-  const lines = text.split(/\r?\n/);
   if (!isLineByLine(text)) return yield* runText(shell, text);
+  const lines = withRecordedSeed(text).split(/\r?\n/);
   const isMomentOver = (): boolean => {
     const { now, nextAt = Number.POSITIVE_INFINITY } = session.swarm.world;
     return nextAt > now;

@@ -21,7 +21,7 @@ const backoffMax = 8 * second;
 /** How often Linux repeats the first packet of a connection, within the call's timeout (R-R240). */
 const retransmissionInterval = second;
 /** How often an agent checks whether its node has changed (R-R189). */
-const descriptionInterval = 20 * second;
+export const descriptionInterval = 20 * second;
 
 type DispatcherReplyOf<Method extends DispatcherReply['method']> = Extract<
   DispatcherReply,

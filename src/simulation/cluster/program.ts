@@ -15,6 +15,7 @@ import { isLockedOut, needsCertificate } from './membership/certificate.ts';
 import { checkCertificate } from './membership/role.ts';
 import { mutedContext } from './muted-context.ts';
 import { handleNode } from './node.ts';
+import { drawPhases } from './phases.ts';
 import { bypassesFirewall, packetOf, portOf } from './ports.ts';
 import { bootLoadBalancer, handleLoadBalancer } from './traffic/load-balancer.ts';
 import { handleRequests, type Requests, refuse, requestsContext } from './traffic/requests.ts';
@@ -74,6 +75,8 @@ export const swarmProgram: Program<SwarmTypes> = {
     rewind(electionStream(context));
     redrawElectionTimeout(raft, raftEnvironment(context));
   },
+
+  drawPhases,
 
   refuse(context, body) {
     if (context.config.role === 'node') refuseMessage(context, context.config, body);

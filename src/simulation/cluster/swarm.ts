@@ -17,6 +17,7 @@ import type { DiskContent } from '../sim/disk.ts';
 import type { Intervention } from '../sim/event.ts';
 import type { Fault } from '../sim/fault.ts';
 import type { RaceMode } from '../sim/races.ts';
+import { isLegacySeed } from '../sim/seed.ts';
 import { type SavedWorld, type Watcher, World } from '../sim/world.ts';
 import { memoryForm } from './memory-form.ts';
 import { NodeCommands } from './node-commands.ts';
@@ -45,8 +46,9 @@ export interface SavedSwarm {
 /** Maps a `memoryForm` hash to the earlier schemas whose saved state still loads, as it is or after its migration. */
 const extendedForms: ReadonlyMap<string, readonly string[]> = new Map([
   [
-    '27e2dd675eed',
+    '9c0cf171bcf5',
     [
+      '27e2dd675eed',
       '8faf625f7c73',
       '5bd0142dff5c',
       'f528fb4a73eb',
@@ -279,6 +281,11 @@ export class Swarm extends NodeCommands {
   /** Chooses the side that the run takes in a race from now on. */
   setRace(name: RaceName, mode: RaceMode): void {
     this.#intervene({ kind: 'race', name, mode });
+  }
+
+  /** Gives the periodic timers random phases (phases.ts), unless the seed keeps them in step. */
+  drawPhases(): void {
+    if (!isLegacySeed(this.world.seed)) this.#apply({ kind: 'rephase' });
   }
 
   /** Sets the script of an image on all machines and in the registry, or only on one machine. */

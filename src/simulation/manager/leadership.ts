@@ -205,6 +205,7 @@ function runJob(
   const data = { kind: 'transaction', by, request, actions, bytes: tx.size } as const;
   if (propose(manager.raft, raftEnvironment(context), data) === 'ok') {
     leadership.inFlight = { job: entry, request, again };
+    leadership.proposedAt = context.now();
   } else finishJob(context, manager, leadership, entry, 'dropped');
 }
 

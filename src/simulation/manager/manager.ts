@@ -41,7 +41,7 @@ import type { ManagerOptions, ManagerState } from './state.ts';
 import { type StoredManager, writeIdentity } from './storage.ts';
 
 /** One Raft tick (R-R1). */
-const tickInterval = second;
+export const tickInterval = second;
 /** How long the sender of a vote request may take to respond to a health check (R-R43). */
 const voteCheckTimeout = 2 * second;
 

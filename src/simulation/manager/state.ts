@@ -60,6 +60,8 @@ export interface Leadership {
   reactors: States | undefined;
   readonly queue: ReactorJob[];
   inFlight: InFlight | undefined;
+  /** When the last transaction was proposed, on this manager's clock. */
+  proposedAt?: number | undefined;
   readonly joins: Join[];
 }
 

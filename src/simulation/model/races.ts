@@ -3,6 +3,7 @@
 // test/conformance/real-swarm. The odds are rough, because they depend on the load of the real machines.
 
 import type { Race } from '../sim/races.ts';
+import { defaultSeed } from '../sim/seed.ts';
 import { syncCollisionOdds } from './measured.ts';
 
 export const raceNames = [
@@ -18,7 +19,7 @@ export const raceNames = [
 export type RaceName = (typeof raceNames)[number];
 
 /** The default seed shows the usual course of events. */
-export const harmlessSeed = '1';
+export const harmlessSeed = defaultSeed;
 
 /** A setting of a service that can keep it out of a race. lab/fixes/races.ts has the edit for each. */
 export type RaceRemedy = 'update delay' | 'start-first' | 'stop-first' | 'no restart delay';

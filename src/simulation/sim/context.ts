@@ -5,10 +5,11 @@ import type { AddressBook } from './addresses.ts';
 import { assert } from './assert.ts';
 import { readClock } from './clock.ts';
 import { type DiskFile, fileNames, readFile } from './disk.ts';
-import type { SimEvent, WorldTypes } from './event.ts';
+import type { Delivery, SimEvent, WorldTypes } from './event.ts';
 import type { Host } from './host.ts';
 import type { HostEntry } from './host-cache.ts';
 import type { Race } from './races.ts';
+import type { WorldView } from './world-view.ts';
 
 /** The directories of file servers, by name. Each holds strings by key. No fault affects them. */
 export type SharedStorage = Map<string, Map<string, string>>;
@@ -79,6 +80,19 @@ export interface Context<T extends WorldTypes> {
   mix(value: number): void;
 }
 
+/** What a program sees while it draws the phases of its timers. Timers on different hosts may belong together. */
+export interface PhaseContext<T extends WorldTypes> {
+  readonly world: WorldView<T>;
+  /** Virtual time, which a host's own clock may not show. */
+  readonly now: number;
+  /** Whether to treat everything that has happened so far as long past. */
+  readonly isIdle: boolean;
+  random(stream: string, bound: number): number;
+}
+
+/** Returns the time until a pending timer is due, on the clock of its host; undefined leaves the timer as it is. */
+export type TimerMove<T extends WorldTypes> = (timer: Readonly<Delivery<T>>) => number | undefined;
+
 /**
  * The program that runs on every host of a world. It consists of pure functions over plain data. Hosts differ
  * only in their config, disk and memory.
@@ -98,6 +112,8 @@ export interface Program<T extends WorldTypes> {
    * @param rewind takes back the last number of a stream
    */
   redraw?(context: Context<T>, state: T['state'], rewind: (stream: string) => void): void;
+  /** Draws new phases for the periodic timers of all hosts, and changes their states to match. */
+  drawPhases?(context: PhaseContext<T>): TimerMove<T>;
   /** Handles a message to a host whose program has exited. It may only send. */
   refuse?(context: Context<T>, body: T['body']): void;
   /**

@@ -84,10 +84,15 @@ interface SetRace {
   readonly mode: RaceMode;
 }
 
-/** Takes all later random numbers from another seed. */
+/** Takes all later random numbers, and the phases of periodic timers, from another seed. */
 interface Reseed {
   readonly kind: 'reseed';
   readonly seed: string;
+}
+
+/** Gives the periodic timers of all programs random phases, as if the world had been idle for a long time. */
+interface Rephase {
+  readonly kind: 'rephase';
 }
 
 /** Everything that can be done to machines and links from outside. */
@@ -97,7 +102,8 @@ export type Intervention<T extends WorldTypes> =
   | Configure<T>
   | WriteFiles<T>
   | SetRace
-  | Reseed;
+  | Reseed
+  | Rephase;
 
 /** An intervention in the queue. */
 export interface FaultEvent<T extends WorldTypes> extends Pending {

@@ -24,6 +24,7 @@ export interface FaultTarget<T extends WorldTypes> {
   readonly races: Races;
   boot(host: Host<T>, event: FaultEvent<T>): void;
   reseed(seed: string, event: FaultEvent<T>): void;
+  rephase(): void;
 }
 
 /**
@@ -44,6 +45,9 @@ export function applyFault<T extends WorldTypes>(target: FaultTarget<T>, event: 
       return;
     case 'reseed':
       target.reseed(fault.seed, event);
+      return;
+    case 'rephase':
+      target.rephase();
       return;
     case 'address': {
       const host = hostOf(target, fault.host);
@@ -240,8 +244,7 @@ function changeClock<T extends WorldTypes>(
   const old: HostClock = { ...host.clock };
   setClock(host.clock, target.now, ratePpm, offset);
   const oldReading = readClock(old, target.now);
-  target.agenda.moveTimers(
-    host.name,
-    (at) => target.now + worldTime(host.clock, readClock(old, at) - oldReading),
+  target.agenda.moveTimers(({ to, at }) =>
+    to === host.name ? target.now + worldTime(host.clock, readClock(old, at) - oldReading) : undefined,
   );
 }

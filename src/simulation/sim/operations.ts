@@ -11,6 +11,7 @@ import { epochOf, type HostCache, type HostEntry } from './host-cache.ts';
 import type { PendingEvents } from './pending-events.ts';
 import type { Race, Races } from './races.ts';
 import type { Streams } from './random.ts';
+import { plainSeed } from './seed.ts';
 import type { Watchers } from './watcher.ts';
 
 /** The part of a world that programs can reach. */
@@ -40,7 +41,7 @@ export function createOperations<T extends WorldTypes>(reach: ProgramReach<T>): 
     const isDrawn = odds.num > 0 && random(stream ?? `race/${name}`, odds.den, event) < odds.num;
     return world.races.meet(
       { name, subject, odds, at: world.now, event },
-      isDrawn && world.currentSeed !== harmlessSeed,
+      isDrawn && plainSeed(world.currentSeed) !== harmlessSeed,
     );
   }
 

@@ -76,12 +76,10 @@ export class PendingEvents<T extends WorldTypes> {
     }
   }
 
-  /** Reschedules the queued timers of a host. */
-  moveTimers(host: string, move: (at: number) => number): void {
+  /** Reschedules the queued timers. `move` returns the new time of a timer, or undefined to leave it. */
+  moveTimers(move: (timer: Readonly<Delivery<T>>) => number | undefined): void {
     const events = this.#timers.inOrder();
-    for (const event of events) {
-      if (event.to === host) event.at = move(event.at);
-    }
+    for (const event of events) if (event.kind === 'timer') event.at = move(event) ?? event.at;
     this.#timers.reset(events);
   }
 

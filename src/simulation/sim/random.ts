@@ -2,8 +2,10 @@
 // the run's seed and its own name alone, so that a draw added or removed in one place shifts no other. A
 // stream's state is four integers.
 
+import { sha256 } from '@noble/hashes/sha2.js';
 import seedrandom from 'seedrandom';
 import { assert } from './assert.ts';
+import { isLegacySeed, plainSeed } from './seed.ts';
 
 /** The state of a xor128 generator. */
 interface Xor128 {
@@ -48,6 +50,17 @@ class Xor128Stream implements Stream {
     this.#onDraw(drawn);
     return drawn;
   }
+}
+
+const encoder = new TextEncoder();
+
+/**
+ * xor128 is linear, and so is its own way of turning a text into a state. Two names would then give streams that
+ * differ by the same mask for every seed. A hash that is not linear makes them independent.
+ */
+function hashedState(text: string): StreamState {
+  const words = new DataView(sha256(encoder.encode(text)).buffer);
+  return { x: words.getInt32(0), y: words.getInt32(4), z: words.getInt32(8), w: words.getInt32(12) };
 }
 
 /** All random streams of a run, created on first use. */
@@ -95,7 +108,9 @@ export class Streams {
   }
 
   #generatorOf(name: string, steps = 0): seedrandom.StatefulPRNG<StreamState> {
-    const generator = seedrandom.xor128(`${this.#seed}/${name}`, { state: true });
+    const generator = isLegacySeed(this.#seed)
+      ? seedrandom.xor128(`${plainSeed(this.#seed)}/${name}`, { state: true })
+      : seedrandom.xor128('', { state: hashedState(JSON.stringify([this.#seed, name])) });
     for (let i = 0; i < steps; i++) generator.int32();
     return generator;
   }

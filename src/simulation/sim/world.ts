@@ -3,6 +3,7 @@
 // be saved between any two events. A loaded world continues exactly as if it had never been interrupted.
 
 import { assert } from './assert.ts';
+import { worldTime } from './clock.ts';
 import { type Program, type SharedStorage, WorldContext } from './context.ts';
 import { Digest, hashText } from './digest.ts';
 import { endSync, flushDisk } from './disk.ts';
@@ -33,6 +34,7 @@ import {
   type SavedWorld,
   type WorldParts,
 } from './saved.ts';
+import { isLegacySeed } from './seed.ts';
 import { type Watcher, Watchers } from './watcher.ts';
 import { WorldView } from './world-view.ts';
 
@@ -222,7 +224,7 @@ export class World<T extends WorldTypes> extends WorldView<T> {
   #handleFault(event: FaultEvent<T>): boolean {
     const { body, at } = event;
     if (body.kind === 'restart' && body.automatic && this.hostOf(body.host).restartAt !== at) return false;
-    if (body.kind !== 'reseed') this.#faultsApplied += 1;
+    if (body.kind !== 'reseed' && body.kind !== 'rephase') this.#faultsApplied += 1;
     this.#begin(event, noHostHash, noHostHash);
     try {
       applyFault(this.#faultTarget, event);
@@ -320,8 +322,19 @@ export class World<T extends WorldTypes> extends WorldView<T> {
           world.#context.enter(world.hostEntry(name), event);
           world.program.redraw?.(world.#context, state, (stream) => world.#streams.rewind(stream));
         }
+        if (!isLegacySeed(seed)) world.#drawPhases(/* isIdle */ false);
       },
+      rephase: () => world.#drawPhases(/* isIdle */ true),
     };
+  }
+
+  #drawPhases(isIdle: boolean): void {
+    const random = (stream: string, bound: number): number => this.#streams.stream(stream).draw(bound);
+    const move = this.program.drawPhases?.({ world: this, now: this.#now, isIdle, random });
+    this.#pendingEvents.moveTimers((timer) => {
+      const delay = move?.(timer);
+      return delay === undefined ? undefined : this.#now + worldTime(this.hostOf(timer.to).clock, delay);
+    });
   }
 
   #boot(host: Host<T>, event: SimEvent<T>, kept?: T['kept']): void {

@@ -11,7 +11,7 @@ import type { CheckedRun } from '../run/check-test.ts';
 import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { type EventLimit, eventLimitOf } from '../run/event-limit.ts';
 import { lengthOf } from '../search/evidence.ts';
-import type { SeedOutcome } from './outcome.ts';
+import { replaySeed, type SeedOutcome } from './outcome.ts';
 import { type SavedCounterexample, servicesHit } from './saved.ts';
 import { shrinkSchedule } from './shrink-schedule.ts';
 
@@ -29,9 +29,10 @@ export interface FailedRun {
 }
 
 /** Undefined if the seed has passed, or its swarm was generated. */
-export function failedRunOf({ seed, schedule, broken: failure }: SeedOutcome): FailedRun | undefined {
+export function failedRunOf(outcome: SeedOutcome): FailedRun | undefined {
+  const { schedule, broken: failure } = outcome;
   if (failure === undefined || schedule === undefined) return undefined;
-  return { seed, schedule: parseSchedule('schedule', schedule), failure };
+  return { seed: replaySeed(outcome), schedule: parseSchedule('schedule', schedule), failure };
 }
 
 /** The number of events that shrinking one counterexample may take. Trying it with other seeds may take as many. */

@@ -170,6 +170,7 @@ function withVerdicts(line: SeedLine): SeedOutcome {
   const isProperty = properties.some(({ property }) => property === broken?.property);
   return {
     ...line,
+    ...(line.plan && { plan: checkPlan(line.plan) }),
     run: line.run ?? seed,
     properties: properties.map((each) => ({ ...verdictOf(each.property === broken?.property), ...each })),
     workload: line.workload ?? verdictOf(!isProperty),

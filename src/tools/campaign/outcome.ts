@@ -3,6 +3,7 @@
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
+import { plainSeed } from '../../simulation/sim/seed.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import {
   type Failure,
@@ -39,6 +40,11 @@ export interface SeedOutcome extends RunOutcome {
 /** Whether the run replays a saved counterexample. Other runs are cases, or have their seed as their name. */
 export function isSaved(outcome: SeedOutcome): boolean {
   return outcome.run !== outcome.seed && outcome.case === undefined;
+}
+
+/** The seed that repeats a failed run. If an earlier release made or saved the run, only its plan says so. */
+export function replaySeed({ seed, plan }: SeedOutcome): string {
+  return plan !== undefined && plainSeed(plan.seed) === seed ? plan.seed : seed;
 }
 
 /**

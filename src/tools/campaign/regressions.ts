@@ -7,6 +7,7 @@ import { fileText } from '../../lab/base/file-text.ts';
 import { groupsOf } from '../../lab/base/groups.ts';
 import { bareJson } from '../../lab/base/json-text.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
+import { checkSeedFormat, readSeed, recordedSeed } from '../../lab/session/seed-format.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { isSavedRace } from '../../simulation/model/races.ts';
 import { OutputFile } from '../io/output-file.ts';
@@ -52,7 +53,11 @@ export class Regressions {
       .filter((each) => !runs.includes(runName(each)))
       .map((each) => ({ file: this.#workload, ...each }));
     if (added.length === 0) return 0;
-    const content = { swarmlab: 'regressions', format, counterexamples: [...this.#entries, ...added] };
+    const counterexamples = [...this.#entries, ...added].map((each) => ({
+      ...each,
+      ...recordedSeed(each.seed),
+    }));
+    const content = { swarmlab: 'regressions', format, counterexamples };
     this.#file.write(`${JSON.stringify(content, undefined, 2)}\n`);
     return added.length;
   }
@@ -77,6 +82,7 @@ function parse(text: string, name: string): readonly Regression[] {
       file,
       property = '',
       seed,
+      seedFormat,
       faults,
       hit,
       targets,
@@ -89,6 +95,7 @@ function parse(text: string, name: string): readonly Regression[] {
     if (typeof file !== 'string' || typeof faults !== 'string' || !['string', 'number'].includes(typeof seed))
       throw problem(`${place} needs "file", "seed" and "faults"`);
     parseSchedule(`${name}: ${place}`, faults);
+    if (seedFormat !== undefined) checkSeedFormat(`${name}: ${place}: "seedFormat"`, seedFormat);
     if (hit !== undefined && !isRecord(hit)) throw problem(`${place}: "hit" must map machines to services`);
     const services = hit && Object.fromEntries(Object.entries(hit).map(([name, to]) => [name, String(to)]));
     const selectors = (key: string, value: unknown): readonly string[] => {
@@ -98,7 +105,7 @@ function parse(text: string, name: string): readonly Regression[] {
     return {
       file,
       property: String(property),
-      seed: String(seed),
+      seed: readSeed(String(seed), seedFormat),
       faults,
       ...(Array.isArray(races) && { races: races.filter(isSavedRace) }),
       ...(services && { hit: services }),

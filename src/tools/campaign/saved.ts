@@ -26,6 +26,7 @@ import { registryHost } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { equalData } from '../../simulation/model/equal.ts';
 import type { SavedRace } from '../../simulation/model/races.ts';
+import { plainSeed } from '../../simulation/sim/seed.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import { type RunIdentity, runName } from '../sweep/run-name.ts';
 import { type SeedOutcome, seedOutcome } from './outcome.ts';
@@ -135,7 +136,7 @@ export function aimedFaults(schedule: FaultSchedule, aim: Aim, savedProperty?: P
 export function savedOutcome(saved: SavedCounterexample, checked: CheckedRun): SeedOutcome {
   const schedule = parseSchedule('a saved counterexample', saved.faults);
   const savedProperty = propertyOf(saved.property);
-  const outcome = { ...seedOutcome(saved.seed, checked), run: runName(saved) };
+  const outcome = { ...seedOutcome(plainSeed(saved.seed), checked), run: runName(saved) };
   const matching = outcome.properties.filter((each) => isSameClaim(propertyOf(each.property), savedProperty));
   // Use all properties if the saved property no longer exists, as when its service was renamed.
   const judged = matching.length === 0 && savedProperty !== undefined ? outcome.properties : matching;

@@ -10,6 +10,7 @@ import { type CaveatOptions, reviewed } from '../sweep/review.ts';
 import { runName } from '../sweep/run-name.ts';
 import { wholeSweep } from '../sweep/shard.ts';
 import { Sweep } from '../sweep/sweep.ts';
+import { replaySeed } from './outcome.ts';
 import type { RunRecord } from './record.ts';
 import type { SavedCounterexample } from './saved.ts';
 import { campaignStrategy, runnerOf } from './strategy.ts';
@@ -40,7 +41,7 @@ export function campaignTest(
         campaignStrategy(
           async (...run) => {
             const outcome = await runner(...run);
-            await onRun(outcome, replayOf(subject, outcome.seed, outcome.schedule ?? 'none'));
+            await onRun(outcome, replayOf(subject, replaySeed(outcome), outcome.schedule ?? 'none'));
             return outcome;
           },
           search,

@@ -6,6 +6,7 @@ import { propertyFailureText } from '../../lab/properties/failure.ts';
 import { type Check, checkText, handledFailures } from '../../lab/session/checks.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
 import { simulatorErrorText } from '../../lab/session/simulator-error.ts';
+import { plainSeed } from '../../simulation/sim/seed.ts';
 import { withRefusal } from './refused-plan.ts';
 import { runTest, type Test, type TestOptions, type TestRun } from './test.ts';
 
@@ -81,7 +82,7 @@ export function scriptOutcome(run: TestRun): ScriptOutcome {
   const handled = exitCode === 0 ? handledFailures(run.session) : 0;
   return {
     exitCode,
-    seed: beginning.seed,
+    seed: plainSeed(beginning.seed),
     ...properties.endOfRun,
     assertions: heldCount + properties.heldBesideFailure,
     promises: heldCount + properties.heldBesideFailure,

@@ -46,7 +46,7 @@ export function withWaitForRepair(checked: CheckedRun, usual: number): CheckedRu
 /** When the workload changed something, in microseconds since faults began. Only for a run without faults. */
 export function commandTimes({ swarm, faults }: Session, length: number): readonly number[] {
   const times = swarm.world.journal
-    .filter(({ input }) => input.kind === 'fault' || isMutation(input.body))
+    .filter(({ input }) => (input.kind === 'fault' ? input.fault.kind !== 'rephase' : isMutation(input.body)))
     .map(({ at }) => at - (faults.beganAt ?? at));
   return [...new Set(times.filter((time) => time >= 0 && time <= length))];
 }

@@ -3,6 +3,7 @@
 
 import type { Plan, PlanLine } from '../../lab/session/plan/plan.ts';
 import { racesMember } from '../../lab/session/races.ts';
+import { recordedSeed } from '../../lab/session/seed-format.ts';
 import type { ClusterRequest, MachineRequest } from '../../lab/setup/cluster.ts';
 import { formatDuration, millisecond, parseDuration, second } from '../../simulation/model/duration.ts';
 import { assert } from '../../simulation/sim/assert.ts';
@@ -66,7 +67,7 @@ export function generateWorkloadPlan(seed: string, workload: Workload | undefine
   const plan: Plan = {
     swarmlab: 'plan',
     version: 1,
-    seed,
+    ...recordedSeed(seed),
     cluster,
     ...(isManual && { fresh: true }),
     ...racesMember({ seed }),

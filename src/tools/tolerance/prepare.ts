@@ -3,6 +3,7 @@
 
 import { asUsageError, inFile } from '../../lab/base/failure.ts';
 import type { CustomProperty } from '../../lab/properties/stated-property.ts';
+import { seedFormat } from '../../lab/session/seed-format.ts';
 import { leadersOf } from '../../lab/setup/layout.ts';
 import { lasts } from '../../simulation/faults/inject.ts';
 import { kindOf } from '../../simulation/faults/kinds.ts';
@@ -114,6 +115,7 @@ export async function planSearch(
     hasDefaultProperties,
     ...(deployments && { guesses: deployments.guesses(), addresses: deployments.addresses() }),
     seeds: baselines.map((each, i) => seedPlanOf(each.seed, each, hasMoments && i < momentSeeds)),
+    seedFormat,
     closerSeeds: isRecording ? [] : nearMissSeedsBeside(seeds),
     properties: judged.map((text) =>
       propertyPlan(text, { ...scope, fault, spec, baselines, added, implied }),

@@ -3,6 +3,7 @@
 import { literalOf } from '../../lab/base/literal.ts';
 import { count } from '../../lab/base/wording.ts';
 import { withZoneLabels, zonesMember } from '../../lab/session/faults/zones.ts';
+import { readSeed } from '../../lab/session/seed-format.ts';
 import type { ReplayFlags } from '../run/command-line.ts';
 import { runCommandLine } from '../run/command-line.ts';
 import { isNearMiss } from '../search/near-misses.ts';
@@ -232,7 +233,8 @@ function untestedNotes(text: string, runs: SetRuns['runs']): readonly string[] {
   return [others.length === 0 ? first : `${first} Nor in ${count(others.length, 'other run')}.`];
 }
 
-export function replayLine({ file, needsTypeScript }: SearchPlan, flags: ReplayFlags): string {
+export function replayLine({ file, needsTypeScript, seedFormat }: SearchPlan, given: ReplayFlags): string {
+  const flags = { ...given, seed: readSeed(given.seed, seedFormat) };
   if (!needsTypeScript) return runCommandLine(file, flags);
   return `replay: ${literalOf({ seed: flags.seed, faults: flags.faults })}, // an option of tolerance()`;
 }

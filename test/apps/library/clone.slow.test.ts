@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type CreatedLab, createLab } from '../../../src/index.ts';
-import { caseCount, cases, firstSeed } from '../../support/cases.ts';
-import { deployed } from './labs.ts';
+import { caseCount, firstSeed } from '../../support/cases.ts';
 
 const machine = fc.constantFrom('manager1', 'manager2', 'worker1', 'worker2');
 const property = fc.constantFrom(
@@ -81,32 +80,4 @@ test('a clone without a seed ends as its original does, and leaves it alone', ()
     expect(play(original, rest)).toEqual(expected);
   });
   fc.assert(ends, { seed: firstSeed, numRuns: examples.length + caseCount(4, 100), examples });
-});
-
-/** The statistic of the two-sample Kolmogorov-Smirnov test. */
-function largestGap(one: readonly number[], other: readonly number[]): number {
-  const shareUpTo = (values: readonly number[], limit: number): number =>
-    values.filter((value) => value <= limit).length / values.length;
-  return Math.max(
-    ...[...one, ...other].map((each) => Math.abs(shareUpTo(one, each) - shareUpTo(other, each))),
-  );
-}
-
-test('elections in the clones take as long as in new labs', () => {
-  const count = cases(40, 200);
-  const election = (lab: CreatedLab): number => {
-    const start = lab.seconds;
-    lab.crash('manager1');
-    return lab.next('leader').seconds - start;
-  };
-  const labOf = (seed: number) => deployed({}, { managers: 3, seed });
-  const seeds = Array.from({ length: count }, (_, i) => firstSeed + i);
-  // The clones of one lab share the phase of its ticks, and so the fraction of a second.
-  const inClones = seeds.slice(0, count / 40).flatMap((first, i) => {
-    const original = labOf(first);
-    return seeds.slice(40 * i, 40 * (i + 1)).map((seed) => election(original.clone({ seed })));
-  });
-  const inNewLabs = seeds.map((seed) => election(labOf(1000 + seed)));
-  // The critical value at a significance level of 0.001.
-  expect(largestGap(inClones, inNewLabs)).toBeLessThan(1.95 * Math.sqrt(2 / count));
 });

@@ -1,7 +1,9 @@
 // Random streams are independent, and derived from the seed and their name.
 
 import fc from 'fast-check';
+import seedrandom from 'seedrandom';
 import { expect, test } from 'vitest';
+import { Streams } from '../../../src/simulation/sim/random.ts';
 import { type PuppetAction, PuppetWorld } from './puppet.ts';
 
 function draw(stream: string, bound: number): PuppetAction {
@@ -76,4 +78,22 @@ test.each([0, -1, 0.5, Number.NaN])('a draw below %d is refused', (bound) => {
   expect(() => new PuppetWorld(['m1']).command('m1', draw('a', bound))).toThrow(
     'a draw needs a positive integer bound',
   );
+});
+
+const firstDraw = (seed: string, name: string, bound: number): number =>
+  new Streams(seed, () => {}).stream(name).draw(bound);
+
+test('the first numbers of two streams form every pair', () => {
+  const seeds = Array.from({ length: 900 }, (_, i) => String(100 + i));
+  const pairs = seeds.map((seed) =>
+    ['m2', 'm3'].map((host) => firstDraw(seed, `election/${host}`, 5)).join(),
+  );
+  expect(new Set(pairs).size).toBe(25);
+});
+
+test.each([
+  ['1', '1'],
+  ['47@1.1', '47'],
+])('the seed %s has the streams that %s had up to release 1.1', (seed, earlier) => {
+  expect(firstDraw(seed, 'pull/w1', 2 ** 32)).toBe(seedrandom.xor128(`${earlier}/pull/w1`).int32() >>> 0);
 });

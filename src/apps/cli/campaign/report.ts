@@ -7,7 +7,7 @@ import type { FaultScope } from '../../../lab/setup/layout.ts';
 import { withMeaning } from '../../../tools/campaign/counterexample.ts';
 import { firstFailures } from '../../../tools/campaign/first-failures.ts';
 import { summaryLine } from '../../../tools/campaign/json-lines.ts';
-import { isSaved, type SeedOutcome } from '../../../tools/campaign/outcome.ts';
+import { isSaved, replaySeed, type SeedOutcome } from '../../../tools/campaign/outcome.ts';
 import type { Regressions } from '../../../tools/campaign/regressions.ts';
 import { junitText } from '../../../tools/campaign/report/junit.ts';
 import { campaignReport } from '../../../tools/campaign/report/report.ts';
@@ -95,9 +95,9 @@ async function unsaved(
 ): Promise<readonly SavedCounterexample[]> {
   const all: SavedCounterexample[] = [];
   for (const outcome of failed) {
-    const { seed, schedule: faults, zones = [], broken } = outcome;
+    const { schedule: faults, zones = [], broken } = outcome;
     if (isSaved(outcome) || faults === undefined || broken?.verdict === 'not tested') continue;
-    let found: SavedCounterexample = { property: broken?.property ?? '', seed, faults };
+    let found: SavedCounterexample = { property: broken?.property ?? '', seed: replaySeed(outcome), faults };
     try {
       if (subject !== undefined) found = await withMeaning(subject, found);
     } catch (error) {

@@ -4,7 +4,7 @@ import { parseSchedule, scheduleLines, scheduleText } from '../../../lab/session
 import { zonesMember } from '../../../lab/session/faults/zones.ts';
 import { confirm, counterexampleOf, failedRunOf } from '../../../tools/campaign/counterexample.ts';
 import { withOdds } from '../../../tools/campaign/odds.ts';
-import { isSaved, type SeedOutcome } from '../../../tools/campaign/outcome.ts';
+import { isSaved, replaySeed, type SeedOutcome } from '../../../tools/campaign/outcome.ts';
 import { namedFile } from '../../../tools/campaign/record.ts';
 import { mostReliable } from '../../../tools/campaign/reliability.ts';
 import { scheduleReport, unshrunkReport } from '../../../tools/campaign/report/counterexample-text.ts';
@@ -34,7 +34,8 @@ export function scheduleReplayer(
   const { file, test } = run ?? {};
   // With `--for`, the seeds are those that there was time for.
   const seeds = requested ? seedsIn(requested) : lines.flatMap((each) => (isSaved(each) ? [] : each.seed));
-  const command = ({ seed, schedule: faults = 'none', lostOwnMachine }: SeedOutcome): string | undefined => {
+  const command = (outcome: SeedOutcome): string | undefined => {
+    const { schedule: faults = 'none', lostOwnMachine } = outcome;
     if (file === undefined || test === undefined) return undefined;
     const { properties: property, invariants, stack } = test;
     // Add `--keep-going` if a command failed because its own machine was lost. The campaign excuses that
@@ -42,7 +43,7 @@ export function scheduleReplayer(
     const keepGoing = lostOwnMachine !== undefined;
     return runCommandLine(namedFile({ file, test }), {
       ...stack,
-      seed,
+      seed: replaySeed(outcome),
       property,
       faults,
       invariants,
@@ -51,17 +52,17 @@ export function scheduleReplayer(
   };
   return {
     command,
-    run: ({ outcome: { seed, schedule = 'none' } }) => subject && underSchedule(subject, seed, schedule),
+    run: ({ outcome }) => subject && underSchedule(subject, replaySeed(outcome), outcome.schedule ?? 'none'),
     link: (address, outcome) =>
       linkToRun(address, subject, {
-        seed: outcome.seed,
+        seed: replaySeed(outcome),
         faults: outcome.schedule ?? 'none',
         replay: command(outcome) ?? '',
       }),
     shrink: async (original, mayContinue, mayFix) => {
       const { failure, replay } = original;
       const { lostOwnMachine: _, zones: _zones, ...unshrunk } = original.outcome;
-      const { seed } = unshrunk;
+      const seed = replaySeed(unshrunk);
       const schedule = parseSchedule('schedule', unshrunk.schedule ?? 'none');
       const smallest = subject && (await counterexampleOf(subject, { seed, schedule, failure }, mayContinue));
       if (subject === undefined || smallest === undefined) {

@@ -8,6 +8,7 @@ import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { planListText } from '../../../lab/session/plan/plan-list.ts';
 import { planText } from '../../../lab/session/plan/read.ts';
+import { chosenSeed } from '../../../lab/session/seed-format.ts';
 import { narratedPlan } from '../../../tools/chapters/narrated-plan.ts';
 import { ChapterRecorder, type RecordedChapter } from '../../../tools/chapters/record.ts';
 import { fileKindOf } from '../../../tools/io/file-kind.ts';
@@ -62,7 +63,7 @@ interface RecordedRun extends Pick<RecordedFile, 'hasFailed'> {
 
 async function recordRun(file: string, program: Runnable, flags: RunFlags): Promise<RecordedRun> {
   for (const line of guessLines(program.guesses)) printError(line);
-  const seed = flags.seed ?? program.seed ?? '1';
+  const seed = chosenSeed(flags.seed, program.seed);
   let recorder: ChapterRecorder | undefined;
   const writer = new StreamWriter();
   const request = { file, program, seed, name: seed };

@@ -16,6 +16,7 @@ import { explainSession } from '../../../lab/operations/explain.ts';
 import { isSameFailure } from '../../../lab/properties/failure.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import { second } from '../../../simulation/model/duration.ts';
+import { plainSeed } from '../../../simulation/sim/seed.ts';
 import type { NarratedRun } from '../../../tools/chapters/html.ts';
 import { narratedPlan } from '../../../tools/chapters/narrated-plan.ts';
 import { ChapterRecorder, type RecordedChapter } from '../../../tools/chapters/record.ts';
@@ -210,7 +211,7 @@ function printRemarks({ request: { program }, outcome, review, report }: Finishe
   for (const line of lines) printError(inert(line));
   if (caveats.length < caveatLines(review.caveats).length) printError('For all caveats, add --verbose.');
 
-  if (flags.seed !== undefined && flags.seed !== outcome.result.seed)
+  if (flags.seed !== undefined && plainSeed(flags.seed) !== plainSeed(outcome.result.seed))
     printError(`warning: ${program.name} sets its own seed, so --seed is ignored`);
 }
 

@@ -6,6 +6,7 @@ import { exitCodes } from '../../../lab/base/exit-codes.ts';
 import { asUsageError, inFile, ScenarioFailure, UsageError } from '../../../lab/base/failure.ts';
 import { checkProperty } from '../../../lab/properties/conditions/parse.ts';
 import { parseSchedule } from '../../../lab/session/faults/schedule.ts';
+import { chosenSeed } from '../../../lab/session/seed-format.ts';
 import { encodeBase64 } from '../../../simulation/model/encoding/base64.ts';
 import type { NarratedRun } from '../../../tools/chapters/html.ts';
 import { placeholder } from '../../../tools/io/hiding/rules.ts';
@@ -64,7 +65,7 @@ async function runEach(
   let exitCode: number = exitCodes.passed;
   for (const [i, program] of programs.entries()) {
     if (i > 0 && !flags.json && !flags.quiet) print('');
-    const seed = flags.seed ?? program.seed ?? '1';
+    const seed = chosenSeed(flags.seed, program.seed);
     const code = await runOnce(
       { file, program, seed, name: seed },
       flags,

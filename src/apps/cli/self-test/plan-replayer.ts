@@ -4,6 +4,7 @@
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import type { MayContinue } from '../../../tools/campaign/counterexample.ts';
+import { replaySeed } from '../../../tools/campaign/outcome.ts';
 import type { TestRecord } from '../../../tools/campaign/record.ts';
 import { reportOf } from '../../../tools/campaign/report/plan-text.ts';
 import type { SeedFailure } from '../../../tools/campaign/report/report.ts';
@@ -20,8 +21,8 @@ import { linkToPlan } from '../links.ts';
 export function planReplayer(test: TestRecord | undefined): Replayer {
   const flags = test?.properties.flatMap((text) => ['--property', text]);
   return {
-    command: ({ seed }) =>
-      flags && ['swarmlab', 'self-test', '--seeds', seed, ...flags].map(quoted).join(' '),
+    command: (outcome) =>
+      flags && ['swarmlab', 'self-test', '--seeds', replaySeed(outcome), ...flags].map(quoted).join(' '),
     run: ({ outcome: { plan }, failure }) => {
       const invariants = failure.invariant !== undefined;
       return (

@@ -11,6 +11,7 @@ import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { readPlanList } from '../../../lab/session/plan/plan-list.ts';
 import { checkPlan, isPlan, planText, readPlan, timedLines } from '../../../lab/session/plan/read.ts';
 import { racesMember, setupOfPlan } from '../../../lab/session/races.ts';
+import { recordedSeed } from '../../../lab/session/seed-format.ts';
 import { readRealSwarm } from '../../../lab/setup/real-swarm/cluster.ts';
 import { isInspectOutput } from '../../../lab/setup/real-swarm/read.ts';
 import type { WorldSetup } from '../../../lab/setup/world-setup.ts';
@@ -265,7 +266,7 @@ function planOf({ base, lines, now, session }: Run): Plan {
   return {
     swarmlab: 'plan',
     version: 1,
-    seed,
+    ...recordedSeed(seed),
     cluster,
     ...(fresh && { fresh }),
     ...racesMember(base.beginning),

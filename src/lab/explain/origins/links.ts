@@ -45,6 +45,7 @@ export function rootLink(record: RunRecord, event: Event): ChainLink {
     if (fault.kind === 'configure') return link('command', actor, msg('imagesReconfigured', actor));
     if (fault.kind === 'race') return link('command', actor, msg('raceSet', fault.name, fault.mode));
     if (fault.kind === 'reseed') return link('command', actor, msg('reseeded', fault.seed));
+    if (fault.kind === 'rephase') return link('command', actor, msg('rephased'));
     if (fault.kind === 'write-files') return link('command', actor, msg('swarmFolderChanged', actor));
     if (fault.kind === 'stop' && wasKilled(record, fault.host, seq)) {
       return link('fault', actor, msg('killedDaemonReplaced', actor));

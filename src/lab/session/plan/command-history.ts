@@ -5,6 +5,7 @@ import { continuationPrompt } from '../../base/screen.ts';
 import { namesOf } from '../../setup/cluster.ts';
 import type { WorldSetup } from '../../setup/world-setup.ts';
 import { racesMember } from '../races.ts';
+import { recordedSeed } from '../seed-format.ts';
 import type { Plan, PlanLine } from './plan.ts';
 
 /** Lines that only start a new world, or only export the plan. Plans omit them. */
@@ -102,7 +103,7 @@ export class CommandHistory {
     return {
       swarmlab: 'plan',
       version: 1,
-      seed,
+      ...recordedSeed(seed),
       cluster,
       ...(fresh && { fresh }),
       ...racesMember(setup),

@@ -18,6 +18,8 @@ export interface Plan {
   readonly swarmlab: 'plan';
   readonly version: 1;
   readonly seed: string;
+  /** Without it, the seed gives the run that it gave up to release 1.1. Seed 1 needs none. */
+  readonly seedFormat?: 2;
   readonly cluster: ClusterRequest;
   /** Start without forming a swarm. Default: false. */
   readonly fresh?: boolean;

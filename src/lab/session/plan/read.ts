@@ -12,6 +12,7 @@ import { boolean, duration, list, oneOf, options, type Shape, text, time } from 
 import { listOf } from '../../base/wording.ts';
 import { type ClusterRequest, clusterShape, isCluster } from '../../setup/cluster.ts';
 import { isInspectOutput } from '../../setup/real-swarm/read.ts';
+import { checkSeedFormat, readSeed, recordedSeed } from '../seed-format.ts';
 import type { Plan, PlanLine } from './plan.ts';
 import { readNarration } from './read-narration.ts';
 
@@ -40,6 +41,7 @@ const shape: Shape<RawPlan> = {
   swarmlab: acceptAny,
   version: acceptAny,
   seed: (what, value) => (typeof value === 'number' ? undefined : text(what, value)),
+  seedFormat: checkSeedFormat,
   // Validated by `clusterShape`.
   cluster: acceptAny,
   fresh: boolean,
@@ -114,7 +116,7 @@ export function checkPlan(data: unknown): Plan {
   return {
     swarmlab: 'plan',
     version,
-    seed: String(seed),
+    ...recordedSeed(readSeed(String(seed), data.seedFormat)),
     cluster,
     ...(fresh === true && { fresh }),
     ...(Array.isArray(data.races) && { races: data.races.filter(isSavedRace) }),

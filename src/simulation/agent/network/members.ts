@@ -22,7 +22,7 @@ import {
 import { contactsAmong, sampleHosts } from './peers.ts';
 import { recordOf, recordsOf, type Suspected, type Watch } from './state.ts';
 
-const probeInterval = second;
+export const probeInterval = second;
 /** After this long without a response, indirect probes are sent. */
 const probeTimeout = 500 * millisecond;
 /** How many peers are asked for an indirect probe. */
@@ -32,7 +32,7 @@ const suspicionMultiplier = 4;
 /** The maximum suspicion timeout, without confirmations, as a multiple of the minimum. */
 const maxSuspicionMultiplier = 6;
 /** A full state sync accompanies every Nth probe. */
-const probesPerSync = 30;
+export const probesPerSync = 30;
 /** A failed node is removed after this long (R-N4). */
 const reapTime = 24 * hour;
 

@@ -27,6 +27,7 @@ export class HookRegistry {
     this.#all = all;
     this.byHook = {
       fault: this.#list('fault'),
+      rephased: this.#list('rephased'),
       voteDecided: this.#list('voteDecided'),
       forcedNewCluster: this.#list('forcedNewCluster'),
       committed: this.#list('committed'),

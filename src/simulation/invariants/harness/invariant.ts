@@ -92,6 +92,8 @@ export interface Checks {
   readonly only?: EventFilter;
   /** A fault was applied to the machines or the network. */
   fault?(fault: Fault): void;
+  /** The periodic timers have new phases, so the last heartbeats count as sent at other times. */
+  rephased?(managers: readonly ManagerState[]): void;
   /** A Raft message is about to be handled by this manager. */
   arriving?(message: RaftMessage, manager: ManagerState): void;
   /** A manager has sent a Raft message. `saved` is what was durable on its disk. */

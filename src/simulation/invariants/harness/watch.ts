@@ -159,7 +159,11 @@ class Watch implements Watcher<SwarmTypes> {
 
   #onFault(fault: Intervention<SwarmTypes>): void {
     if (fault.kind === 'write-files') this.#onRestore(fault.host, fault.files);
-    else if (isFault(fault)) {
+    else if (fault.kind === 'rephase' || fault.kind === 'reseed') {
+      const managers = this.#swarm.managers().map(([, manager]) => manager);
+      for (const { machineChecks } of this.#clusters)
+        for (const check of machineChecks.rephased) check(managers);
+    } else if (isFault(fault)) {
       for (const { machineChecks } of this.#clusters) for (const check of machineChecks.fault) check(fault);
     }
     this.#recordSetting(fault);

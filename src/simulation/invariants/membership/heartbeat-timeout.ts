@@ -112,6 +112,14 @@ export const heartbeatTimeout: Invariant = {
       fault(fault) {
         clocks.recordFault(fault);
       },
+      rephased(managers) {
+        for (const { raft } of managers) {
+          const contacts = leaders.get(raft.id)?.contacts;
+          contacts?.forEach((last, nodeId) => {
+            contacts.set(nodeId, { ...last, mayBeEarlier: true });
+          });
+        }
+      },
       committed({ index, entry, events, at, fullyObserved }) {
         if (!fullyObserved || entry?.kind !== 'normal' || entry.data === null) return;
         const leader = leaders.get(entry.data.by);

@@ -21,6 +21,14 @@ export const electionTimeout: Invariant = {
     const timers = new RaftIdMap<ElectionTimer>();
     return {
       only: { message: leaderMessageKinds, manager: ['term', 'role', 'vote'] },
+      rephased(managers) {
+        for (const { raft } of managers) {
+          const timer = timers.get(raft.id);
+          if (timer === undefined) continue;
+          timer.sinceReset = Math.max(timer.sinceReset, raft.electionElapsed);
+          timer.eligible = Math.min(timer.eligible, raft.electionElapsed);
+        }
+      },
       message(message, manager) {
         const timer = timers.get(manager.raft.id);
         if (timer === undefined || message.term !== manager.raft.term) return;

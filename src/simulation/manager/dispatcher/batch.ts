@@ -9,7 +9,7 @@ import type { Transaction } from '../../store/transaction.ts';
 import type { DispatcherContext } from './context.ts';
 
 /** The time between two writes, in microseconds. */
-const batchInterval = 100 * millisecond;
+export const batchInterval = 100 * millisecond;
 /** With this many queued task updates, or node updates, the batch is written immediately. */
 const batchLimit = 10_000;
 

@@ -4,6 +4,7 @@
 import { quoted } from '../../../lab/base/shell-words.ts';
 import type { Plan } from '../../../lab/session/plan/plan.ts';
 import { racesMember } from '../../../lab/session/races.ts';
+import { recordedSeed } from '../../../lab/session/seed-format.ts';
 import type { ClusterRequest } from '../../../lab/setup/cluster.ts';
 import type { Stream } from '../../../simulation/sim/random.ts';
 
@@ -55,7 +56,7 @@ export function roundTripPlan(seed: string, trips: readonly RoundTrip[], random:
   return {
     swarmlab: 'plan',
     version: 1,
-    seed,
+    ...recordedSeed(seed),
     cluster: { managers, ...cluster },
     ...racesMember({ seed }),
     lines: lines.map((type) => ({ at: '0s', type })),

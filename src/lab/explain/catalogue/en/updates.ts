@@ -97,6 +97,7 @@ export const updates = {
       'early-updater':
         "The new leader's updater wins a race: it replaces a task itself, and waits for that task's node.",
     })[race],
+  rephased: () => 'The timers of the new swarm get random phases.',
   reseeded: (seed: string) => `The run continues with the seed ${seed}.`,
   raceSet: (race: string, mode: string) => `The operator sets the race ${race} to ${mode}.`,
   ruleRace: (race: string, percent: number) =>

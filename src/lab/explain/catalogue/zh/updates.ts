@@ -72,6 +72,7 @@ export const updates: typeof english = {
       'leftover-tasks': '更新器遇到竞态：它退出得太晚，所以没有第二次更新来停止遗留的任务。',
       'early-updater': '新领导者的更新器遇到竞态：它自己替换了一个任务，于是要等待该任务所在的节点。',
     })[race],
+  rephased: () => '新集群的各个定时器获得随机的相位。',
   reseeded: (seed) => zh`运行改用种子 ${seed} 继续。`,
   raceSet: (race, mode) => zh`操作者把竞态 ${race} 设为 ${mode}。`,
   ruleRace: (race, percent) => zh`真实的引擎约有 ${percent}% 的概率出现竞态 ${race} 的有害结果。`,
