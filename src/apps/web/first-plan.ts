@@ -1,13 +1,14 @@
 // The swarm that a first-time user sees.
 
 import type { Plan } from '../../lab/session/plan/plan.ts';
+import { recordedSeed } from '../../lab/session/seed-format.ts';
+import { legacySeed } from '../../simulation/sim/seed.ts';
 
 /** With this seed, the page's first suggested actions have their typical outcome. A test checks that. */
 export const emptyPlan: Plan = {
   swarmlab: 'plan',
   version: 1,
-  seed: 'swarm',
-  seedFormat: 2,
+  ...recordedSeed(legacySeed('swarm')),
   cluster: { managers: 3, workers: 3 },
   lines: [],
 };

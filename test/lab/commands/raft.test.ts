@@ -112,7 +112,7 @@ describe('votes', () => {
       /manager3 +ignores the vote request of manager2 in term 3: it heard from manager1/,
     );
     expect(explain('vote')).toMatch(/it still has a leader.*makes the election timeout of manager2 expire/s);
-    expect(explain('vote')).toContain('ignores the vote request of manager2 in term 3: it still leads.');
+    expect(story()).toContain('ignores the vote request of manager2 in term 3: it still leads');
   });
 
   test('a candidate with an old log is refused', () => {

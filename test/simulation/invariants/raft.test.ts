@@ -231,7 +231,7 @@ test('watching can start in the middle of a run', () => {
 describe('a manager that is off is probed', () => {
   /** @param before runs before each of 25 changes */
   function change(before: (swarm: Swarm) => void): void {
-    const swarm = Swarm.create('s56', ordinaryCluster(3, 0));
+    const swarm = Swarm.create('s56@1.1', ordinaryCluster(3, 0));
     watchInvariants(swarm, [probeFlowControl]);
     assembleSwarm(swarm);
     swarm.fault({ kind: 'crash', host: 'manager3' });

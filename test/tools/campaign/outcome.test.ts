@@ -27,7 +27,7 @@ const bad: SeedOutcome = {
   passed: false,
   workload: { verdict: 'violated', at: 5, cause: 'two' },
   broken: { property: 'web.running < 3 & "more"', at: 5, found: 'two\nof <web>', subject: 'web' },
-  plan: { swarmlab: 'plan', version: 1, seed: '2', cluster: { managers: 1 }, lines: [] },
+  plan: { swarmlab: 'plan', version: 1, seed: '2', seedFormat: 2, cluster: { managers: 1 }, lines: [] },
 };
 const text = `${[good, bad, { ...bad, seed: '3' }].map(outcomeLine).join('\n')}\n{"seeds":3}\n`;
 

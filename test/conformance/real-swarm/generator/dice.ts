@@ -1,12 +1,14 @@
 // Seeded random choices.
 
 import { type Stream, Streams } from '../../../../src/simulation/sim/random.ts';
+import { legacySeed } from '../../../../src/simulation/sim/seed.ts';
 
 export class Dice {
   readonly #stream: Stream;
 
   constructor(seed: string) {
-    this.#stream = new Streams(seed, () => {}).stream('script');
+    // A recorded script is named after its seed. It draws from one stream, so it loses nothing by the earlier derivation.
+    this.#stream = new Streams(legacySeed(seed), () => {}).stream('script');
   }
 
   /** Both bounds are included. */

@@ -9,7 +9,8 @@ test('omitted fields get defaults', () => {
   expect(read('[{ "at": "10s", "type": "docker node ls" }]', '"seed": 7,')).toEqual({
     swarmlab: 'plan',
     version: 1,
-    seed: '7',
+    seed: '7@1.1',
+    seedFormat: 2,
     cluster: { managers: 3, workers: 3 },
     lines: [{ at: '10s', type: 'docker node ls' }],
   });

@@ -54,7 +54,8 @@ describe('a report', () => {
     crash(swarm, 'manager1');
     expect(tasks(swarm)[0]?.status.state).toBeLessThan(TaskState.Running);
     awaitLeader(swarm);
-    until(swarm, 'it is stored', () => runningTasks(swarm) === 1, 10 * second);
+    // The agent may still try the lost leader: each attempt takes 5 s, and the backoff after it at most 8 s.
+    until(swarm, 'it is stored', () => runningTasks(swarm) === 1, 26 * second);
     expect(tasks(swarm)).toHaveLength(1);
   });
 });

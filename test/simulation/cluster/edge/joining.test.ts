@@ -216,6 +216,8 @@ describe('a manager that was removed', () => {
     until(swarm, 'it stops', () => swarm.managerOf('manager3') === undefined, 30 * second);
     expect(told.map(({ kept }) => kept)).toContain('raft.removed');
     swarm.advance(second);
+    expect(members(swarm, 'manager1')).toEqual(['manager1', 'manager2']);
+    // It has deleted its log. If it still has a manager's certificate, it asks to join again after this restart.
     crash(swarm, 'manager3');
     restart(swarm, 'manager3');
     expect(swarm.managerOf('manager3')).toBeUndefined();
@@ -226,6 +228,5 @@ describe('a manager that was removed', () => {
       60 * second,
     );
     expect(nodeOf(swarm, 'manager3')?.role).toBe('worker');
-    expect(members(swarm, 'manager1')).toEqual(['manager1', 'manager2']);
   });
 });

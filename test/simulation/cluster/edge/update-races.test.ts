@@ -50,6 +50,8 @@ test('R-O129: tasks that fail together take the same side of short-rollback', ()
   client.updateService('web', release);
   until(swarm, 'the old tasks stop', () => runningTasks(swarm) === 0, minute);
   until(swarm, 'the new tasks run', () => runningTasks(swarm) === 2, minute);
+  // An engine reports the exit of a container that has only just started later, and so in another batch.
+  swarm.advance(second);
   const race = vi.spyOn(HostLeaderContext.prototype, 'race').mockReturnValueOnce(true).mockReturnValue(false);
   for (const { key, phase } of [...(swarm.memoryOf('manager1')?.daemon.containers.values() ?? [])])
     if (phase === 'running') swarm.postCommand('manager1', { kind: 'node.kill', taskId: key });
