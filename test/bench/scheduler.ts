@@ -2,7 +2,6 @@
 // transactions and for node selection alone. Each figure is compared with SwarmKit's scheduler on the same
 // load, scaled to this machine by the heap reference.
 
-import { createMapOrder } from '../../src/simulation/manager/map-order.ts';
 import type { ReactorContext } from '../../src/simulation/manager/reactor.ts';
 import { decide } from '../../src/simulation/manager/scheduler/pass.ts';
 import {
@@ -14,6 +13,7 @@ import { loadState } from '../../src/simulation/manager/scheduler/state.ts';
 import { makeLabels } from '../../src/simulation/model/labels.ts';
 import { kinds } from '../../src/simulation/model/objects.ts';
 import { TaskState } from '../../src/simulation/model/state.ts';
+import { createMapOrder } from '../../src/simulation/sim/map-order.ts';
 import { apply, begin, createStore, reader, type Store } from '../../src/simulation/store/store.ts';
 import type { Transaction } from '../../src/simulation/store/transaction.ts';
 import { makeNode, makeService, makeTask } from '../simulation/manager/fixtures.ts';

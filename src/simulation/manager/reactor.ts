@@ -6,11 +6,11 @@
 import type { EngineChange } from '../model/engine-versions.ts';
 import type { CallFailure } from '../model/failure.ts';
 import type { Simplification } from '../model/not-simulated.ts';
+import type { MapOrder } from '../sim/map-order.ts';
 import type { Race } from '../sim/races.ts';
 import type { StoreEvent } from '../store/event.ts';
 import type { Reader } from '../store/reader.ts';
 import type { Transaction } from '../store/transaction.ts';
-import type { MapOrder } from './map-order.ts';
 
 /**
  * What a reactor may use: the leader's store, clock, timers, random streams and writer, and nothing else of

@@ -1,10 +1,10 @@
 // Test harness for reactors: a leader without the rest of the world. It has a store whose transactions commit
 // at once, a manual clock, timers, and the single writer with its queue.
 
-import { createMapOrder, type MapOrder } from '../../../src/simulation/manager/map-order.ts';
 import type { Reactor, ReactorContext } from '../../../src/simulation/manager/reactor.ts';
 import { CallFailure } from '../../../src/simulation/model/failure.ts';
 import { assert } from '../../../src/simulation/sim/assert.ts';
+import { createMapOrder, type MapOrder } from '../../../src/simulation/sim/map-order.ts';
 import type { StoreEvent } from '../../../src/simulation/store/event.ts';
 import type { Reader } from '../../../src/simulation/store/reader.ts';
 import {

@@ -5,10 +5,10 @@
 import { minute } from '../../model/duration.ts';
 import type { Service, Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
+import { inMapOrder, type MapOrder } from '../../sim/map-order.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { inMapOrder, type MapOrder } from '../map-order.ts';
 import type { Reactor, ReactorContext } from '../reactor.ts';
 import {
   allocateNode,

@@ -4,8 +4,8 @@ import { castDraft } from 'immer';
 import { defaultEndpointSpec } from '../../model/defaults.ts';
 import type { Endpoint, Service } from '../../model/objects.ts';
 import type { PortConfig } from '../../model/spec.ts';
+import { inMapOrder, type MapOrder } from '../../sim/map-order.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { inMapOrder, type MapOrder } from '../map-order.ts';
 import { freeAddresses, takeAddressOn } from './networks.ts';
 import {
   freePorts,

@@ -4,9 +4,9 @@
 
 import type { Service, Task } from '../../model/objects.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
+import { inMapOrder } from '../../sim/map-order.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { inMapOrder } from '../map-order.ts';
 import type { Reactor } from '../reactor.ts';
 import type { Operation } from './operation.ts';
 import {

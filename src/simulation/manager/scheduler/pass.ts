@@ -3,9 +3,9 @@
 
 import type { Task, TaskStatus } from '../../model/objects.ts';
 import { TaskState } from '../../model/state.ts';
+import { inMapOrder, type MapOrder } from '../../sim/map-order.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { inMapOrder, type MapOrder } from '../map-order.ts';
 import type { Decision } from './decision.ts';
 import { demandOf, explain, firstRejection } from './filter.ts';
 import { failureKey, inOrder, trackTask, untrackTask } from './nodes.ts';

@@ -3,7 +3,7 @@
 // and the first sweep over a leaf never goes back. All three are visible to users.
 
 import type { Task, TaskStatus } from '../../model/objects.ts';
-import { inMapOrder } from '../map-order.ts';
+import { inMapOrder } from '../../sim/map-order.ts';
 import type { Decision } from './decision.ts';
 import { countRejections, type Demand, firstRejection, laterRejection, type Tally } from './filter.ts';
 import { activeOf, type NodeInfo, trackTask } from './nodes.ts';

@@ -7,7 +7,7 @@ import { afterPrefix, engineLabelPrefix, nodeLabelPrefix } from '../../model/con
 import { lookupLabel, noLabels } from '../../model/labels.ts';
 import type { Node } from '../../model/objects.ts';
 import { assert } from '../../sim/assert.ts';
-import type { MapOrder } from '../map-order.ts';
+import type { MapOrder } from '../../sim/map-order.ts';
 import { type Demand, passesStaticFilters, staticFilterKey } from './filter.ts';
 import type { NodeInfo } from './nodes.ts';
 import { type Heap, heapify, pop, push, type RankedNode, type Ranking, rankNode, siftDown } from './rank.ts';

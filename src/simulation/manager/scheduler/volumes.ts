@@ -5,10 +5,10 @@
 import type { Node, Task, Volume, VolumeAttachment } from '../../model/objects.ts';
 import type { Labels, Mount } from '../../model/spec.ts';
 import { isTerminal, TaskState } from '../../model/state.ts';
+import { inMapOrder, type MapOrder } from '../../sim/map-order.ts';
 import type { StoreEvent } from '../../store/event.ts';
 import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
-import { inMapOrder, type MapOrder } from '../map-order.ts';
 
 interface VolumeUse {
   readonly nodeId: string;
