@@ -3,8 +3,10 @@
 
 import { millisecond } from '../../model/duration.ts';
 import type { NodeDescription, TaskStatus } from '../../model/objects.ts';
-import type { NodeState } from '../../model/state.ts';
+import { type NodeState, TaskState } from '../../model/state.ts';
 import { extended } from '../../sim/extended.ts';
+import { inMapOrder } from '../../sim/map-order.ts';
+import type { Reader } from '../../store/reader.ts';
 import type { Transaction } from '../../store/transaction.ts';
 import type { DispatcherContext } from './context.ts';
 
@@ -71,9 +73,15 @@ function untilTick(batch: Batch, now: number): number {
 
 /** Writes until everything is written or the transaction is full. Written updates leave the batch. */
 export function writeBatch(updates: Updates, tx: Transaction, managerId: string): 'done' | 'again' {
+  let previousSlot: string | undefined;
+  let appliedAt = tx.now;
   for (const [taskId, status] of updates.tasks) {
     if (tx.full) return 'again';
-    writeStatus(tx, taskId, status, managerId);
+    // SwarmKit reads the clock for each report, so their order becomes the age of the tasks (R-O137).
+    const slot = comparedSlot(tx, taskId, status);
+    appliedAt = slot !== undefined && slot === previousSlot ? appliedAt + 1 : tx.now;
+    previousSlot = slot;
+    writeStatus(tx, taskId, extended(status, { appliedAt, appliedBy: managerId }));
     updates.tasks.delete(taskId);
   }
   for (const [nodeId, update] of updates.nodes) {
@@ -89,6 +97,34 @@ export function writeBatch(updates: Updates, tx: Transaction, managerId: string)
   return 'done';
 }
 
+/**
+ * The key of the slot within which the time of a report will be compared. Undefined for a task that is not running
+ * yet, because it will be reported again, and for jobs and network attachments, which have no history (R-O28).
+ */
+function comparedSlot(reader: Reader, taskId: string, { state }: TaskStatus): string | undefined {
+  const task = state >= TaskState.Running ? reader.get('task', taskId) : undefined;
+  if (task === undefined || task.serviceId === '' || task.jobIteration !== undefined) return undefined;
+  return `${task.serviceId}/${task.slot || task.nodeId}`;
+}
+
+/** Puts the reports of each slot next to each other, in map order (R-S45). */
+function shuffleSlots(context: DispatcherContext, reports: Updates['tasks']): void {
+  if (reports.size < 2) return;
+  const bySlot = new Map<string, [taskId: string, status: TaskStatus][]>();
+  for (const [taskId, status] of reports) {
+    const key = comparedSlot(context.store, taskId, status) ?? taskId;
+    const slot = bySlot.get(key);
+    if (slot === undefined) bySlot.set(key, [[taskId, status]]);
+    else slot.push([taskId, status]);
+  }
+  if (bySlot.size === reports.size) return;
+  const order = context.mapOrder();
+  reports.clear();
+  for (const slot of bySlot.values()) {
+    for (const [taskId, status] of inMapOrder(slot, order)) reports.set(taskId, status);
+  }
+}
+
 function writeUnpublished(tx: Transaction, volumeId: string, nodeIds: ReadonlySet<string>): void {
   if (tx.get('volume', volumeId) === undefined) return;
   tx.update('volume', volumeId, (draft) => {
@@ -100,11 +136,11 @@ function writeUnpublished(tx: Transaction, volumeId: string, nodeIds: ReadonlySe
   });
 }
 
-function writeStatus(tx: Transaction, taskId: string, status: TaskStatus, managerId: string): void {
+function writeStatus(tx: Transaction, taskId: string, status: TaskStatus): void {
   const task = tx.get('task', taskId);
   // The state of a task only goes forward (R-O1). An unchanged status is still written (R-R183).
   if (task === undefined || task.status.state > status.state) return;
-  tx.assign('task', taskId, { status: extended(status, { appliedAt: tx.now, appliedBy: managerId }) });
+  tx.assign('task', taskId, { status });
 }
 
 /**
@@ -134,6 +170,7 @@ export function armBatch(context: DispatcherContext, batch: Batch): void {
 
 /** Hands the queued updates to the writer. */
 export function flush(context: DispatcherContext, batch: Batch): void {
+  shuffleSlots(context, batch.queued.tasks);
   batch.writing = batch.queued;
   batch.queued = emptyUpdates();
   context.request({ kind: 'batch' });
