@@ -57,7 +57,7 @@ const QUICK_SCRIPTS = [
 
 const ALL_SCRIPTS = [
   ...QUICK_SCRIPTS,
-  ...ownScripts(TRIALS, 'trials', 'elections', 'membership', 'restarts'),
+  ...ownScripts(TRIALS, 'trials', 'elections', 'membership', 'restarts', 'history'),
   ...ownScripts(RANDOM_UPDATES, 'random-updates', 'disturbed-updates'),
 ].map((script) => ({ ...script, minSeeds: 5 }));
 
