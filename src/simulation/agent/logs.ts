@@ -6,6 +6,7 @@ import { isSimulatedProgram } from '../container/scheduler.ts';
 import type { DispatcherReply, LogLine, LogRequest, TaskLog } from '../model/messages.ts';
 import type { Task } from '../model/objects.ts';
 import type { Labels } from '../model/spec.ts';
+import { createMapOrder, inMapOrder } from '../sim/map-order.ts';
 import { runsSimulatedCommand } from './commands/listening.ts';
 import type { ContainerConfig } from './config.ts';
 import { argvOf, type Container } from './container.ts';
@@ -30,7 +31,6 @@ export function publishLogs(
 ): void {
   const told = new Map<string, number>();
   const logs: TaskLog[] = [];
-  // In the order in which the tasks were assigned to the node.
   for (const { task } of state.tasks.values()) {
     const container = state.containers.get(task.id);
     if (container === undefined || !matchesRequest(task, request)) continue;
@@ -40,7 +40,10 @@ export function publishLogs(
   }
   const followed: FollowedLogs = { request, parts: 0, told };
   if (request.follow) state.followed.set(subscription, followed);
-  if (!request.follow || logs.length > 0) publish(context, state, manager, subscription, followed, logs);
+  if (request.follow && logs.length === 0) return;
+  // SwarmKit starts a reader for each task in map order, so an old task's lines can come last (R-S45).
+  const order = createMapOrder((bound) => context.random(`map-order/agent/${context.host}`, bound));
+  publish(context, state, manager, subscription, followed, inMapOrder(logs, order));
 }
 
 /** Sends the new lines of a container, if there are any, to the subscriptions that follow it. */

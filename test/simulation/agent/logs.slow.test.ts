@@ -92,13 +92,22 @@ describe('container logs', () => {
     const worker = createWriting([hello, tick]);
     worker.assign(task('t1', ours), task('t2', ours), task('t3', { serviceId: 's2' }));
     worker.advance(3 * second);
-    expect(texts(worker)).toEqual(['t1 hello', 't1 tick', 't2 hello', 't2 tick']);
+    expect(texts(worker).sort()).toEqual(['t1 hello', 't1 tick', 't2 hello', 't2 tick']);
     expect(texts(worker, { of: { kind: 'task', id: 't3' } })).toEqual(['t3 hello', 't3 tick']);
-    expect(texts(worker, { tail: 1 })).toEqual(['t1 tick', 't2 tick']);
+    expect(texts(worker, { tail: 1 }).sort()).toEqual(['t1 tick', 't2 tick']);
     expect(texts(worker, { tail: 0 })).toEqual([]);
-    expect(texts(worker, { since: worker.now() - 2 * second })).toEqual(['t1 tick', 't2 tick']);
+    expect(texts(worker, { since: worker.now() - 2 * second }).sort()).toEqual(['t1 tick', 't2 tick']);
     // `tail` selects the last line first, and `since` then drops it.
     expect(texts(worker, { tail: 1, since: worker.now() })).toEqual([]);
+  });
+
+  it('of several tasks come in any order, and those of one task in the order of writing (R-S45)', () => {
+    const worker = createWriting([hello, tick]);
+    worker.assign(task('t1', ours), task('t2', ours));
+    worker.advance(3 * second);
+    expect(new Set(Array.from({ length: 30 }, () => texts(worker).join(', ')))).toEqual(
+      new Set(['t1 hello, t1 tick, t2 hello, t2 tick', 't2 hello, t2 tick, t1 hello, t1 tick']),
+    );
   });
 
   it('end with the program, and include its last lines', () => {
@@ -118,7 +127,7 @@ describe('container logs', () => {
     worker.advance(second);
     worker.crash();
     worker.advance(10 * second);
-    expect(texts(worker)).toEqual(['t1 hello', 't2 hello']);
+    expect(texts(worker).sort()).toEqual(['t1 hello', 't2 hello']);
     worker.unassign('t1', 't2');
     worker.advance(10 * second);
     expect(texts(worker)).toEqual([]);
