@@ -248,6 +248,7 @@ function shortfallParts(cause: Shortfall & ServiceCount): Parts {
     case 'dependency':
       return [msg('waitsForAddress', first, obstacle.address)];
     case 'health check': {
+      if (obstacle.mistake) return [msg('testMistake', obstacle.mistake), msg('testForms')];
       const clause = msg(
         'healthCheckOpen',
         first,
@@ -360,6 +361,7 @@ export function lossClause(loss: Loss, who: string | Message): Message {
     case 'given up':
       return msg('managersGaveUp', who, loss.machine);
     case 'unhealthy':
+      if (loss.mistake) return msg('testMistake', loss.mistake);
       return msg('healthCheckOpen', who, loss.command === '' ? '' : quote(loss.command), true);
     case 'out of memory':
       return msg('runsOutOfMemory', who);
@@ -374,7 +376,7 @@ export function lossClause(loss: Loss, who: string | Message): Message {
 
 function lossDetails(loss: Loss, cause: ServiceCount): readonly Message[] {
   if (loss.kind === 'update') return updateDetails(cause);
-  if (loss.kind === 'unhealthy') return [msg('unhealthyIsStopped')];
+  if (loss.kind === 'unhealthy') return [msg(loss.mistake ? 'testForms' : 'unhealthyIsStopped')];
   return loss.kind === 'exit' && loss.code === 0 ? [msg('exitEndsTask')] : [];
 }
 

@@ -81,6 +81,8 @@ export function createFlags(spec: ServiceSpec, edit: SpecEdit): string {
 function flagOf({ at, value }: Change, suffix: string): string | undefined {
   const key = at.slice(2).join('.');
   if (key === 'healthcheck.test' && String(value) === 'NONE') return '--no-healthcheck';
+  // No flag sets a test that runs without a shell.
+  if (key === 'healthcheck.test' && Array.isArray(value)) return undefined;
   const flag = settingsByKey.get(key)?.flag;
   const [source = '', target = source] = String(value).split(':');
   const mount = suffix === '-rm' ? target : { type: 'volume', source, target };

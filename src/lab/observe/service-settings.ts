@@ -7,6 +7,7 @@ import {
   defaultUpdateMonitor,
 } from '../../simulation/model/defaults.ts';
 import { formatDuration, minute, second } from '../../simulation/model/duration.ts';
+import { mistakeIn } from '../../simulation/model/health-test.ts';
 import type { HealthCheck, PortConfig, ServiceSpec, UpdateConfig } from '../../simulation/model/spec.ts';
 
 /** A value as a stack file has it. */
@@ -73,7 +74,13 @@ const table = {
     option: 'stopGracePeriod',
     read: ({ task }) => time(task.container.stopGracePeriod ?? 10 * second),
   },
-  'healthcheck.test': { flag: '--health-cmd', read: (spec) => health(spec).test?.slice(1).join(' ') ?? '' },
+  'healthcheck.test': {
+    flag: '--health-cmd',
+    read(spec) {
+      const { test = [] } = health(spec);
+      return mistakeIn(test) ? JSON.stringify(test) : test.slice(1).join(' ');
+    },
+  },
   'healthcheck.interval': {
     flag: '--health-interval',
     option: 'health.interval',

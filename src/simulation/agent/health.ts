@@ -1,6 +1,7 @@
 // The daemon's health check logic: when the next probe is due, its result, and when a container is healthy.
 
 import { second } from '../model/duration.ts';
+import { mistakeIn } from '../model/health-test.ts';
 import type { ImageBehaviour } from '../model/images/image-behaviour.ts';
 import type { HealthCheck } from '../model/spec.ts';
 
@@ -10,7 +11,7 @@ const defaultStartInterval = 5 * second;
 const defaultRetries = 3;
 
 export interface Health {
-  /** `none`: there is no check. */
+  /** `none`: there is no check. A check that is never run stays `starting`, because its task waits for it. */
   status: 'none' | 'starting' | 'healthy' | 'unhealthy';
   /** Consecutive failed probes, not counting those in the start period. */
   failures: number;
@@ -37,7 +38,7 @@ export interface ProbeResult {
   readonly start: number;
   readonly end: number;
   readonly result: 'passed' | 'failed' | 'timed-out';
-  /** Absent unless the check's command was run. */
+  /** Absent unless the check's command was run, or could not be started. */
   readonly command?: { readonly exitCode: number; readonly output: string };
 }
 
@@ -80,6 +81,11 @@ export function effectiveHealthCheck(
     startPeriod: setting('startPeriod'),
     startInterval: setting('startInterval') || defaultStartInterval,
   };
+}
+
+/** Whether the daemon runs a check. It only logs a warning about a test of an unknown type. */
+export function isProbed(check: HealthCheck | undefined): boolean {
+  return check !== undefined && mistakeIn(check.test) !== 'no type';
 }
 
 /**

@@ -4,6 +4,7 @@
 
 import { removeSession } from '../container/scheduler.ts';
 import { millisecond, second } from '../model/duration.ts';
+import { mistakeIn } from '../model/health-test.ts';
 import {
   defaultStartTime,
   defaultStopTime,
@@ -29,7 +30,14 @@ import {
   killedExitCode,
 } from './container.ts';
 import type { AgentContext, ContainerMoment } from './context.ts';
-import { applyProbeResult, nextProbeDelay, type ProbeResult, probeResult, recordProbe } from './health.ts';
+import {
+  applyProbeResult,
+  isProbed,
+  nextProbeDelay,
+  type ProbeResult,
+  probeResult,
+  recordProbe,
+} from './health.ts';
 
 /** The exit code of a program whose dependency is unavailable. */
 const dependencyExitCode = 1;
@@ -205,9 +213,12 @@ export function handleContainerTimer(
     case 'probe':
       probe(context, container);
       break;
-    case 'probe-timeout':
-      finishProbe(context, container, 'timed-out');
+    case 'probe-timeout': {
+      const { commands } = container;
+      const output = commands?.table.sessions.has(probeSession) ? commands.probeOutput : '';
+      finishProbe(context, container, 'timed-out', output === '' ? undefined : { exitCode: -1, output });
       break;
+    }
     default:
       unreachable(what);
   }
@@ -380,6 +391,7 @@ export function writeLines(
 }
 
 function scheduleProbe(context: AgentContext, container: Container, check: HealthCheck): void {
+  if (!isProbed(check)) return;
   setTimer(
     context,
     container,
@@ -394,7 +406,7 @@ function probe(context: AgentContext, container: Container): void {
   probes.count += 1;
   probes.begunAt = context.now();
   if (runsProbeCommand(container)) {
-    const output = startProbe(context, container, healthCheck.test);
+    const output = startProbe(context, container);
     if (output !== undefined) finishProbe(context, container, 'failed', { exitCode: -1, output });
     else {
       setTimer(context, container, 'probe-timeout', healthCheck.timeout);
@@ -418,6 +430,7 @@ function runsProbeCommand({
   lacks,
   probes,
 }: Container): boolean {
+  if (mistakeIn(healthCheck?.test) !== undefined) return true;
   if (probes.isScripted || health.hungAt !== undefined) return false;
   const isAssumedToWork = behaviour.health !== undefined && behaviour.healthCheck === undefined;
   if (!isAssumedToWork && ignoresProgram(config.healthCheck?.test ?? [])) return true;

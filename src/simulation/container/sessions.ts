@@ -54,7 +54,6 @@ export function executionError(
   user: User,
 ): string | undefined {
   const [command = ''] = argv;
-  const failed = (reason: string): string => `unable to start container process: ${reason}`;
   if (!workingDir.startsWith('/')) return 'Cwd must be an absolute path: unknown';
   if (files.isMissing(absolute(workingDir, '/'))) {
     return failed(
@@ -62,7 +61,15 @@ export function executionError(
     );
   }
   const { kind } = lookUp(files, command, workingDir, user);
-  if (kind === 'program' || kind === 'script') return undefined;
+  return kind === 'program' || kind === 'script' ? undefined : programError(command, kind);
+}
+
+function failed(reason: string): string {
+  return `unable to start container process: ${reason}`;
+}
+
+/** The runtime's error for a program that it cannot execute. */
+export function programError(command: string, kind: 'missing' | 'folder' | 'forbidden'): string {
   const reasons = {
     missing: command.includes('/')
       ? `stat ${command}: no such file or directory: unknown`

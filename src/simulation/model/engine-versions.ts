@@ -21,6 +21,8 @@ export const changedIn = {
   healthColumn: '29.5.0',
   /** Aliases follow a rolling update (R-N9, moby 52236). */
   staleAliases: '29.5.0',
+  /** The health test `["CMD"]` no longer makes the daemon panic (moby commit 14efa29c44). */
+  emptyHealthTest: '29.5.0',
   /** Finished job tasks no longer evict running ones (swarmkit 3237). */
   jobEviction: '29.6.0',
   /** Two bulk syncs with one peer no longer overwrite each other (R-N27, moby commit 07c6062e1f). */

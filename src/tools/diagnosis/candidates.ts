@@ -128,6 +128,7 @@ function shortfallChanges(
   spread: Candidates,
 ): Candidates {
   if (obstacle.kind === 'not restarted') return [edit.alwaysRestart];
+  if ('mistake' in obstacle || (loss && 'mistake' in loss)) return [];
   if (loss?.kind === 'unhealthy') return [edit.longerStartPeriod];
   if (obstacle.kind === 'no address') return [];
   return [

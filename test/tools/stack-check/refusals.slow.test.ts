@@ -9,7 +9,7 @@ import { openProject } from '../../../src/tools/project/project.ts';
 import { inEnglish } from '../../../src/tools/stack-check/catalogue/message.ts';
 import { adviceFor } from '../../../src/tools/stack-check/remedies/remedies.ts';
 import { folderWith } from '../project/folders.ts';
-import { check, fileOf, graded } from './checks.ts';
+import { check, checkAndFix, fileOf, graded } from './checks.ts';
 
 const stack = (services: readonly string[]) =>
   `volumes: { rows: {}, all: {} }\nservices:${services.map((keys, i) => `\n  s${i}: { ${keys} }`).join('')}`;
@@ -91,4 +91,11 @@ test('the address that needs such a server fails, in the check and in a search',
   const answer = toleranceText(await tolerance(folder, { upTo: 1, seeds: [1], spare: ['managers'] }));
   expect(answer).toMatch(/s0:80 +fails without a fault \(s1\)/);
   expect(answer).not.toContain('loses its data');
+});
+
+test('a health test without CMD never comes up, and its fix keeps the variables', async () => {
+  const text = stack(['image: nginx, healthcheck: { test: [echo, $$HOME] }']);
+  const result = await checkAndFix(fileOf(text), { managers: 1, workers: 0, groups: new Set() });
+  expect(graded(result)).toEqual(['error never-comes-up s0']);
+  expect(JSON.stringify(result)).toContain('"value":["CMD","echo","$$HOME"]');
 });

@@ -34,6 +34,7 @@ import { explainGlobalService } from '../placement/global-service.ts';
 import { lostNodeOf } from '../placement/lost-node.ts';
 import { explainLeader } from '../raft/election.ts';
 import type { Change, RunRecord } from '../record.ts';
+import { withMistake } from '../tasks/mistakes.ts';
 import { releaseExitsCleanly } from '../tasks/own-exit.ts';
 import { explainRevived } from '../tasks/revived.ts';
 import { isSameSlot } from '../tasks/slot.ts';
@@ -90,14 +91,19 @@ function explainTasks(record: RunRecord, service: Service): Draft {
   }
   if (cause.kind === 'silent manager')
     return explainSilence(record, cause, name, causeText(cause).line, service.id);
-  if (isJob(mode)) return withOrigins(record, explainJob(record, service), serviceFacts(scope, cause));
+  const gap = cause.kind === 'shortfall' || cause.kind === 'update stopped' ? cause : {};
+  if (isJob(mode)) {
+    const job = withOrigins(record, explainJob(record, service), serviceFacts(scope, cause));
+    return withMistake(record, job, service, name, gap);
+  }
   const summary = msg('serviceSummary', name, cause.running, cause.wanted);
   const running = reported.filter((task) => isContainerRunning(record, task));
   const isLossUnnoticed = cause.kind === 'shortfall' && cause.obstacle.kind === 'not noticed';
   const bug = isLossUnnoticed ? undefined : explainEngineBug(record, service);
   if (bug !== undefined) return bug;
   const problem = explainCause(record, cause, summary, running);
-  if (problem !== undefined) return withFacts(record, scope, cause, problem);
+  if (problem !== undefined)
+    return withMistake(record, withFacts(record, scope, cause, problem), service, summary, gap);
   if (tasks.length !== cause.wanted && cause.kind !== 'surplus')
     return explainNotReconciled(record, service, summary, cause.wanted - tasks.length);
   const present =

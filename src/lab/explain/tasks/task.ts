@@ -23,6 +23,7 @@ import type { Change, RunRecord } from '../record.ts';
 import { explainLostTask } from './forgotten-tasks.ts';
 import { explainLateJoin } from './late-join.ts';
 import { missingSourceAdvice, missingSourceOf } from './missing-source.ts';
+import { withMistake } from './mistakes.ts';
 import { explainRevived } from './revived.ts';
 import {
   exitsText,
@@ -81,7 +82,14 @@ export function explainSlot(record: RunRecord, changes: readonly Change<'task'>[
   const scope = { swarm: record.swarm, state, service };
   const slot = slotsOf(scope).find(([newest]) => newest.id === task.id);
   const gap = slot && gapOf(scope, slot);
-  return gap ? withOrigins(record, draft, gapFacts(scope, gap)) : draft;
+  if (!gap) return draft;
+  return withMistake(
+    record,
+    withOrigins(record, draft, gapFacts(scope, gap)),
+    service,
+    record.taskName(task),
+    gap,
+  );
 }
 
 export function explainTask(record: RunRecord, changes: readonly Change<'task'>[]): Draft | undefined {

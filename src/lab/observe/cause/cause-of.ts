@@ -9,6 +9,7 @@ import { overlayPortOf } from '../../../simulation/cluster/ports.ts';
 import type { SwarmState } from '../../../simulation/cluster/swarm-view.ts';
 import { meetsConstraints } from '../../../simulation/manager/orchestrator/placement.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
+import { mistakeIn } from '../../../simulation/model/health-test.ts';
 import { unmountedData } from '../../../simulation/model/images/known-images.ts';
 import { isJob } from '../../../simulation/model/job.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -159,7 +160,7 @@ const obstacles: readonly Obstacle['kind'][] = [
 
 /** Whether waiting will not help: the obstacle is permanent, or the slot's tasks keep ending the same way. */
 export function isBlocked({ obstacle, loss }: Pick<Shortfall, 'obstacle' | 'loss'>): boolean {
-  return permanentObstacles.includes(obstacle.kind) || (loss?.times ?? 0) > 1;
+  return permanentObstacles.includes(obstacle.kind) || 'mistake' in obstacle || (loss?.times ?? 0) > 1;
 }
 
 function hasError(obstacle: Obstacle): boolean {
@@ -236,8 +237,12 @@ function silenceBehind(scope: ServiceScope, slots: readonly Slot[], { tasks, obs
 /** Finds a new task of an update that cannot start. `shortfallOf` misses it while the old task serves. */
 function stuckSuccessor(scope: ServiceScope, slots: readonly Slot[]): Shortfall | undefined {
   for (const slot of slots) {
-    const unplaced = slot.filter(({ status }) => status.state <= TaskState.Pending);
-    const gap = unplaced.length === 0 ? undefined : gapOf(scope, slot, unplaced);
+    const waiting = slot.filter(
+      ({ status: { state }, spec }) =>
+        state <= TaskState.Pending ||
+        (state === TaskState.Starting && mistakeIn(spec.container.healthCheck?.test) !== undefined),
+    );
+    const gap = waiting.length === 0 ? undefined : gapOf(scope, slot, waiting);
     if (gap === undefined || !isBlocked({ obstacle: gap.obstacle })) continue;
     return {
       kind: 'shortfall',

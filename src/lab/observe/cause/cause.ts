@@ -3,6 +3,7 @@
 // container runs, is healthy, and its program has finished starting.
 
 import type { AwaitedService } from '../../../simulation/docker/process.ts';
+import type { TestMistake } from '../../../simulation/model/health-test.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { Sender } from '../../../simulation/sim/event.ts';
 import type { NoRollback } from './no-rollback.ts';
@@ -124,7 +125,7 @@ export type Loss = { readonly task: Task; readonly times: number } & (
   | { readonly kind: 'exit'; readonly code: number }
   /** The managers have stopped the task, for a reason that no longer applies. */
   | { readonly kind: 'given up'; readonly machine: string }
-  | { readonly kind: 'unhealthy'; readonly command: string }
+  | { readonly kind: 'unhealthy'; readonly command: string; readonly mistake?: TestMistake }
   | { readonly kind: 'removed file'; readonly file: 'secret' | 'config'; readonly name: string }
   | { readonly kind: 'error'; readonly error: string }
 );
@@ -142,7 +143,12 @@ export type Obstacle =
   /** `time` is in microseconds. */
   | { readonly kind: 'restart delay' | 'program starts'; readonly time: number }
   | { readonly kind: 'dependency'; readonly address: string }
-  | { readonly kind: 'health check'; readonly command: string; readonly isFailing: boolean };
+  | {
+      readonly kind: 'health check';
+      readonly command: string;
+      readonly isFailing: boolean;
+      readonly mistake?: TestMistake;
+    };
 
 export interface NoAddress {
   readonly kind: 'no address';

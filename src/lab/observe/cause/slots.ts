@@ -16,6 +16,7 @@ import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
+import { mistakeIn } from '../../../simulation/model/health-test.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
@@ -73,9 +74,10 @@ export function isHealthy({ paused, health: { status } }: Container): boolean {
   return paused === undefined && (status === 'none' || status === 'healthy');
 }
 
-/** The health check command in the task's spec. Empty if the check comes from the image. */
-function checkCommand({ spec }: Task): string {
-  return spec.container.healthCheck?.test.slice(1).join(' ') ?? '';
+/** The command of a health check, which is empty if it comes from the image, and the mistake in its form. */
+function healthTestOf({ spec }: Task, { healthCheck }: Container) {
+  const mistake = mistakeIn(healthCheck?.test);
+  return { command: spec.container.healthCheck?.test.slice(1).join(' ') ?? '', ...(mistake && { mistake }) };
 }
 
 export interface Gap {
@@ -146,7 +148,7 @@ function containerObstacle(scope: ServiceScope, task: Task, container: Container
   if (!isHealthy(container))
     return {
       kind: 'health check',
-      command: checkCommand(task),
+      ...healthTestOf(task, container),
       isFailing: container.health.failures > 0,
     };
   if (hasStarted({ machine: machineOf(scope, task), container }, scope.swarm.world)) return undefined;
@@ -247,7 +249,7 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
   }
   // Ask the container: if it was stopped as unhealthy, it may exit with 0, and its task then has no error.
   if (container?.health.status === 'unhealthy')
-    return { ...base, kind: 'unhealthy', command: checkCommand(task) };
+    return { ...base, kind: 'unhealthy', ...healthTestOf(task, container) };
   if (container?.outOfMemory) return { ...base, kind: 'out of memory' };
   const removed = removedFile(scope, task);
   if (removed !== undefined) return { ...base, kind: 'removed file', ...removed };

@@ -1,6 +1,7 @@
 // The view model of a task.
 
 import type { Container } from '../../../simulation/agent/container.ts';
+import { isProbed } from '../../../simulation/agent/health.ts';
 import { shortImage } from '../../../simulation/docker/output/tasks.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import { second } from '../../../simulation/model/duration.ts';
@@ -75,7 +76,7 @@ function liveState(task: Task, { container, isHealthy, isCutOff }: LiveContainer
 
 function healthOf(container: Container): HealthViewModel | undefined {
   const { health, healthCheck } = container;
-  if (health.status === 'none' || healthCheck === undefined) return undefined;
+  if (health.status === 'none' || healthCheck === undefined || !isProbed(healthCheck)) return undefined;
   return {
     status: health.status,
     failures: [health.failures, healthCheck.retries],

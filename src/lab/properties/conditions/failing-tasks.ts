@@ -5,6 +5,7 @@ import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { LedSwarm } from '../../../simulation/invariants/harness/convergence.ts';
 import { slotKey } from '../../../simulation/invariants/orchestration/slots.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
+import { mistakeIn } from '../../../simulation/model/health-test.ts';
 import { behaviourOf, type ImageBehaviour } from '../../../simulation/model/images/image-behaviour.ts';
 import { imageConfig } from '../../../simulation/model/images/image-config.ts';
 import type { Task } from '../../../simulation/model/objects.ts';
@@ -47,7 +48,7 @@ export function mayFail({ swarm, state }: LedSwarm, spec: TaskSpec): boolean {
 
 function runsCommand(swarm: Swarm, { container: { command, args, healthCheck, image } }: TaskSpec): boolean {
   const hasCheck = !['', 'true'].includes(healthCheck?.test.slice(1).join(' ') ?? '');
-  if (command.length + args.length > 0 || hasCheck) return true;
+  if (command.length + args.length > 0 || hasCheck || mistakeIn(healthCheck?.test)) return true;
   return swarm.machines.some(({ name }) => {
     const images = swarm.memoryOf(name)?.images;
     const local = images?.get(findImage(images, image) ?? '');

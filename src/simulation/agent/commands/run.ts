@@ -113,7 +113,9 @@ class ContainerHost implements Host {
     const container = this.#container;
     const commands = this.#commands;
     if (session === probeSession) {
-      commands.probeOutput = (commands.probeOutput + text).slice(0, maxProbeOutput);
+      const output = commands.probeOutput + text;
+      commands.probeOutput =
+        output.length > maxProbeOutput ? `${output.slice(0, maxProbeOutput)}...` : output;
       return;
     }
     if (session === mainSession) {

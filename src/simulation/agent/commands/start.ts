@@ -3,9 +3,17 @@
 import type { FileSystem } from '../../container/files.ts';
 import { lookUp } from '../../container/look-up.ts';
 import { isSimulatedProgram } from '../../container/scheduler.ts';
-import { executionError, resolveUser, type SessionSpec, startSession } from '../../container/sessions.ts';
+import {
+  executionError,
+  programError,
+  resolveUser,
+  type SessionSpec,
+  startSession,
+} from '../../container/sessions.ts';
 import type { User } from '../../container/state.ts';
 import { mainSession } from '../../container/system.ts';
+import { hasChange } from '../../model/engine-versions.ts';
+import { mistakeIn } from '../../model/health-test.ts';
 import { serverOf } from '../../model/images/image-config.ts';
 import { missingVariables } from '../../model/images/known-images.ts';
 import type { Omission } from '../../model/not-simulated.ts';
@@ -88,17 +96,31 @@ function hasUnknownEntrypoint({ config, image }: Container): boolean {
 
 /**
  * Starts the command of a health check.
- * @param test `CMD` with its arguments, or `CMD-SHELL` with a script
  * @returns the output of a check that cannot be started
  */
-export function startProbe(
-  context: AgentContext,
-  container: Container,
-  [form, ...rest]: readonly string[],
-): string | undefined {
-  const shell = form === 'CMD-SHELL' ? (container.image.shell ?? ['/bin/sh', '-c']) : [];
+export function startProbe(context: AgentContext, container: Container): string | undefined {
+  const test = container.healthCheck?.test ?? [];
+  const mistake = mistakeIn(test);
+  if (mistake === 'one word') return execError(programError(test[1] ?? '', 'missing'));
+  if (mistake === 'no command') {
+    if (test[0] === 'CMD' && !hasChange(context.description().engineVersion, 'emptyHealthTest'))
+      context.note({
+        kind: 'not-simulated',
+        id: 'empty-health-test',
+        subject: ownerOf(container),
+        what: `the health test of ${ownerOf(container)} has no command and fails, but it would crash a real engine before 29.5`,
+        remedy: 'add the command after CMD',
+      });
+    return `healthcheck for container ${container.id} has no command`;
+  }
   commandsOf(container).probeOutput = '';
-  return startAdditional(context, container, probeSession, specOf(container, [...shell, ...rest]), false);
+  return startAdditional(context, container, probeSession, specOf(container, probeArgv(container)), false);
+}
+
+/** The command line of a container's health check. */
+export function probeArgv({ healthCheck, image }: Container): readonly string[] {
+  const [type, ...words] = healthCheck?.test ?? [];
+  return type === 'CMD-SHELL' ? [...(image.shell ?? ['/bin/sh', '-c']), ...words] : words;
 }
 
 /** Starts an exec, or notes at once that it has failed. */
@@ -132,7 +154,7 @@ function startAdditional(
   const user = userOf(container, files, spec);
   if (user === undefined) return unknownUserError(spec);
   const error = executionError(files, spec, user);
-  if (error !== undefined) return `OCI runtime exec failed: exec failed: ${error}`;
+  if (error !== undefined) return execError(error);
   startSession(commandsOf(container).table, session, spec, {
     hostname: container.hostname,
     user,
@@ -140,6 +162,10 @@ function startAdditional(
     isAttended,
   });
   return undefined;
+}
+
+function execError(error: string): string {
+  return `OCI runtime exec failed: exec failed: ${error}`;
 }
 
 type Role = Extract<CommandNote, { readonly kind: 'container.not-simulated' }>['role'];

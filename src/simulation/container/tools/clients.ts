@@ -72,6 +72,7 @@ const connectErrors = {
 } as const;
 
 function wget(system: System, args: readonly string[]): ClientTool {
+  if (args.length === 0) throw new ToolFailure('missing URL', 1);
   const options = optionsOf(
     args.filter((arg) => arg !== '-nv'),
     'q,quiet O,output-document= T,timeout= t,tries= spider S,server-response no-verbose no-check-certificate header= U= Y,proxy= no-proxy 4',
@@ -109,6 +110,8 @@ function wget(system: System, args: readonly string[]): ClientTool {
 }
 
 function curl(system: System, args: readonly string[]): ClientTool {
+  if (args.length === 0)
+    throw new ToolFailure("try 'curl --help' or 'curl --manual' for more information", 2);
   const options = optionsOf(
     args,
     's,silent S,show-error f,fail,fail-with-body L,location k,insecure I,head i,include o,output= w,write-out= m,max-time= connect-timeout= H,header= X,request= d,data= u,user= A,user-agent= cacert= 4 no-progress-meter',

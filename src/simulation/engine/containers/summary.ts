@@ -8,6 +8,7 @@ import { isOlder } from '../../model/engine-versions.ts';
 import { familiarImage, tryParseImage, withDefaultTag } from '../../model/images/image.ts';
 import type * as api from '../api.ts';
 import { type Engine, instantOf, volatileStateOf } from '../node.ts';
+import { healthStatusOf } from './health.ts';
 import { networkModeOf, portKey } from './host-config.ts';
 import { type LocalContainer, labelsOf, stateOf } from './local-containers.ts';
 import { endpointsOf } from './networks.ts';
@@ -43,7 +44,7 @@ export function toContainerSummary(
     Status: statusOf(engine, local),
     HostConfig: { NetworkMode: networkModeOf(engine, local) },
     ...(!isOlder(version, '1.52') && {
-      Health: { Status: container.health.status, FailingStreak: container.health.failures },
+      Health: { Status: healthStatusOf(container), FailingStreak: container.health.failures },
     }),
     NetworkSettings: {
       Networks: Object.fromEntries(
@@ -80,7 +81,7 @@ function statusOf(engine: Engine, { container }: LocalContainer): string {
     case 'created':
       return 'Created';
     case 'running': {
-      const { status } = container.health;
+      const status = healthStatusOf(container);
       const health = status === 'none' ? '' : status === 'starting' ? ' (health: starting)' : ` (${status})`;
       return `Up ${age(container.startedAt)}${health}`;
     }

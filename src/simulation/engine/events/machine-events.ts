@@ -2,12 +2,14 @@
 // already exist when the engine starts produce no events.
 
 import type { AgentState } from '../../agent/agent.ts';
+import { probeArgv } from '../../agent/commands/start.ts';
 import type { Container } from '../../agent/container.ts';
 import type { ProbeResult } from '../../agent/health.ts';
 import { swarmNetworksOnNode } from '../../agent/network/network.ts';
 import type { ImageNote, PruneNote } from '../../cluster/daemon/images.ts';
 import type { NodeMemory } from '../../cluster/types.ts';
 import { hexOf } from '../../model/encoding/hex.ts';
+import { mistakeIn } from '../../model/health-test.ts';
 import { lookupLabel } from '../../model/labels.ts';
 import { driverOf } from '../../model/networking/network.ts';
 import { predefinedLabel } from '../../model/validate.ts';
@@ -251,13 +253,13 @@ export class LocalEventWatcher {
     if (seen.probing && (begunAt === undefined || count > seen.probes)) {
       this.#emitProbeEnd(seen, exitCodeOf(log.at(-1)));
     }
-    if (count === seen.probes) return;
+    if (count === seen.probes || mistakeIn(seen.container.healthCheck?.test) === 'no command') return;
     seen.probes = count;
     seen.probing = true;
-    const command = probeCommand(seen.container.healthCheck?.test ?? []);
+    const [program, ...args] = probeArgv(seen.container);
     for (const action of ['exec_create', 'exec_start']) {
       const attributes = [...seen.attributes, ['execID', execId(seen)] as const];
-      this.#emit('container', `${action}: ${command}`, seen.container.id, attributes);
+      this.#emit('container', `${action}: ${program} ${args.join(' ')}`, seen.container.id, attributes);
     }
     if (begunAt === undefined) this.#emitProbeEnd(seen, exitCodeOf(log.at(-1)));
   }
@@ -374,12 +376,6 @@ export class LocalEventWatcher {
 function overlaysOf(agent: AgentState | undefined): ReadonlyMap<string, SeenNetwork> {
   const networks = agent === undefined ? [] : swarmNetworksOnNode(agent);
   return new Map(networks.map(({ id, spec }) => [id, { id, name: spec.name, driver: driverOf(spec) }]));
-}
-
-/** The command line of a probe, for both the `CMD` and `CMD-SHELL` forms. */
-function probeCommand([kind, ...words]: readonly string[]): string {
-  const [program = '', ...args] = kind === 'CMD-SHELL' ? ['/bin/sh', '-c', ...words] : words;
-  return `${program} ${args.join(' ')}`;
 }
 
 function execId({ container, probes }: SeenContainer): string {

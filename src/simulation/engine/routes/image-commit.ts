@@ -54,7 +54,9 @@ function referenceOf(repository: string, tag: string): string | undefined {
   return storedReference(reference);
 }
 
-function committedConfig({ config, image, env, healthCheck, layer }: Container): ImageConfig {
+function committedConfig({ config, image, env, layer, ...container }: Container): ImageConfig {
+  // A check that is turned off stays so in the image.
+  const healthCheck = config.healthCheck?.test[0] === 'NONE' ? config.healthCheck : container.healthCheck;
   const hasEntrypoint = config.entrypoint.length > 0;
   const ports = config.ports.map(({ targetPort, protocol }) => `${targetPort}/${protocol}`);
   return {

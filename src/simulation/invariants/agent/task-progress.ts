@@ -86,7 +86,7 @@ function findViolation({ tasks }: AgentState, container: Container): string | un
   if ((quitCode !== undefined && !timers.has('quit')) || (killAt !== undefined && !timers.has('killed')))
     return 'ignores a signal';
   const isProbed =
-    healthCheck === undefined ||
+    !['CMD', 'CMD-SHELL'].includes(healthCheck?.test[0] ?? '') ||
     health.status === 'unhealthy' ||
     timers.has('probe') ||
     timers.has('probe-timeout');

@@ -1,6 +1,6 @@
 // The stack files as the user wrote them, before docker interpolates and merges them.
 
-import { mappingAt, stringAt } from '../../../simulation/docker/compose/read.ts';
+import { mappingAt, stringAt, stringsAt } from '../../../simulation/docker/compose/read.ts';
 import { isMapping, isSequence, type Mapping } from '../../../simulation/docker/compose/value.ts';
 
 export interface Source {
@@ -42,6 +42,13 @@ export function writtenSource(
     if (end > 0) return mount.slice(0, end);
   }
   return undefined;
+}
+
+/** Empty unless the health test is written as a list. */
+export function writtenTest(contents: readonly Mapping[], service: string): readonly string[] {
+  const checks = definitionsOf(contents, service).flatMap((each) => mappingAt(each, 'healthcheck') ?? []);
+  const check = checks.find((each) => each.has('test'));
+  return check && isSequence(check.get('test')) ? stringsAt(check, 'test') : [];
 }
 
 /** The variable that gives the number of replicas, if one does. */

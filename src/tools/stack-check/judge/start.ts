@@ -4,6 +4,7 @@
 import type { NoNode } from '../../../lab/observe/cause/cause.ts';
 import { noAttachments } from '../../../simulation/agent/task.ts';
 import { formatDuration, parseDuration } from '../../../simulation/model/duration.ts';
+import { mistakeIn } from '../../../simulation/model/health-test.ts';
 import { isIngressFull, type Trouble } from '../../project/deploy/trouble.ts';
 import { certainRefusal } from '../../project/services/refusals.ts';
 import { definesHealthCheck, type StackService } from '../../project/services/services.ts';
@@ -33,6 +34,14 @@ export function neverUp(service: StackService, trouble: Trouble, swarm: Surround
       guesses: roomGuess({ service, swarm }, 'never-comes-up', obstacle),
     };
   const check = spec.task.container.healthCheck;
+  const mistake = mistakeIn(check?.test);
+  if (mistake !== undefined)
+    return {
+      ...symptom,
+      name: 'never-comes-up',
+      why: msg('testMistake', mistake),
+      cause: ['healthcheck', 'test'],
+    };
   const timeout = check && healthTimeout(check);
   // The health check gives up before the program responds. This needs no guess, because a startup time that
   // is only assumed is always shorter than the timeout.

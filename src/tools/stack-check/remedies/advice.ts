@@ -1,6 +1,7 @@
 // What the user can do about a finding without a verified fix. These remedies need knowledge or a decision
 // that only the operator has.
 
+import { mistakeIn } from '../../../simulation/model/health-test.ts';
 import { rowOf } from '../../project/services/images.ts';
 import { requiredPaths } from '../../project/services/persistence.ts';
 import {
@@ -19,8 +20,9 @@ import { refusalAdvice } from '../judge/refusal.ts';
 import { allStoppedFirst } from '../judge/update.ts';
 import { healthTest } from './health-tests.ts';
 
-export function startAdvice({ refusal }: StackService, cause: Finding['cause']): Message | undefined {
-  if (cause.includes('test')) return msg('correctTest');
+export function startAdvice({ refusal, spec }: StackService, cause: Finding['cause']): Message | undefined {
+  if (cause.includes('test'))
+    return msg(mistakeIn(spec.task.container.healthCheck?.test) ? 'testForms' : 'correctTest');
   const isSetting = ['environment', 'command', 'volumes'].includes(cause[0] ?? '');
   return isSetting ? refusal && refusalAdvice(refusal) : undefined;
 }

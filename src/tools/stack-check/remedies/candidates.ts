@@ -7,9 +7,10 @@ import { fileChanges } from '../../../lab/fixes/forms.ts';
 import { isExternal } from '../../../simulation/docker/compose/convert/namespace.ts';
 import { mappingAt, mappingsAt, stringAt } from '../../../simulation/docker/compose/read.ts';
 import { parseDuration, second } from '../../../simulation/model/duration.ts';
+import { correctedTest, mistakeIn } from '../../../simulation/model/health-test.ts';
 import type { UpdateConfig } from '../../../simulation/model/spec.ts';
 import type { OpenStack } from '../../project/load/stack-file.ts';
-import { replicasVariable } from '../../project/load/written.ts';
+import { replicasVariable, writtenTest } from '../../project/load/written.ts';
 import { settingsFileOf } from '../../project/services/data-directory.ts';
 import { rowOf } from '../../project/services/images.ts';
 import { requiredPaths } from '../../project/services/persistence.ts';
@@ -140,6 +141,18 @@ export function stopFirst(service: StackService): Option {
 export function noHealthCheck({ name }: StackService): Fix {
   const changes = [{ at: ['services', name, 'healthcheck', 'test'], value: ['NONE'] }];
   return { changes, commands: [], ...withTradeOff(msg('hangsUnnoticed')) };
+}
+
+/** It starts from the test as it is written, so that its variables stay. */
+export function wellFormedTest({ service: { name }, stack }: FixContext): Option {
+  const written = writtenTest(stack?.contents ?? [], name);
+  const value = mistakeIn(written) && correctedTest(written);
+  if (value === undefined) return false;
+  return {
+    changes: [{ at: ['services', name, 'healthcheck', 'test'], value }],
+    commands: [],
+    ...withTradeOff(),
+  };
 }
 
 /** Cluster members get none: DNS hides them from each other until they are healthy. */

@@ -22,6 +22,7 @@ import {
   separateMembers,
   startPeriod,
   stopFirst,
+  wellFormedTest,
 } from './candidates.ts';
 import type { Fix } from './fixed-result.ts';
 import { proxyFixes } from './proxy-fixes.ts';
@@ -34,7 +35,10 @@ interface Remedy {
 const remedies: Readonly<Record<FindingName, Remedy>> = {
   'invalid-file': {},
   'never-comes-up': {
-    fixes: (context, cause) => [cause.at(-1) === 'healthcheck' && startPeriod(context)],
+    fixes: (context, cause) => [
+      cause.at(-1) === 'healthcheck' && startPeriod(context),
+      cause.at(-1) === 'test' && wellFormedTest(context),
+    ],
     advice: startAdvice,
   },
   'network-full': {

@@ -13,6 +13,7 @@ export const advice = {
   createDirectory: () => 'If the service may start without data, create the directory',
   forceUpdate: () => 'Force an update',
   restoreImage: () => 'Return to the previous image',
+  correctTest: () => 'Correct the health test',
   rollBack: () => 'Roll back to the previous version',
   attachNetwork: () => 'Attach the service to the network',
   workAroundBug: () => 'Work around the bug',

@@ -1,5 +1,6 @@
 // English messages for the cause of what is wrong with a subject. Those without a full stop are clauses.
 
+import type { TestMistake } from '../../../../simulation/model/health-test.ts';
 import type { UpdateState } from '../../../../simulation/model/state.ts';
 import { majority } from '../../../../simulation/raft/quorum.ts';
 import { count } from '../../../base/wording.ts';
@@ -92,6 +93,15 @@ export const reasons = {
     `${task} ${isRepeated ? 'keeps failing' : 'has failed'} with ${error}`,
   healthCheckOpen: (task: string, command: string, isFailing: boolean) =>
     `${task} ${isFailing ? 'fails' : 'has yet to pass'} its health check${command && ` ${command}`}`,
+  testMistake: (mistake: TestMistake) =>
+    ({
+      'no type': 'its health test lacks CMD or CMD-SHELL, so it never runs',
+      'no command': 'its health test has no command, so it always fails',
+      'one word': 'its health test has a command line where CMD needs a program',
+      'lost arguments': 'its health test loses its arguments, because CMD-SHELL runs one string',
+    })[mistake],
+  ruleHealthTest: () => 'A task with a health test is starting until the test has passed.',
+  testForms: () => 'Start the test with CMD and a program, or with CMD-SHELL and a command line.',
   unhealthyIsStopped: () =>
     'Swarm stops each unhealthy container, and the next one starts from the beginning.',
   tasksAwaitAddress: (n: number, networks: string) =>

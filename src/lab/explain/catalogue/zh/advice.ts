@@ -16,6 +16,7 @@ export const advice: typeof english = {
   createDirectory: () => '如果服务可以在没有数据时启动，就创建目录',
   forceUpdate: () => '强制更新',
   restoreImage: () => '换回上一个镜像',
+  correctTest: () => '改正健康检查',
   rollBack: () => '回滚到上一个版本',
   attachNetwork: () => '把服务连接到该网络',
   workAroundBug: () => '绕过这个缺陷',

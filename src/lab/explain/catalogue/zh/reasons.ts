@@ -79,6 +79,15 @@ export const reasons: typeof english = {
   failsWith: (task, isRepeated, error) => zh`${task} ${isRepeated ? '反复失败' : '已失败'}，错误是${error}`,
   healthCheckOpen: (task, command, isFailing) =>
     zh`${task} ${isFailing ? '没有通过' : '还没有通过'}健康检查${command}`,
+  testMistake: (mistake) =>
+    ({
+      'no type': '它的健康检查没有以 CMD 或 CMD-SHELL 开头，所以从不运行',
+      'no command': '它的健康检查没有命令，所以总是失败',
+      'one word': '它的健康检查在 CMD 之后写了整条命令行，而那里需要程序名',
+      'lost arguments': '它的健康检查丢掉了参数，因为 CMD-SHELL 只运行一个字符串',
+    })[mistake],
+  ruleHealthTest: () => '有健康检查的任务在检查通过之前一直处于启动状态。',
+  testForms: () => '检查要以 CMD 加程序名开头，或者以 CMD-SHELL 加命令行开头。',
   unhealthyIsStopped: () => 'Swarm 会停止每个不健康的容器，下一个容器从头启动。',
   tasksAwaitAddress: (_n, networks) => zh`在等待 ${networks} 上的地址`,
   allocatorSays: (error) => zh`分配器的日志是${error}。`,

@@ -7,6 +7,7 @@ export const advice = {
     `shorten the delay in restart_policy${canOverlap ? ', or run another replica' : ''}`,
   correctTest: () =>
     'correct the test. It runs inside the container, so it needs the target port, not the published one',
+  testForms: () => 'write the test as ["CMD", "PROGRAM", "ARGUMENT"], or as ["CMD-SHELL", "COMMAND LINE"]',
   setVariable: (names: string) => `set one of ${names}`,
   removeSetting: (settings: string) =>
     `remove ${settings}, and use what this version has instead, such as its settings file`,

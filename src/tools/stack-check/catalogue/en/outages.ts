@@ -1,5 +1,6 @@
 // English messages for findings about starts, updates and recovery.
 
+import type { TestMistake } from '../../../../simulation/model/health-test.ts';
 import type { SettingsMistake } from '../../../project/proxy-files/types.ts';
 import { seconds } from '../../report/format.ts';
 
@@ -37,6 +38,15 @@ export const outages = {
       : `${host} is looked up on the network ${network} first, where it means ${services}`,
   reachesWrongService: (name: string, host: string) => `${name} can reach the ${host} of another stack`,
   checkFails: () => 'its health check fails although the program runs, so every container is killed',
+  testMistake: (mistake: TestMistake) =>
+    ({
+      'no type':
+        'its health test does not start with CMD or CMD-SHELL, so it never runs, and the tasks stay in Starting',
+      'no command': 'its health test has no command, so it never passes',
+      'one word': 'its health test has a whole command line where CMD needs a program, so it never passes',
+      'lost arguments':
+        'its health test loses its arguments, because CMD-SHELL runs only the first string, so it never passes',
+    })[mistake],
   keepsExiting: () => 'its containers keep exiting',
   networkFull: (networks: string) => `no IP address is free in the network ${networks}`,
   cannotReach: (name: string, other: string) => `${name} cannot reach ${other}`,

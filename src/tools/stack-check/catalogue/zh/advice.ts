@@ -6,6 +6,7 @@ import type { advice as english } from '../en/advice.ts';
 export const advice: typeof english = {
   shortenDelay: (canOverlap) => zh`缩短 restart_policy 中的 delay${canOverlap ? '，或者多运行一个副本' : ''}`,
   correctTest: () => '改正检查命令。它在容器内运行，所以要用目标端口，而不是发布端口',
+  testForms: () => '把检查写成 ["CMD", "PROGRAM", "ARGUMENT"] 或 ["CMD-SHELL", "COMMAND LINE"]',
   setVariable: (names) => zh`设置 ${names} 中的一个`,
   removeSetting: (settings) => zh`移除 ${settings}，改用这个版本提供的方式，例如配置文件`,
   nameOtherUser: (setting) => zh`移除 ${setting}，或者换一个用户名。root 本来就存在`,

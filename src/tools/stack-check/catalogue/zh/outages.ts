@@ -33,6 +33,13 @@ export const outages: typeof english = {
       : zh`${host} 先在网络 ${network} 上解析，在那里它指的是 ${services}`,
   reachesWrongService: (name, host) => zh`${name} 可能连接到另一个堆栈的 ${host}`,
   checkFails: () => '程序在运行，健康检查却失败，所以每个容器都被终止',
+  testMistake: (mistake) =>
+    ({
+      'no type': '它的健康检查没有以 CMD 或 CMD-SHELL 开头，所以从不运行，任务一直停在 Starting',
+      'no command': '它的健康检查没有命令，所以永远不会通过',
+      'one word': '它的健康检查在 CMD 之后写了整条命令行，而那里需要程序名，所以永远不会通过',
+      'lost arguments': '它的健康检查丢掉了参数，因为 CMD-SHELL 只运行第一个字符串，所以永远不会通过',
+    })[mistake],
   keepsExiting: () => '它的容器不断退出',
   networkFull: (networks) => zh`网络 ${networks} 中已没有空闲的 IP 地址`,
   cannotReach: (name, other) => zh`${name} 无法访问 ${other}`,

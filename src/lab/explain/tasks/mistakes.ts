@@ -1,0 +1,45 @@
+// Names a mistake that keeps a task from ever running, and its repair. Docker's own messages show neither.
+
+import { correctedTest, mistakeIn } from '../../../simulation/model/health-test.ts';
+import type { Service } from '../../../simulation/model/objects.ts';
+import { quoted } from '../../base/shell-words.ts';
+import { edits } from '../../fixes/catalogue.ts';
+import type { Loss, Obstacle } from '../../observe/cause/cause.ts';
+import { type Message, msg } from '../catalogue/message.ts';
+import type { Draft, Fix } from '../draft.ts';
+import { changeService } from '../future/advice.ts';
+import { verifiedAdvice } from '../future/trial.ts';
+import type { RunRecord } from '../record.ts';
+
+/**
+ * Gives a draft the line and the advice for a mistake, if the loss or the obstacle of a slot is one.
+ * @param who what the line starts with
+ */
+export function withMistake(
+  record: RunRecord,
+  draft: Draft,
+  service: Service,
+  who: string | Message,
+  { loss, obstacle }: { readonly loss?: Loss; readonly obstacle?: Obstacle },
+): Draft {
+  const mistake =
+    (obstacle?.kind === 'health check' ? obstacle.mistake : undefined) ??
+    (loss?.kind === 'unhealthy' ? loss.mistake : undefined);
+  if (mistake === undefined) return draft;
+  return {
+    ...draft,
+    line: msg('because', who, msg('testMistake', mistake)),
+    rule: { text: msg('ruleHealthTest'), tag: 'src', reference: 'R-O8' },
+    youCan: testAdvice(record, service) ?? [{ text: msg('testForms') }],
+  };
+}
+
+/** The flag `--health-cmd` can only set a test for a shell. */
+function testAdvice(record: RunRecord, service: Service): readonly Fix[] | undefined {
+  const { test: given } = service.spec.task.container.healthCheck ?? {};
+  const [type, ...words] = (given && mistakeIn(given) && correctedTest(given)) || [];
+  if (words.length === 0) return undefined;
+  const test = ['CMD-SHELL', (type === 'CMD' ? words.map(quoted) : words).join(' ')];
+  const change = changeService(record, msg('correctTest'), service, edits.healthCheck({ test }));
+  return verifiedAdvice(record, [change], { serviceId: service.id });
+}
