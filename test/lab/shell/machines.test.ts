@@ -227,3 +227,12 @@ test('lab status tells a stopped daemon from a machine without power', async () 
   expect(all).toMatch(/^worker1 +on +ready +active +\(Docker is stopped\)$/m);
   expect(all).toMatch(/^worker2 +off +ready +active *$/m);
 });
+
+// TCP: the kernel closes the connections of a killed process, so curl gets an empty reply at that moment.
+test.each([2, 28])('a request whose container is killed after %f s ends then', async (seconds) => {
+  const { all } = await runWith(`lab cluster --managers 1 --workers 0; lab image app --response-time 60s
+    docker service create -q -p 8080:8080 app >/dev/null; sleep 5
+    (sleep ${seconds}; docker kill $(docker ps -q) >/dev/null) &
+    curl -sS -m ${seconds + 0.5} localhost:8080`);
+  expect(all).toContain('curl: (52) Empty reply from server');
+});

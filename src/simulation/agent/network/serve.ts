@@ -28,7 +28,7 @@ export function responseSize({ behaviour }: Container): number {
 }
 
 /** A request that has arrived at this node for one of its containers. */
-export type IncomingRequest = Omit<Serving, 'taskId' | 'timer' | 'askedAt'>;
+export type IncomingRequest = Omit<Serving, 'taskId' | 'timer' | 'acceptedAt' | 'askedAt'>;
 
 /**
  * Delivers a request to a container. It is refused if the container is gone or does not listen.
@@ -88,7 +88,7 @@ function begin(
   const timer = isHung || hasDependencies ? undefined : startProcessingTimer(context, container, key);
   // Copied field by field: this runs for every request, and a spread is several times slower.
   const { id, route, overlay, client, mtu, http, probe } = arrival;
-  const serving = { taskId, id, route, overlay, client, mtu, http, probe, timer };
+  const serving = { taskId, id, route, overlay, client, mtu, http, probe, timer, acceptedAt: context.now() };
   state.network.serving.set(key, hasDependencies ? { ...serving, askedAt: context.now() } : serving);
   if (hasDependencies) context.later(0, { kind: 'agent.network', what: 'asks', key });
 }
@@ -164,7 +164,7 @@ export function relayAnswer(context: AgentContext, state: AgentState, key: strin
   if (serving === undefined) return;
   state.network.serving.delete(key);
   const took = context.now() - (serving.askedAt ?? 0);
-  finish(context, state, serving, answer.kind === 'response' ? { ...answer, took } : answer);
+  finish(context, state, serving, answer.kind === 'refused' ? answer : { ...answer, took });
 }
 
 function respond(
@@ -221,7 +221,8 @@ export function closeRequestsOfExited(context: AgentContext, state: AgentState):
     if (state.containers.get(request.taskId)?.phase === 'running') continue;
     if (request.timer !== undefined) context.cancel(request.timer);
     serving.delete(key);
-    finish(context, state, request, { kind: 'closed' });
+    const { acceptedAt = context.now() } = request;
+    finish(context, state, request, { kind: 'closed', took: context.now() - acceptedAt });
   }
 }
 

@@ -302,7 +302,7 @@ function handshakeTime(
 ): number {
   if (numbers.connection !== undefined && numbers.connection !== numbers.id) return 0;
   if (answer.kind === 'refused' || (target.kind === 'port' && target.protocol === 'udp')) return 0;
-  return Math.max(0, now() - lastSentAt - (answer.kind === 'response' ? answer.took : 0));
+  return Math.max(0, now() - lastSentAt - (answer.took ?? 0));
 }
 
 function end(

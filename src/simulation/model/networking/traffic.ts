@@ -183,8 +183,8 @@ export type Answer =
     }
   /** Connection refused: nothing listens on the port. */
   | { readonly kind: 'refused' }
-  /** The connection was closed before a response was sent. */
-  | { readonly kind: 'closed' };
+  /** The connection was closed before a response was sent. `took` is how long the responder had the request. Default: 0. */
+  | { readonly kind: 'closed'; readonly took?: number };
 
 /** The container or machine that responded. */
 interface Responder {
