@@ -1,5 +1,6 @@
 // `lab load`: sends requests to services at a fixed rate and reports the results.
 
+import { machineNamed } from '../../simulation/cluster/machine-named.ts';
 import { atLeast } from '../../simulation/docker/command-line/command.ts';
 import { bool, string } from '../../simulation/docker/command-line/flag.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
@@ -83,7 +84,8 @@ function checkTarget(to: string, { flags, session }: LabCall): void {
   checkPort(to);
   const [, name] = /^([\w.-]+)(?::\d+)?$/.exec(to) ?? [];
   if (flags.text('from') !== '' || name === undefined) return;
-  if (session.swarm.world.hostNames().includes(name)) return;
+  const { world } = session.swarm;
+  if (world.hasHost(name) || machineNamed(world, name) !== undefined) return;
   throw new ScenarioFailure(
     `there is no machine ${name}: service names resolve only inside containers, so use --from, as in --from web.1`,
   );

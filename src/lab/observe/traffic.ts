@@ -1,6 +1,7 @@
 // Simulated HTTP requests from a script to services: their source and target, their results, and curl's error
 // messages.
 
+import { machineNamed } from '../../simulation/cluster/machine-named.ts';
 import { clientName } from '../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import type { RequestOutcome, RequestsNote, Target } from '../../simulation/cluster/traffic/requests.ts';
@@ -176,10 +177,16 @@ export class RequestSender {
     const hosts = this.#swarm.world.hostNames();
     const origin = from ?? clientName;
     const container = hosts.includes(origin) || from === undefined ? undefined : this.#container(origin);
-    if (hosts.includes(name)) {
+    // A container's own networks come first, so it resolves an address itself.
+    const machine = hosts.includes(name)
+      ? name
+      : container
+        ? undefined
+        : machineNamed(this.#swarm.world, name);
+    if (machine !== undefined) {
       const target = {
         kind: 'port',
-        host: name,
+        host: machine,
         port: Number(port),
         protocol: protocol === 'udp' || protocol === 'sctp' ? protocol : 'tcp',
       } as const;
@@ -205,7 +212,9 @@ export class RequestSender {
     const [swarm, address, path] = [this.#swarm, webAddress(to), { service: to }];
     if (!swarm.world.hostNames().includes(clientName)) swarm.addClient(clientName);
     const entrance = entranceOf(path, swarm);
-    const isMachine = swarm.world.hostNames().includes(address.host);
+    const isMachine =
+      swarm.world.hasHost(address.host) ||
+      (entrance === undefined && machineNamed(swarm.world, address.host) !== undefined);
     if (entrance === undefined && !isMachine) throw new ScenarioFailure(unknownAddressText(swarm, to));
     const first = isMachine ? undefined : routesOf(path, entrance, swarm).routes[0]?.target;
     const { host, port } =

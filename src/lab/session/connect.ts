@@ -1,5 +1,6 @@
 // Resolves the address of a Docker host to the engine of a simulated machine.
 
+import { machineNamed } from '../../simulation/cluster/machine-named.ts';
 import type { Swarm } from '../../simulation/cluster/swarm.ts';
 import { CommandFailure } from '../../simulation/docker/failure.ts';
 import type { Endpoint } from '../../simulation/engine/http.ts';
@@ -27,13 +28,6 @@ export function connect(engines: Engines, address: string): Endpoint | undefined
   }
   const here = name === '127.0.0.1' || name === 'localhost';
   const wanted = here ? path || (engines.swarm.machines[0]?.name ?? '') : name;
-  const machine = engines.swarm.machines.find(
-    (each) => each.name === wanted || addressOf(engines, each.name) === wanted,
-  );
-  return machine && engines.engine(machine.name);
-}
-
-function addressOf({ swarm }: Engines, machine: string): string | undefined {
-  const config = swarm.world.configOf(machine);
-  return config.role === 'node' ? config.addr : undefined;
+  const machine = machineNamed(engines.swarm.world, wanted);
+  return machine === undefined ? undefined : engines.engine(machine);
 }

@@ -1,6 +1,7 @@
 // `curl` for scripts: sends requests to published ports through the routing mesh, and to the machines'
 // engines. Containers serve no pages, so a response names its task: `web.1 on worker2`.
 
+import { machineNamed } from '../../simulation/cluster/machine-named.ts';
 import { FileError } from '../../simulation/docker/process.ts';
 import { concat } from '../../simulation/engine/encoding/frames.ts';
 import { type Fiber, sleepUntil } from '../../simulation/engine/fiber.ts';
@@ -210,8 +211,5 @@ function* requestLab(path: string, line: string, session: Session, terminal: Ter
 /** Resolves a name or address to a machine; `localhost` is the terminal's machine. */
 function machineOf({ swarm }: Session, name: string, here: string): string | undefined {
   if (['localhost', '127.0.0.1', '0.0.0.0'].includes(name)) return here;
-  return swarm.world.hostNames().find((host) => {
-    const config = swarm.world.configOf(host);
-    return host === name || (config.role === 'node' && config.addr === name);
-  });
+  return swarm.world.hasHost(name) ? name : machineNamed(swarm.world, name);
 }

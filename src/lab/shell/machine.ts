@@ -1,12 +1,6 @@
-// Looks up the machines of a session by name or address.
+// The address and the power of a session's machines.
 
 import type { Session } from '../session/session.ts';
-
-/** The machine of that name or address; undefined when there is none. */
-export function machineNamed({ swarm }: Session, name: string): string | undefined {
-  return swarm.machines.find((machine) => machine.name === name || addressOf(swarm, machine.name) === name)
-    ?.name;
-}
 
 export function addressOf({ world }: Session['swarm'], machine: string): string {
   const config = world.configOf(machine);

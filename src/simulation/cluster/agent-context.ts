@@ -178,7 +178,7 @@ export class HostAgentContext implements AgentContext {
   }
 
   hostAt(address: string): string | undefined {
-    return this.#context.addresses.hostAt(address);
+    return this.#context.addresses.hostBehind(address);
   }
 
   note(note: AgentNote): void {

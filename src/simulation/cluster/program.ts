@@ -12,6 +12,7 @@ import { bootNode, keepNode } from './boot.ts';
 import { isKilled, needsDaemon, refuseMessage } from './daemon/shutdown.ts';
 import { continueStartup } from './daemon/startup.ts';
 import { isLockedOut, needsCertificate } from './membership/certificate.ts';
+import { advertisedBy } from './membership/identity.ts';
 import { checkCertificate } from './membership/role.ts';
 import { mutedContext } from './muted-context.ts';
 import { handleNode } from './node.ts';
@@ -84,6 +85,7 @@ export const swarmProgram: Program<SwarmTypes> = {
   isProbe: (body) => 'probe' in body,
   bypassesFirewall,
   addressOf: (config) => (config.role === 'registry' ? '' : config.addr),
+  advertisedBy,
   withAddress: (config, addr) => (config.role === 'registry' ? config : { ...config, addr }),
 };
 

@@ -17,6 +17,11 @@ export interface AddressBook {
   first(host: string): string;
   /** The machine that has an IP address now. */
   hostAt(ip: string): string | undefined;
+  /**
+   * The machine that a client reaches at an IP address: the one that has it now. An address that no machine has ever
+   * had reaches the machine that advertises it, as if through NAT.
+   */
+  hostBehind(ip: string): string | undefined;
   /** Whether any machine has or had the IP address. */
   isKnown(ip: string): boolean;
   /**
@@ -43,6 +48,10 @@ export function addressBook<T extends WorldTypes>(
     current,
     first: (name) => hosts.get(name)?.formerAddresses?.[0] ?? current(name),
     hostAt,
+    hostBehind: (ip) =>
+      isKnown(ip)
+        ? hostAt(ip)
+        : [...hosts.values()].find(({ disk }) => program.advertisedBy?.(disk) === ip)?.name,
     isKnown,
     reach({ host, addr = hosts.get(host)?.formerAddresses?.[0] }) {
       if (addr === undefined) return host;

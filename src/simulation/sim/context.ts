@@ -4,7 +4,7 @@
 import type { AddressBook } from './addresses.ts';
 import { assert } from './assert.ts';
 import { readClock } from './clock.ts';
-import { type DiskFile, fileNames, readFile } from './disk.ts';
+import { type Disk, type DiskFile, fileNames, readFile } from './disk.ts';
 import type { SimEvent, WorldTypes } from './event.ts';
 import type { Host } from './host.ts';
 import type { HostEntry } from './host-cache.ts';
@@ -110,6 +110,8 @@ export interface Program<T extends WorldTypes> {
   bypassesFirewall?(body: T['body']): boolean;
   /** The IPv4 address of a host, for firewall rules. */
   addressOf?(config: T['config']): string;
+  /** An address at which a host's program says that it is reached. It is read from the disk, so it outlasts a crash. */
+  advertisedBy?(disk: Disk<T['record']>): string | undefined;
   withAddress?(config: T['config'], address: string): T['config'];
   /** Size in bytes of the largest packet that a message needs. Called only for links with an MTU. */
   packetOf?(body: T['body']): number;

@@ -174,3 +174,20 @@ test('a container on internal networks alone reaches no machine', async () => {
     done`);
   expect(all).toBe('inner 1\nouter 0\n');
 });
+
+test.each([
+  ['192.168.1.10', 'manager1'],
+  ['192.168.1.11', 'worker1'],
+])('every client reaches a machine at the address %s, which it advertises', async (ip, name) => {
+  const { all } = await runWith(`lab cluster --managers 1 --workers 1 --fresh
+    { docker swarm init --advertise-addr 192.168.1.10
+      ssh worker1 docker swarm join --advertise-addr 192.168.1.11:2377 --token $(docker swarm join-token -q worker) 192.168.1.10
+      docker service create -q --name web -p mode=host,published=80,target=80 --mode global nginx; docker pull -q alpine
+    } >/dev/null
+    ssh ${ip} hostname; docker -H tcp://${ip}:2375 info -f '{{.Name}}'
+    { curl -sS ${ip}; docker run --rm alpine wget -qO- ${ip}; } | grep -c 'on ${name}'
+    lab load --for 1s ${ip}:80 | awk '$1 == "failed" { print $2 }'
+    ping -c 1 ${ip} | grep -o 'from [0-9.]*'; nc -z ${ip} 80 && echo open
+    lab crash worker1 >/dev/null; curl -s -m 2 192.168.1.11; echo $?; curl -s 192.168.1.12; echo $?`);
+  expect(all.trimEnd().split('\n')).toEqual([name, name, '2', '0', `from ${ip}`, 'open', '28', '6']);
+});

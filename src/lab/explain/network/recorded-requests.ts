@@ -78,11 +78,7 @@ type ConnectionNote = Extract<Note['note'], { readonly kind: 'container.connecti
 
 function commandRequest(record: RunRecord, ended: Note, note: ConnectionNote): Request {
   const { container, session, program, name, address, port, outcome, time } = note;
-  const { world } = record;
-  const machine = world.hostNames().find((host) => {
-    const config = world.configOf(host);
-    return 'addr' in config && config.addr === address;
-  });
+  const machine = record.world.addresses.hostBehind(address);
   const target: Target =
     machine === undefined
       ? { kind: 'container', taskId: container, to: name, port }

@@ -4,6 +4,7 @@ import { defaultPorts } from '../../../simulation/agent/commands/listening.ts';
 import type { Container } from '../../../simulation/agent/container.ts';
 import { imageIdOf } from '../../../simulation/agent/local-images.ts';
 import { backingAt, entriesAt } from '../../../simulation/cluster/daemon/volume-files.ts';
+import { machineNamed } from '../../../simulation/cluster/machine-named.ts';
 import { registryHost } from '../../../simulation/cluster/shape.ts';
 import type { Swarm } from '../../../simulation/cluster/swarm.ts';
 import type { NodeMemory } from '../../../simulation/cluster/types.ts';
@@ -103,15 +104,12 @@ function foreignPlatform({ swarm, host, container }: Site): Simplification | und
 }
 
 /** The simulated registry makes up an image for any name, also in the place of one that the user runs. */
-function unpushedImage({ swarm: { world, machines }, container }: Site): Simplification | undefined {
+function unpushedImage({ swarm: { world }, container }: Site): Simplification | undefined {
   const image = imageOf(container);
   const [server = ''] = tryParseImage(image)?.domain.split(':') ?? [];
   if (server === 'docker.io') return undefined;
-  const isMachine = ({ name }: { readonly name: string }): boolean => {
-    const config = world.configOf(name);
-    return name === server || (config.role === 'node' && config.addr === server);
-  };
-  if (server !== 'localhost' && !isLoopback(server) && !machines.some(isMachine)) return undefined;
+  if (server !== 'localhost' && !isLoopback(server) && machineNamed(world, server) === undefined)
+    return undefined;
   const registry = world.configOf(registryHost);
   const isDeclared = registry.role === 'registry' && hasBehaviour(registry.images, image);
   if (isDeclared || container.imageId !== imageIdOf(imageDigest(image))) return undefined;

@@ -1,6 +1,7 @@
 // `docker-machine`, with the messages of version 0.16.2. It changes machines through `lab` and their own
 // programs, so that the plan of a script records what it did.
 
+import { machineNamed } from '../../../simulation/cluster/machine-named.ts';
 import { engineVersionOf } from '../../../simulation/cluster/shape.ts';
 import { alignColumns } from '../../../simulation/docker/output/table.ts';
 import { dockerFunctions } from '../../../simulation/docker/template/functions.ts';
@@ -13,7 +14,7 @@ import { runProgram, runScript } from '../../bash/programs.ts';
 import type { Call, ShellProgram } from '../../bash/shell.ts';
 import type { Session } from '../../session/session.ts';
 import { namesOf } from '../../setup/cluster.ts';
-import { addressOf, isPoweredOn, machineNamed } from '../machine.ts';
+import { addressOf, isPoweredOn } from '../machine.ts';
 import type { MachineFiles } from '../machine-files.ts';
 import type { ProgramContext } from '../program-context.ts';
 
@@ -325,7 +326,7 @@ export DOCKER_MACHINE_NAME="${host}"
     if (names.length === 0)
       throw new MachineError('Error: No machine name(s) specified and no "default" machine exists');
     return names.map((name) => {
-      const host = machineNamed(this.#session, name);
+      const host = machineNamed(this.#session.swarm.world, name);
       if (host === undefined || !machines.includes(host)) throw new MachineError(notFoundText(name));
       return host;
     });
@@ -334,7 +335,7 @@ export DOCKER_MACHINE_NAME="${host}"
   /** The machine that `DOCKER_HOST` points to. */
   get #active(): string | undefined {
     const [, address = ''] = /^tcp:\/\/([^:]+)/.exec(this.#call.env.get('DOCKER_HOST') ?? '') ?? [];
-    return machineNamed(this.#session, address);
+    return machineNamed(this.#session.swarm.world, address);
   }
 
   #state(host: string): string {

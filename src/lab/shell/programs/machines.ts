@@ -1,9 +1,10 @@
 // Programs that describe or control a machine: `hostname -I`, `uname`, `nproc` and others. The list also
 // includes the network, firewall, systemd and process tools from the neighbouring files.
 
+import { machineNamed } from '../../../simulation/cluster/machine-named.ts';
 import type { Call, ShellProgram } from '../../bash/shell.ts';
 import { parseShortOptions } from '../../bash/short-options.ts';
-import { addressOf, machineNamed } from '../machine.ts';
+import { addressOf } from '../machine.ts';
 import type { ProgramContext } from '../program-context.ts';
 import { forNames, hostNetworkPrograms, refuse } from './host-network.ts';
 import { processTools } from './process-tools.ts';
@@ -63,16 +64,15 @@ export function machinePrograms(surroundings: ProgramContext): readonly (readonl
 
   const getent: ShellProgram = function* ({ args, output }) {
     const [database, ...names] = args;
-    const found = names.map((name) => machineNamed(session, name));
     if (database === undefined || !/^(?:ahosts(?:v4)?|hosts)$/.test(database))
       return database === undefined ? 1 : 2;
-    for (const machine of found) {
+    for (const name of names) {
+      const machine = machineNamed(session.swarm.world, name);
       if (machine === undefined) return 2;
-      const plain = `${address(machine).padEnd(15)} ${machine}\n`;
+      const ip = (name === machine ? address(machine) : name).padEnd(15);
+      const plain = `${ip} ${machine}\n`;
       const types = ['STREAM', 'DGRAM', 'RAW'];
-      const detailed = types.map(
-        (type, i) => `${address(machine).padEnd(15)} ${type}${i === 0 ? ` ${machine}` : ''}\n`,
-      );
+      const detailed = types.map((type, i) => `${ip} ${type}${i === 0 ? ` ${machine}` : ''}\n`);
       yield* output.write(database === 'hosts' ? plain : detailed.join(''));
     }
     return 0;

@@ -1,11 +1,12 @@
 // Programs that test whether another machine can be reached: `ping` and `nc -z`. Unlike `ssh`, they use the swarm's
 // network, so a partition stops them.
 
+import { machineNamed } from '../../../simulation/cluster/machine-named.ts';
 import { type Fiber, sleepUntil } from '../../../simulation/engine/fiber.ts';
 import { millisecond, second } from '../../../simulation/model/duration.ts';
 import type { Call, ShellProgram } from '../../bash/shell.ts';
 import { parseShortOptions } from '../../bash/short-options.ts';
-import { addressOf, isPoweredOn, machineNamed } from '../machine.ts';
+import { addressOf, isPoweredOn } from '../machine.ts';
 import { inWorld, type ProgramContext } from '../program-context.ts';
 
 /** The names that Debian's /etc/services has for ports that are common in a swarm. */
@@ -47,6 +48,8 @@ export function reachabilityPrograms({
       !world.isCut(host, from)
     );
   };
+  const dialled = (name: string, host: string): string =>
+    name === host ? addressOf(session.swarm, host) : name;
   const wait = (seconds: number): Fiber<void> =>
     inWorld(session, sleepUntil(session.swarm.world.now + Math.round(seconds * second)));
 
@@ -54,7 +57,7 @@ export function reachabilityPrograms({
   const ping: ShellProgram = function* ({ args, output, errors, shell }) {
     const { letters, values, rest } = parseShortOptions(args, 'cWiwIst', 'q46n');
     const [name = '', ...later] = rest;
-    const host = loopback.test(name) ? shell.host : machineNamed(session, name);
+    const host = loopback.test(name) ? shell.host : machineNamed(session.swarm.world, name);
     if (host === undefined) {
       errors.print(`ping: ${name}: Name or service not known\n`);
       return 2;
@@ -67,7 +70,7 @@ export function reachabilityPrograms({
       return 1;
     }
     const count = Math.min(...limits.map(Number));
-    const address = loopback.test(name) ? '127.0.0.1' : addressOf(session.swarm, host);
+    const address = loopback.test(name) ? '127.0.0.1' : dialled(name, host);
     const source = name === address || letters.has('n') ? address : `${name} (${address})`;
     const { proc } = shell;
     const outerHandler = proc.onSignal;
@@ -136,7 +139,7 @@ export function reachabilityPrograms({
     const { letters, values, rest } = parseShortOptions(call.args, 'wpsi', 'zvnutlk46');
     const [name = '', port = ''] = rest;
     const isLocal = loopback.test(name);
-    const host = isLocal ? call.shell.host : machineNamed(session, name);
+    const host = isLocal ? call.shell.host : machineNamed(session.swarm.world, name);
     if (host === undefined || !/^\d+$/.test(port)) {
       call.errors.print(`nc: getaddrinfo for host "${name}" port ${port}: Name or service not known\n`);
       return 1;
@@ -149,7 +152,7 @@ export function reachabilityPrograms({
     const protocol = letters.has('u') ? 'udp' : 'tcp';
     const connection = yield* connect(call, host, port, protocol, Number(timeout) || defaultTimeout);
     if (letters.has('v')) {
-      const address = isLocal ? '127.0.0.1' : addressOf(session.swarm, host);
+      const address = isLocal ? '127.0.0.1' : dialled(name, host);
       const to = name === address || address === '' ? name : `${name} (${address})`;
       const service = (letters.has('n') ? undefined : serviceNames.get(`${port}/${protocol}`)) ?? '*';
       call.errors.print(

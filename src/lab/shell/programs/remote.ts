@@ -1,5 +1,6 @@
 // Programs that log in to other machines: `ssh`, `scp` and `rsync`. Any user and key is accepted.
 
+import { machineNamed } from '../../../simulation/cluster/machine-named.ts';
 import type { Fiber } from '../../../simulation/engine/fiber.ts';
 import { quoted } from '../../base/shell-words.ts';
 import { absolute, FileSystemError } from '../../bash/files.ts';
@@ -9,7 +10,7 @@ import { runScript } from '../../bash/programs.ts';
 import type { Call, Shell, ShellProgram } from '../../bash/shell.ts';
 import { parseShortOptions } from '../../bash/short-options.ts';
 import { TextInput } from '../../bash/streams.ts';
-import { addressOf, isPoweredOn, machineNamed } from '../machine.ts';
+import { addressOf, isPoweredOn } from '../machine.ts';
 import type { ProgramContext } from '../program-context.ts';
 import { homeOf, type Login, loginFolderOf, startFolderOf, userOf } from './home.ts';
 import { runInnerShell } from './interactive.ts';
@@ -36,7 +37,7 @@ export function remotePrograms({
   /** Finds the machine for a host name. A script may name a real server, which `--stand-in` maps to one. */
   const machineFor = (name: string, shell: Shell): string | undefined => {
     const standIn = hostStandIns?.get(name);
-    const host = machineNamed(session, standIn ?? name);
+    const host = machineNamed(session.swarm.world, standIn ?? name);
     if (host !== undefined && standIn !== undefined)
       shell.omit(name, { what: `${host} stood in for this host` });
     if (host === undefined && hostStandIns !== undefined && name !== '') {

@@ -8,8 +8,10 @@ import { closeManager } from '../../manager/manager.ts';
 import type { ManagerOptions } from '../../manager/state.ts';
 import { managerFiles } from '../../manager/storage.ts';
 import type { CallError, ManagerPeer } from '../../model/messages.ts';
+import { isLoopback } from '../../model/networking/ip.ts';
 import type { Context } from '../../sim/context.ts';
 import type { DiskFile } from '../../sim/disk.ts';
+import { type Disk, readFile } from '../../sim/disk.ts';
 import { agentPrefix, HostAgentContext, type NodeListener } from '../agent-context.ts';
 import type { Identity, NodeConfig, NodeMemory, SwarmTypes } from '../types.ts';
 
@@ -20,6 +22,12 @@ export const identityFile = 'node/identity';
 /** The node's identity in a swarm, from its disk; undefined when it is in none. */
 export function readIdentity(context: NodeContext): Identity | undefined {
   return identityIn(context.read(identityFile));
+}
+
+/** The IP address that was given as the node's advertise address, unless only the machine itself can reach it. */
+export function advertisedBy(disk: Disk<SwarmTypes['record']>): string | undefined {
+  const [ip] = identityIn(readFile(disk, identityFile))?.advertised?.split(':') ?? [];
+  return ip === undefined || isLoopback(ip) ? undefined : ip;
 }
 
 export function identityIn({ records: [stored] }: DiskFile<SwarmTypes['record']>): Identity | undefined {

@@ -3,6 +3,7 @@
 
 import { imageIdOf, type LocalImage, storedReference } from '../../agent/local-images.ts';
 import { hasCredentials, withPushed } from '../../agent/registry.ts';
+import { machineNamed } from '../../cluster/machine-named.ts';
 import type { RequestOutcome } from '../../cluster/traffic/requests.ts';
 import { second } from '../../model/duration.ts';
 import { canonicalImage, parseImage } from '../../model/images/image.ts';
@@ -131,12 +132,8 @@ function* requestRegistry(
   request: Omit<HttpRequest, 'agent'>,
 ): Fiber<RequestOutcome | undefined> {
   const { swarm } = engine;
-  const [name, port = '80'] = domain.split(':');
-  const host = loopback.test(domain)
-    ? engine.host
-    : swarm.machines.find((machine) =>
-        [machine.name, configOf({ ...engine, host: machine.name }).addr].some((each) => each === name),
-      )?.name;
+  const [name = '', port = '80'] = domain.split(':');
+  const host = loopback.test(domain) ? engine.host : machineNamed(swarm.world, name);
   if (host === undefined) return undefined;
   const http = { ...request, agent: `docker/${configOf(engine).description.engineVersion}` };
   const target = { kind: 'port', host, port: Number(port), protocol: 'tcp', http } as const;

@@ -1,5 +1,6 @@
 // The routes that init, join, leave, update, unlock and inspect the swarm.
 
+import { machineNamed } from '../../cluster/machine-named.ts';
 import { notManagerError, notManagerNode } from '../../cluster/membership/init.ts';
 import type { NodeAnswer } from '../../cluster/types.ts';
 import type { ClusterSeed } from '../../manager/state.ts';
@@ -194,13 +195,8 @@ function* join(engine: Engine, { request }: RouteCall): Fiber<Reply> {
 function machineAt(engine: Engine, address: string): { readonly manager: string; readonly port?: number } {
   const host = hostOf(address) ?? address;
   const port = Number(address.slice(host.length + 1));
-  const { world } = engine.swarm;
-  const found = isLoopback(host)
-    ? engine.host
-    : world.addresses.isKnown(host)
-      ? world.addresses.hostAt(host)
-      : world.hostNames().find((name) => name === host || advertisedAt(engine, name) === address);
-  if (found === undefined || world.configOf(found).role !== 'node') return { manager: address };
+  const found = isLoopback(host) ? engine.host : machineNamed(engine.swarm.world, host);
+  if (found === undefined) return { manager: address };
   const isOpen = port === defaultListenPort || advertisedAt(engine, found) === address;
   return { manager: found, ...(!isOpen && { port }) };
 }
