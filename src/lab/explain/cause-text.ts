@@ -370,12 +370,14 @@ export function lossClause(loss: Loss, who: string | Message): Message {
     case 'removed file':
       return msg('needsRemovedFile', who, loss.file, loss.name);
     case 'error':
+      if (loss.unpushed) return msg('neverPushed', loss.unpushed.name, list(loss.unpushed.machines, 2));
       return msg('failsWith', who, loss.times > 1, quote(loss.error));
   }
 }
 
 function lossDetails(loss: Loss, cause: ServiceCount): readonly Message[] {
   if (loss.kind === 'update') return updateDetails(cause);
+  if (loss.kind === 'error' && loss.unpushed) return [msg('pushElsewhere')];
   if (loss.kind === 'unhealthy') return [msg(loss.mistake ? 'testForms' : 'unhealthyIsStopped')];
   return loss.kind === 'exit' && loss.code === 0 ? [msg('exitEndsTask')] : [];
 }

@@ -1,5 +1,6 @@
 // Operations that change what a world consists of: its machines, load balancers and images.
 
+import { withPushed } from '../../simulation/agent/registry.ts';
 import type { Fiber } from '../../simulation/engine/fiber.ts';
 import { parseImage } from '../../simulation/model/images/image.ts';
 import { imageName } from '../../simulation/model/images/image-behaviour.ts';
@@ -7,6 +8,7 @@ import { makeLabels } from '../../simulation/model/labels.ts';
 import type { NodeRole } from '../../simulation/model/state.ts';
 import { ScenarioFailure } from '../base/failure.ts';
 import { mapOf, oneOf, options, parsed, text } from '../base/validate.ts';
+import { findUnpushed } from '../observe/unpushed.ts';
 import type { Session } from '../session/session.ts';
 import type { MachineRequest } from '../setup/cluster.ts';
 import type { ImageScript } from '../setup/image.ts';
@@ -130,7 +132,13 @@ export function defineImage(
   text('the name of an image', name);
   if (on !== undefined) session.machine(on);
   parsed(`${JSON.stringify(name)} is not a valid image name, such as nginx:1.27`, name, parseImage);
-  session.swarm.scriptImage(name, imageBehaviour(script), on);
+  const { swarm } = session;
+  const behaviour = imageBehaviour(script);
+  // An empty script only declares that the registry has the image, so that must be the image that was built.
+  const built =
+    on === undefined && Object.keys(behaviour).length === 0 ? findUnpushed(swarm.world, name) : undefined;
+  if (built) swarm.changeRegistry((state) => withPushed(state, name, { ...built.content, isDeclared: true }));
+  swarm.scriptImage(name, behaviour, on);
   session.describedImages.add(imageName(name));
 }
 

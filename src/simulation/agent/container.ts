@@ -175,7 +175,10 @@ export function createContainer(
 ): Container {
   const local = context.findImage(config.image);
   const image = imageConfig(local ?? { name: imageName(config.image) });
-  const script = context.behaviour(config.image);
+  const described = context.behaviour(config.image);
+  // A script decides the results of the check that an image was built with, and adds none of its own.
+  const builtCheck = local?.built && image.healthCheck?.test[0] !== 'NONE' ? image.healthCheck : undefined;
+  const script = builtCheck && described.healthCheck ? { ...described, healthCheck: builtCheck } : described;
   const program = taskId === '' ? undefined : context.program(ownerOf({ config, taskId }));
   const behaviour =
     foreignBehaviour(context, { config, image }, script) ??
@@ -184,7 +187,7 @@ export function createContainer(
       : programBehaviour(program, invocationOf(config, image, fileTargets), script));
   const healthCheck = effectiveHealthCheck(
     config.healthCheck,
-    scriptedHealthCheck(behaviour, config.healthCheck) ?? image.healthCheck,
+    builtCheck ?? scriptedHealthCheck(behaviour, config.healthCheck) ?? image.healthCheck,
   );
   return {
     key: taskId === '' ? id : taskId,

@@ -7,6 +7,7 @@ import { parseImage } from '../model/images/image.ts';
 import {
   defaultPullTime,
   type ImageBehaviour,
+  type ImageBehaviours,
   imageDigest,
   imageName,
   randomDuration,
@@ -30,7 +31,7 @@ export interface RegistryState {
   down: boolean;
   /**
    * Images that do not exist, by name (see `imageName`): the whole repository is missing (`denied`), or the
-   * tag alone (`unknown`). A push or a script makes them exist.
+   * tag alone (`unknown`). They were built on a machine, and exist after a push.
    */
   readonly missing: Map<string, 'denied' | 'unknown'>;
   /** Pushed images, by name and by `repository@digest`. Absent before the first push. */
@@ -40,6 +41,8 @@ export interface RegistryState {
 export interface PushedImage {
   readonly digest: string;
   readonly origin: ImageOrigin;
+  /** It was declared with `lab image`, which says nothing about the other tags of its repository. */
+  readonly isDeclared?: true;
 }
 
 /** The layers of a pull have been sent. */
@@ -59,7 +62,7 @@ export interface RegistryContext {
   send(to: string, message: PullStartedMessage | PullReplyMessage): void;
   /** The script of an image on a host. */
   behaviour(host: string, image: string): ImageBehaviour;
-  /** Whether an image has a script for all hosts, which declares that it exists. */
+  /** Whether a script declares that an image exists. */
   isDeclared(image: string): boolean;
 }
 
@@ -67,6 +70,21 @@ export interface RegistryContext {
 export function withMissing(state: RegistryState, image: string): RegistryState {
   const kind = parseImage(image).domain === 'docker.io' ? 'denied' : 'unknown';
   return { ...state, missing: new Map(state.missing).set(imageName(image), kind) };
+}
+
+/**
+ * Whether a script for all hosts declares that the registry has an image. A script for a built image only describes
+ * its program, unless it gives the tag other content, or describes nothing.
+ */
+export function isDeclared(
+  { missing }: RegistryState,
+  { everywhere }: ImageBehaviours,
+  image: string,
+): boolean {
+  const name = imageName(image);
+  const script = everywhere.get(name);
+  if (script === undefined) return false;
+  return !missing.has(name) || script.content !== undefined || Object.keys(script).length === 0;
 }
 
 /** The state after a push. The image that had the tag before stays available by its digest. */
@@ -169,7 +187,7 @@ function absenceOf(state: RegistryState, image: string): 'denied' | 'unknown' | 
   if (findPushed(state, image) !== undefined) return undefined;
   const name = imageName(image);
   const prefix = `${repositoryOf(image)}@`;
-  if (![...(state.pushed?.keys() ?? [])].some((key) => key.startsWith(prefix)))
+  if (![...(state.pushed ?? [])].some(([key, pushed]) => key.startsWith(prefix) && !pushed.isDeclared))
     return state.missing.get(name);
   // A service keeps the digest that the registry gave out for a tag before the first push.
   const { tag, digest } = parseImage(image);
@@ -186,9 +204,11 @@ function lookupError(
   const name = imageName(image);
   if (state.down) return `Get "https://${registryOf(name)}/v2/": dial tcp: connect: connection refused`;
   if (behaviour.pull?.kind === 'error') return behaviour.pull.text;
-  const kind = behaviour.pull?.kind === 'time' ? undefined : behaviour.pull?.kind;
-  const missing = kind ?? (context.isDeclared(image) ? undefined : absenceOf(state, image));
-  if (missing === 'denied' || (missing === 'private' && !hasCredentials(auth))) {
+  const { kind = 'time' } = behaviour.pull ?? {};
+  const isOpen = kind === 'time' || (kind === 'private' && hasCredentials(auth));
+  const absence = context.isDeclared(image) ? undefined : absenceOf(state, image);
+  const missing = isOpen ? absence : kind;
+  if (missing === 'denied' || missing === 'private') {
     const reason = 'denied: requested access to the resource is denied';
     return `pull access denied for ${repositoryOf(name)}, repository does not exist or may require 'docker login': ${reason}`;
   }

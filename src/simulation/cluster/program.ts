@@ -1,9 +1,15 @@
 // The program of every host in a swarm's world. Dispatches by role: node, registry, external client or load
 // balancer.
 
-import { answerLookUp, handlePull, handleRegistryTimer, type RegistryContext } from '../agent/registry.ts';
+import {
+  answerLookUp,
+  handlePull,
+  handleRegistryTimer,
+  isDeclared,
+  type RegistryContext,
+} from '../agent/registry.ts';
 import { electionStream, raftEnvironment } from '../manager/raft-environment.ts';
-import { behaviourOf, hasBehaviour } from '../model/images/image-behaviour.ts';
+import { behaviourOf } from '../model/images/image-behaviour.ts';
 import { ticksToElection } from '../raft/index.ts';
 import { redrawElectionTimeout } from '../raft/role.ts';
 import { assert } from '../sim/assert.ts';
@@ -144,7 +150,7 @@ function handleRegistry(
     random: (stream, bound) => context.random(stream, bound),
     send: (to, message) => context.send(to, message),
     behaviour: (host, image) => behaviourOf(config.images, host, image),
-    isDeclared: (image) => hasBehaviour(config.images, image),
+    isDeclared: (image) => isDeclared(config.state, config.images, image),
   };
   if (body.kind === 'registry.pull') handlePull(registry, config.state, context.from, body);
   else if (body.kind === 'registry.look-up') {

@@ -1,6 +1,7 @@
 // What `lab image` promises, and what it has to declare.
 
 import { expect, test } from 'vitest';
+import { explainerAfter } from '../explain/explainer.ts';
 import { runWith, sessionAfter } from './run.ts';
 
 const cluster = 'lab cluster --managers 1 --workers 0';
@@ -26,4 +27,33 @@ test.each([
   expect(session.notSimulated.entries.filter(({ what }) => what.includes('never pushed'))).toHaveLength(
     count,
   );
+});
+
+const build = (image: string) => `printf 'FROM nginx\\nHEALTHCHECK --interval=7s CMD true\\n' >Dockerfile
+  docker build -q -t ${image} . >/dev/null`;
+const deployEverywhere = (image: string) =>
+  `docker service create -d --name web --mode global --with-registry-auth ${image} >/dev/null 2>&1; sleep 40`;
+
+test.each([
+  [`${build('site')}; lab image site --listens-after 1s`, 1],
+  [`lab image site --stop 1s; ${build('site')}`, 1],
+  [`${build('site')}; lab image site --pull 1s --platform linux/amd64 --healthy-after 1s`, 1],
+  [`${build('site')}; lab image site --private; docker login -u a -p b >/dev/null`, 1],
+  [`${build('site')}; lab image site; docker pull -q site:other >/dev/null || echo missing`, 2],
+])('a built image keeps its configuration, and only a declaration pushes it: %#', async (before, running) => {
+  const { out } = await runWith(`lab cluster --managers 1 --workers 1; ${before}; ${deployEverywhere('site')}
+    docker service ps web | grep -c ' Running  *Running'; docker inspect -f '{{.Config.Healthcheck.Interval}}' $(docker ps -q)`);
+  expect(out).toBe(`${running}\n7s\n`);
+});
+
+test.each([
+  ['site:1', 'Tag the image for a registry'],
+  ['registry.example/site:1', 'docker push registry.example/site:1'],
+])('the explanation of %s on one machine advises a push', async (image, advice) => {
+  const text = (await explainerAfter(`${build(image)}; ${deployEverywhere(image)}`))('web').replace(
+    /\s+/g,
+    ' ',
+  );
+  expect(text).toContain(`${image} was built on manager1, and never pushed`);
+  expect(text).toContain(advice);
 });

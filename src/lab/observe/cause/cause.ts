@@ -6,6 +6,7 @@ import type { AwaitedService } from '../../../simulation/docker/process.ts';
 import type { TestMistake } from '../../../simulation/model/health-test.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import type { Sender } from '../../../simulation/sim/event.ts';
+import type { UnpushedImage } from '../unpushed.ts';
 import type { NoRollback } from './no-rollback.ts';
 import type { AbsentMember } from './votes.ts';
 
@@ -127,7 +128,8 @@ export type Loss = { readonly task: Task; readonly times: number } & (
   | { readonly kind: 'given up'; readonly machine: string }
   | { readonly kind: 'unhealthy'; readonly command: string; readonly mistake?: TestMistake }
   | { readonly kind: 'removed file'; readonly file: 'secret' | 'config'; readonly name: string }
-  | { readonly kind: 'error'; readonly error: string }
+  /** `unpushed`: the task's machine lacks the image, which was built elsewhere. */
+  | { readonly kind: 'error'; readonly error: string; readonly unpushed?: UnpushedImage }
 );
 
 /** Why a slot has no serving task yet. */

@@ -25,6 +25,7 @@ import { compareStrings } from '../../base/wording.ts';
 import { shouldRun } from '../converged.ts';
 import { hasStarted } from '../programs.ts';
 import { rolloutOf } from '../quiescence.ts';
+import { findUnpushed } from '../unpushed.ts';
 import type { Loss, NoAddress, NoNode, Obstacle } from './cause.ts';
 import { hasLeft, hostOf, outagesOf } from './outages.ts';
 import { constraintTypos } from './typos.ts';
@@ -253,6 +254,10 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
   if (container?.outOfMemory) return { ...base, kind: 'out of memory' };
   const removed = removedFile(scope, task);
   if (removed !== undefined) return { ...base, kind: 'removed file', ...removed };
+  const unpushed =
+    state === TaskState.Rejected ? findUnpushed(scope.swarm.world, task.spec.container.image) : undefined;
+  if (unpushed && !unpushed.machines.includes(machineOf(scope, task)))
+    return { ...base, kind: 'error', error: err, unpushed };
   return hasEnded && err !== ''
     ? { ...base, kind: 'error', error: err }
     : { ...base, kind: 'exit', code: container?.exitCode ?? 0 };

@@ -1,7 +1,7 @@
 // The view models of the hosts around the swarm: load balancers and the registry.
 
 import { isImageId } from '../../../simulation/agent/local-images.ts';
-import { digestOf } from '../../../simulation/agent/registry.ts';
+import { digestOf, isDeclared } from '../../../simulation/agent/registry.ts';
 import { registryHost } from '../../../simulation/cluster/shape.ts';
 import type { RegistryConfig, SwarmWorld } from '../../../simulation/cluster/types.ts';
 import { tryParseImage } from '../../../simulation/model/images/image.ts';
@@ -47,7 +47,7 @@ export function registryView(world: SwarmWorld): RegistryViewModel | undefined {
   const images = [...new Set([...state.missing.keys(), ...(state.pushed?.keys() ?? []), ...changed])]
     .filter((name) => !name.includes('@'))
     .map((name) =>
-      state.pushed?.has(name) || hasBehaviour(scripts, name)
+      state.pushed?.has(name) || isDeclared(state, scripts, name)
         ? { name, digest: shortDigest(digestOf(state, name, behaviourOf(scripts, registryHost, name))) }
         : { name },
     );

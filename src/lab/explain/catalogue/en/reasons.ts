@@ -93,6 +93,7 @@ export const reasons = {
     `${task} ${isRepeated ? 'keeps failing' : 'has failed'} with ${error}`,
   healthCheckOpen: (task: string, command: string, isFailing: boolean) =>
     `${task} ${isFailing ? 'fails' : 'has yet to pass'} its health check${command && ` ${command}`}`,
+  neverPushed: (image: string, machines: string) => `${image} was built on ${machines}, and never pushed`,
   testMistake: (mistake: TestMistake) =>
     ({
       'no type': 'its health test lacks CMD or CMD-SHELL, so it never runs',

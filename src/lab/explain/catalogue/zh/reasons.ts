@@ -79,6 +79,7 @@ export const reasons: typeof english = {
   failsWith: (task, isRepeated, error) => zh`${task} ${isRepeated ? '反复失败' : '已失败'}，错误是${error}`,
   healthCheckOpen: (task, command, isFailing) =>
     zh`${task} ${isFailing ? '没有通过' : '还没有通过'}健康检查${command}`,
+  neverPushed: (image, machines) => zh`${image} 是在 ${machines} 上构建的，从未推送`,
   testMistake: (mistake) =>
     ({
       'no type': '它的健康检查没有以 CMD 或 CMD-SHELL 开头，所以从不运行',
