@@ -236,3 +236,26 @@ test.each([2, 28])('a request whose container is killed after %f s ends then', a
     curl -sS -m ${seconds + 0.5} localhost:8080`);
   expect(all).toContain('curl: (52) Empty reply from server');
 });
+
+// Recorded for a snapshot in snapshot-leader.1.txt. The entries of a log take the same way through the store.
+test.each([
+  ['a snapshot', 560, 'create early\n'],
+  ['the log', 1, 'create early\nupdate early\n'],
+])('a manager that joins reports the earlier events in %s', async (_, writes, expected) => {
+  const { out } = await runWith(`lab cluster --managers 2 --workers 0 --fresh
+    { docker swarm init; docker swarm update --snapshot-interval 50
+      docker service create -d --name early --replicas 0 nginx
+      docker service scale -d $(for i in $(seq ${writes}); do echo early=0; done)
+      docker -c manager2 swarm join --token $(docker swarm join-token -q manager) manager1:2377; sleep 10
+    } >/dev/null
+    docker -c manager2 events --since 30m --until 0s -f type=service --format '{{.Action}} {{.Actor.Attributes.name}}'`);
+  expect(out.slice(0, expected.length)).toBe(expected);
+});
+
+test('a manager that restarts does not report the events in its own log again', async () => {
+  const { out } = await runWith(`lab cluster --managers 1 --workers 0
+    docker service create -d --name early --replicas 0 nginx >/dev/null; systemctl restart docker; sleep 30
+    docker service create -d --name late --replicas 0 nginx >/dev/null; sleep 1
+    docker events --since 30m --until 0s -f type=service -f event=create --format '{{.Actor.Attributes.name}}'`);
+  expect(out).toBe('late\n');
+});

@@ -338,7 +338,7 @@ test('container and image events are emitted and can be filtered', () => {
   expect(events({ scope: ['swarm'], type: ['service'] })[0]).toBe('service create');
 });
 
-test('a new manager reports new changes, not existing objects', () => {
+test('a new manager reports the existing objects, and new changes', () => {
   const bench = EngineHarness.assembled(2, 0);
   bench.send('manager1', 'POST', '/configs/create', { Name: 'c', Data: 'aGk=' });
   const ofSwarm = encodeURIComponent('{"scope":["swarm"]}');
@@ -347,7 +347,7 @@ test('a new manager reports new changes, not existing objects', () => {
   const told = bench.readFor(response.body, 5_000_000);
   response.body.close();
   expect(told).toContain('"Type":"config","Action":"create"');
-  expect(told).not.toContain('"Type":"network","Action":"create"');
+  expect(told).toContain('"Type":"network","Action":"create"');
 });
 
 test('an engine has the built-in drivers (moby, daemon/logdrivers_linux.go, libnetwork/drivers_linux.go)', () => {

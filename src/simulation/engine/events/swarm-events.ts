@@ -26,13 +26,17 @@ export class SwarmEventWatcher {
   };
   #store: Store | undefined;
   #version = 0;
+  /** Whether the manager started with an empty log, and so gets all its state from the leader. */
+  #hasJoined = false;
 
   constructor(engine: RecordingEngine) {
     this.#engine = engine;
   }
 
   /**
-   * Emits events for the changes since the last poll. A manager that is not ready yet tracks them silently.
+   * Emits events for the changes since the last poll. A manager that restarts tracks them silently until it is ready.
+   * One that joins reports all that it receives, because the daemon watches its store from the start (moby,
+   * daemon/cluster/noderunner.go). So each object in a snapshot is reported as created.
    */
   poll(memory: NodeMemory | undefined): void {
     const manager = memory?.manager;
@@ -40,10 +44,12 @@ export class SwarmEventWatcher {
     const { store } = manager;
     const from = store === this.#store ? this.#version : undefined;
     if (from === store.version) return;
+    if (from === undefined)
+      this.#hasJoined = manager.raft.log.baseIndex + manager.raft.log.entries.length === 0;
     this.#store = store;
     this.#version = store.version;
     // The store's initial contents produce no events.
-    const shouldEmit = from !== undefined && swarmState(memory).state === 'active';
+    const shouldEmit = from !== undefined && (this.#hasJoined || swarmState(memory).state === 'active');
     const written = from === undefined ? undefined : changesAfter(manager, from);
     if (written !== undefined && matchesStore(store, written)) {
       for (const event of written) this.#apply(event, shouldEmit);
