@@ -82,6 +82,14 @@ const checkOptions = options<ScenarioOptions>({
   invariants: boolean,
 });
 
+/** No value has this key, so only the type `any` is assignable to a type that requires it. */
+declare const untyped: unique symbol;
+
+/** Options of type `any`, as from `JSON.parse`, give no typed result. To get the measurements, state their type. */
+export function assertScenario<Result = void>(
+  target: TestTarget<Result>,
+  given: ScenarioOptions & { readonly [untyped]: true },
+): Promise<void>;
 /** With the option `measure`, it resolves to the outages of each condition with all seeds. */
 export function assertScenario<Result = void>(
   target: TestTarget<Result>,
