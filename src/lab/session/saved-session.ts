@@ -7,8 +7,9 @@ import { isRecord } from '../../simulation/model/is-record.ts';
 import type { NotSimulatedEntry } from '../../simulation/model/not-simulated.ts';
 import { decodeGraph, type EncodedGraph, encodeGraph, isCompleteGraph } from '../../simulation/sim/codec.ts';
 import { ScenarioFailure } from '../base/failure.ts';
-import { bareJson, textBeforeJson } from '../base/json-text.ts';
+import { bareJson, formatNamedIn, memberOf, textBeforeJson } from '../base/json-text.ts';
 import { release } from '../base/release.ts';
+import { withSortedKeys } from '../base/sorted-keys.ts';
 import type { StoryLine } from '../observe/story/story.ts';
 import type { WorldSetup } from '../setup/world-setup.ts';
 import { type Fields, fieldsOf, MissingField } from './fields.ts';
@@ -31,8 +32,31 @@ export const formatVersion = migrations.length + 1;
 /** Serializes a session. The checksum comes last, so a file without it is truncated. */
 export function sessionText(content: SessionContent): string {
   const text = JSON.stringify(content);
-  const head = JSON.stringify({ swarmlab: 'session', version: formatVersion, release });
+  const sortedChecksum = sortedChecksumOf(content);
+  const head = JSON.stringify({ swarmlab: 'session', version: formatVersion, release, sortedChecksum });
   return `${head.slice(0, -1)},"content":${text},"checksum":"${sha256(text)}"}\n`;
+}
+
+const headerOrder = ['swarmlab', 'version', 'release', 'content', 'checksum'];
+
+function sortedChecksumOf(content: unknown): string {
+  return sha256(JSON.stringify(withSortedKeys(content)) ?? '');
+}
+
+/**
+ * Whether a checksum shows that the content is unchanged. False if none can: format 1 has none, and a file without
+ * `sortedChecksum` has lost the order that its `checksum` depends on once a formatter has moved its keys.
+ * @throws ScenarioFailure if the content has changed
+ */
+function isVerified(file: Fields): boolean {
+  const { version, content, checksum, sortedChecksum } = file;
+  if (version === 1) return false;
+  if (sha256(JSON.stringify(content) ?? '') === checksum) return true;
+  const keys = Object.keys(file);
+  const isReordered = keys.length === headerOrder.length && keys.join() !== headerOrder.join();
+  if (isReordered && sortedChecksum === undefined) return false;
+  if (checksum !== undefined && sortedChecksumOf(content) === sortedChecksum) return true;
+  throw new ScenarioFailure('this saved session is damaged: its content does not match its checksum');
 }
 
 /** A loaded session, ready to run. */
@@ -52,20 +76,18 @@ export function openSession(text: string): OpenSession {
   }
   // Format 1 had no `content` wrapper and no checksum.
   const content = version === 1 ? file : file.content;
-  if (version > 1 && sha256(JSON.stringify(content) ?? '') !== file.checksum) {
-    throw new ScenarioFailure('this saved session is damaged: its content does not match its checksum');
-  }
+  const isIntact = isVerified(file);
   try {
     const session = migrated(content, version);
     if (!isContent(session)) throw new MissingField('its beginning, its story or its swarm is missing');
     // Without a checksum, only a trial run shows whether the state is complete.
-    if (version === 1) Swarm.load(session.swarm).advance(30 * second);
+    if (!isIntact) Swarm.load(session.swarm).advance(30 * second);
     return { ...session, swarm: Swarm.load(session.swarm) };
   } catch (error) {
     if (error instanceof MissingField) {
       throw new ScenarioFailure(`this saved session is damaged: ${error.message}`);
     }
-    if (version === 1) {
+    if (!isIntact) {
       throw new ScenarioFailure('this saved session is damaged: parts of its world are missing');
     }
     const why = error instanceof Error ? error.message : String(error);
@@ -81,8 +103,12 @@ function parse(text: string): unknown {
     if (bare !== text) return parse(bare);
     const misplaced = textBeforeJson(text);
     if (misplaced !== undefined) throw new ScenarioFailure(misplaced);
-    if (!/^\s*\{\s*"swarmlab":\s*"session"/.test(text)) throw notSession();
-    const hasEnd = /"(?:checksum":\s*"\w+"|lastCommand":\s*\d+\s*\})\s*\}/.test(text.slice(-4_096));
+    // With sorted keys, the name of the format is near the end, and may be cut off.
+    const isSorted = memberOf(text, 'checksum') !== undefined && memberOf(text, 'content') !== undefined;
+    if (!isSorted && formatNamedIn(text) !== 'session') throw notSession();
+    const hasEnd = /"(?:checksum":\s*"\w+"|version":\s*\d+|lastCommand":\s*\d+\s*\})\s*\}/.test(
+      text.slice(-4_096),
+    );
     throw new ScenarioFailure(
       hasEnd
         ? 'this saved session is damaged: it is not JSON; remove any text after its last }, or save it again'

@@ -4,6 +4,7 @@
 // whole CI log.
 
 import { ScenarioFailure } from '../../lab/base/failure.ts';
+import { jsonLinesOf, memberOf } from '../../lab/base/json-text.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { checkPlan } from '../../lab/session/plan/read.ts';
@@ -78,15 +79,23 @@ export function summaryLine(
  */
 const nextResult = /(?=\{"seed":"(?:[^"\\]|\\.)*","passed":|\{"seeds":\d)/;
 
+/** Whether a text starts with the object of a seed or a summary, whose keys a formatter may have moved. */
+function isResult(text: string): boolean {
+  const has = (key: string): boolean => memberOf(text, key) !== undefined;
+  return /^\{"seeds?":/.test(text) || (has('seed') && has('marks')) || (has('seeds') && has('passed'));
+}
+
 function readOutput(text: string): Output<SeedOutcome, RunRecord> {
   const outcomes: SeedOutcome[] = [];
   const summaries: SummaryLine<RunRecord>[] = [];
   const damaged: Output['damaged'][number][] = [];
-  for (const [i, line] of text.split('\n').entries()) {
-    for (const part of line.split(nextResult)) {
-      if (!/^\{"seeds?":/.test(part)) continue;
-      const result = parseResult(part);
-      if (result === undefined) damaged.push({ line: i + 1, seed: /^\{"seed":"([^"\\]*)"/.exec(part)?.[1] });
+  for (const [i, line] of jsonLinesOf(text).entries()) {
+    // A log may have a time before each line.
+    const object = line.replace(/^[^{]*/, '');
+    const whole = isResult(object) ? parseResult(object) : undefined;
+    for (const part of whole ? [object] : object.split(nextResult).filter(isResult)) {
+      const result = whole ?? parseResult(part);
+      if (result === undefined) damaged.push({ line: i + 1, seed: memberOf(part, 'seed') || undefined });
       else if ('seed' in result) outcomes.push(result);
       else summaries.push(result);
     }

@@ -22,6 +22,8 @@ import { errorCode, linkTarget, replaceFile } from './replace-file.ts';
 
 /** How many bytes of an existing file are read to recognize it. */
 const startLength = 256 * 1024;
+/** The same for a JSON object, whose last key may be the one that names its format. */
+const objectLength = 128 * 1024 * 1024;
 
 export class OutputFile {
   readonly path: string;
@@ -103,7 +105,9 @@ export class OutputFile {
       throw this.refusal(`there is no folder ${folder} to write to`);
     if (!isWritable(folder)) throw this.refusal(`the folder ${folder} is read-only; name a file in another`);
     if (existing === undefined) return;
-    if (!mayReplace(this.#kind, path, startOf(path)))
+    const start = startOf(path, startLength);
+    const isOfKind = (text: string): boolean => mayReplace(this.#kind, path, text);
+    if (!isOfKind(start) && !(/^\s*\{/.test(start) && isOfKind(startOf(path, objectLength))))
       throw this.refusal(`that file is not ${name}; name the file to write, such as ${example}`);
     if (!isWritable(path)) throw this.refusal('that file is read-only; make it writable, or name another');
   }
@@ -148,10 +152,10 @@ function isWritable(path: string): boolean {
 }
 
 /** Also reads a file that was gzipped, or saved in another encoding. */
-function startOf(path: string): string {
+function startOf(path: string, length: number): string {
   const descriptor = openSync(path, 'r');
   try {
-    const bytes = Buffer.alloc(Math.min(fstatSync(descriptor).size, startLength));
+    const bytes = Buffer.alloc(Math.min(fstatSync(descriptor).size, length));
     readSync(descriptor, bytes);
     const isGzipped = bytes[0] === 0x1f && bytes[1] === 0x8b;
     return fileText(isGzipped ? gunzipSync(bytes, { finishFlush: zlibConstants.Z_SYNC_FLUSH }) : bytes);

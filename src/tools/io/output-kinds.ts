@@ -1,13 +1,13 @@
 // The kinds of file that commands write, and how to recognize earlier output, which alone may be overwritten.
 
-import { bareJson } from '../../lab/base/json-text.ts';
+import { bareJson, formatNamedIn, memberOf } from '../../lab/base/json-text.ts';
 
 export interface OutputKind {
   readonly name: string;
   /** A usual name for such a file. */
   readonly example: string;
   /** Matches the content of such a file, from any release. */
-  readonly content: RegExp;
+  readonly content: Pick<RegExp, 'test'>;
   /** A file with this extension is replaced even if `content` does not match, since it may be damaged. */
   readonly extension?: RegExp;
   /** The mode of a new file. */
@@ -21,7 +21,7 @@ export interface OutputKind {
 
 /** One of swarmlab's JSON formats, which name themselves. */
 function jsonFormat(format: string, name: string): OutputKind {
-  const content = new RegExp(`^\\{\\s*"swarmlab":\\s*"${format}"`);
+  const content = { test: (text: string) => formatNamedIn(text) === format };
   return { name, example: `${format}.json`, content, extension: /\.json$/i };
 }
 
@@ -47,14 +47,18 @@ export const outputKinds = {
   sarif: {
     name: 'a SARIF report',
     example: 'stack.sarif',
-    content: /^\{.{0,200}(?:"\$schema":\s*"[^"]*sarif|"version":\s*"2\.1\.0",\s*"runs")/s,
+    content: {
+      test: (text: string) =>
+        /sarif/.test(memberOf(text, '$schema') ?? '') ||
+        (memberOf(text, 'version') === '2.1.0' && memberOf(text, 'runs') !== undefined),
+    },
     extension: /\.sarif$/i,
   },
   // A trace has every message, and so also the passwords that are too ordinary to be masked.
   trace: {
     name: 'a trace',
     example: 'trace.jsonl',
-    content: /^\{"at":\d+,"seq":/,
+    content: { test: (text: string) => ['at', 'seq'].every((key) => memberOf(text, key) !== undefined) },
     extension: /\.jsonl$/i,
     mode: 0o600,
   },
@@ -66,7 +70,9 @@ export const outputKinds = {
     example: 'plan.json',
     // `writePlan` masks the lines if the plan runs alike without their values.
     keepsValues: 'run',
-    content: /^\{\s*"swarmlab":\s*"plan"|^#!.*\r?\n# swarmlab run FILE /,
+    content: {
+      test: (text: string) => formatNamedIn(text) === 'plan' || /^#!.*\r?\n# swarmlab run FILE /.test(text),
+    },
     extension: /\.json$/i,
   },
   export: {

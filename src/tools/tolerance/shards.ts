@@ -1,7 +1,9 @@
 // A tolerance search can be split into shards, which each make a part of its runs. A shard writes its plan
 // and outcomes under the key `shard` of its JSON, and `swarmlab tolerance merge` reads them back.
 
+import { jsonLinesOf, memberOf } from '../../lab/base/json-text.ts';
 import { release } from '../../lab/base/release.ts';
+import { withSortedKeys } from '../../lab/base/sorted-keys.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { hashOf, sourceHash } from '../campaign/setup.ts';
 import { masked } from '../io/hiding/masks.ts';
@@ -71,7 +73,7 @@ export function shardJson(
     ...(hasBailed && { hasBailed }),
   };
   // The checksum covers the content as it is printed.
-  return { ...content, checksum: hashOf(JSON.parse(masked(JSON.stringify(content)))) };
+  return { ...content, checksum: hashOf(withSortedKeys(JSON.parse(masked(JSON.stringify(content))))) };
 }
 
 function runJson(outcome: RunOutcome, plan: SearchPlan): RunJson {
@@ -103,13 +105,11 @@ export const searchFormat: ShardFormat<SearchOutcome, SearchRecord> = {
   sweeps: 'searches',
   ignoresOtherJson: true,
   read: (text) => {
-    const results = text
-      .split('\n')
-      .flatMap((line, i) =>
-        line.startsWith('{"tolerates":') && line.includes(',"shard":{"number":')
-          ? { line: i + 1, shard: shardIn(line) }
-          : [],
-      );
+    const results = jsonLinesOf(text).flatMap((line, i) =>
+      memberOf(line, 'shard') !== undefined && memberOf(line, 'complete') !== undefined
+        ? { line: i + 1, shard: shardIn(line) }
+        : [],
+    );
     const shards = results.flatMap(({ shard }) => shard ?? []);
     return {
       outcomes: shards.flatMap(outcomesOf),
@@ -131,7 +131,8 @@ function shardIn(text: string): ShardJson | undefined {
 function isShardJson(data: unknown): data is ShardJson {
   if (!isRecord(data)) return false;
   const { checksum, ...content } = data;
-  return checksum === hashOf(content);
+  // Releases up to 1.1.0 hashed the keys in the order in which they wrote them.
+  return checksum === hashOf(withSortedKeys(content)) || checksum === hashOf(content);
 }
 
 function summaryOf({

@@ -6,7 +6,7 @@ import { attempt } from '../../../simulation/model/failure.ts';
 import { isRecord } from '../../../simulation/model/is-record.ts';
 import { isSavedRace, savedRaces } from '../../../simulation/model/races.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
-import { bareJson } from '../../base/json-text.ts';
+import { bareJson, formatNamedIn } from '../../base/json-text.ts';
 import { release } from '../../base/release.ts';
 import { boolean, duration, list, oneOf, options, type Shape, text, time } from '../../base/validate.ts';
 import { listOf } from '../../base/wording.ts';
@@ -59,9 +59,9 @@ const check = options<RawPlan>(shape);
 
 /** Whether a text is meant as a plan. It may be invalid or truncated, which `readPlan` then reports. */
 export function isPlan(text: string): boolean {
-  const [, format] = /^\s*\{[^{}[\]]*"swarmlab"\s*:\s*"([a-z]+)"/.exec(bareJson(text.slice(0, 4_096))) ?? [];
-  if (format !== undefined) return format === 'plan';
-  // A formatter may have sorted the keys, and an editor may have changed the quotes.
+  const format = formatNamedIn(text) ?? '';
+  if (/^[a-z]+$/.test(format)) return format === 'plan';
+  // An editor may have changed the quotes.
   const bare = bareJson(text);
   if (!/^\s*\{/.test(bare) || !/\b(?:swarmlab\W+plan\b|lines\W*:\s*\[)/.test(bare)) return false;
   const data = attempt(ScenarioFailure, () => parse(text));
@@ -88,7 +88,7 @@ export function readPlan(text: string): Plan {
  */
 export function checkPlan(data: unknown): Plan {
   if (!isRecord(data) || data.swarmlab !== 'plan') {
-    throw new ScenarioFailure('this is not a plan: a plan is an object that begins with "swarmlab": "plan"');
+    throw new ScenarioFailure('this is not a plan: a plan is an object with "swarmlab": "plan"');
   }
   const planVersion = data.version ?? version;
   if (typeof planVersion === 'number' && planVersion > version) {

@@ -4,7 +4,7 @@ import { describeMachine } from '../../../simulation/cluster/shape.ts';
 import type * as api from '../../../simulation/engine/api.ts';
 import { defaultEngine, isOlder, newestEngine } from '../../../simulation/model/engine-versions.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
-import { bareJson } from '../../base/json-text.ts';
+import { bareJson, memberOf } from '../../base/json-text.ts';
 import { listOf } from '../../base/wording.ts';
 import {
   type ClusterRequest,
@@ -61,7 +61,7 @@ const defaultCluster: ClusterRequest = { managers: 3, workers: 3 };
 /** Parses a `ClusterRequest`, as stored in a plan or an exported script. Undefined for any other format. */
 function parseClusterRequest(file: string): ClusterRequest | undefined {
   const text = bareJson(file);
-  if (!/^\s*\{\s*"managers"/.test(text)) return undefined;
+  if (memberOf(text, 'managers') === undefined) return undefined;
   let data: unknown;
   try {
     data = JSON.parse(text);

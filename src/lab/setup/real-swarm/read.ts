@@ -10,7 +10,7 @@ import { JsonSyntaxError, type Parsed, parseJsonStream } from '../../../simulati
 import { decodeBase64 } from '../../../simulation/model/encoding/base64.ts';
 import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import { ScenarioFailure } from '../../base/failure.ts';
-import { bareJson } from '../../base/json-text.ts';
+import { bareJson, formatNamedIn } from '../../base/json-text.ts';
 
 export interface InspectOutput {
   readonly nodes: readonly api.Node[];
@@ -29,7 +29,7 @@ type Fields = ReadonlyMap<string, Parsed>;
 /** Whether a string looks like the inspect output of nodes or services. */
 export function isInspectOutput(text: string): boolean {
   const start = bareJson(text.slice(0, 4_096));
-  if (!/^\s*[[{]/.test(start) || /^\s*\{[^{}[\]]*"swarmlab"/.test(start)) return false;
+  if (!/^\s*[[{]/.test(start) || formatNamedIn(text) !== undefined) return false;
   return /"(?:Hostname|TaskTemplate)"\s*:/.test(text);
 }
 
