@@ -545,6 +545,7 @@ try {
   if (args.length === 0 || lang)
     exitCode = await (await import('./apps/cli/tour.ts')).tourCommand({ ...(lang && { lang }) });
   else await program.parseAsync(args, { from: 'user' });
+  (await import('./tools/io/output.ts')).noteHiddenGuesses();
   process.exitCode = exitCode;
 } catch (error) {
   if (error instanceof OutputRefused) {

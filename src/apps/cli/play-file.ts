@@ -8,7 +8,7 @@ import { parseScript } from '../../lab/bash/syntax.ts';
 import { readPlanList } from '../../lab/session/plan/plan-list.ts';
 import { isPlan, readPlan } from '../../lab/session/plan/read.ts';
 import { fileKindOf } from '../../tools/io/file-kind.ts';
-import { forgetValues } from '../../tools/io/hiding/masks.ts';
+import { startNextFile } from '../../tools/io/hiding/masks.ts';
 import { print, printError } from '../../tools/io/output.ts';
 import { OutputFile } from '../../tools/io/output-file.ts';
 import { outputKinds } from '../../tools/io/output-kinds.ts';
@@ -89,7 +89,7 @@ function checkSyntax({ path, isLesson }: PlaySource): void {
 /** @param file absent for the services of `--swarm` */
 async function scenarioOf(file: string | undefined, name: string, flags: RunFlags): Promise<Recorded> {
   // The passwords of one file do not change what is hidden in the next.
-  forgetValues();
+  startNextFile();
   const recorded = await recordFile(file, flags);
   const { text, difference } = await hiddenRecording(recorded.text).catch((error) => {
     throw inFile(file ?? flags.swarm ?? name, error);

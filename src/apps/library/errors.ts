@@ -10,7 +10,7 @@ import {
 import { unmetConditions } from '../../lab/operations/conditions.ts';
 import { propertyFailureText } from '../../lab/properties/failure.ts';
 import type { Session } from '../../lab/session/session.ts';
-import { masked } from '../../tools/io/hiding/masks.ts';
+import { guessNote, hasHiddenGuess, masked } from '../../tools/io/hiding/masks.ts';
 import type { Row } from '../../tools/report/report.ts';
 import { ViolationCauses } from '../../tools/run/violation-causes.ts';
 import { causeRows, labReport, quorumRows } from './report.ts';
@@ -72,6 +72,8 @@ export class LabErrors {
 
   #message(text: string, report: string | undefined): string {
     const seeds = this.#session.seeds.join(', cloned with seed ');
-    return [masked(`${text} (seed ${seeds})`)].concat(report ?? []).join('\n');
+    const lines = [masked(`${text} (seed ${seeds})`)].concat(report ?? []);
+    // The report may have been masked earlier, and the values are those of this lab alone.
+    return lines.concat(hasHiddenGuess() ? guessNote : []).join('\n');
   }
 }

@@ -1,6 +1,6 @@
 // Formats caveats for failed and passed tests.
 
-import { masked } from '../../tools/io/hiding/masks.ts';
+import { maskedOutput } from '../../tools/io/hiding/masks.ts';
 import { printErrorOnce } from '../../tools/io/output.ts';
 import { caveatLines } from '../../tools/report/caveats.ts';
 import { withCaveatCount } from '../../tools/sweep/caveat-text.ts';
@@ -10,7 +10,7 @@ import type { Review } from '../../tools/sweep/review.ts';
 /** @param remedy follows the problems */
 export function problemsText({ problems, caveats, warnings }: Review, remedy = ''): string {
   const messages = problems.map(({ message }) => (message.includes('\n') ? message : `${message}.`));
-  return masked([messages.join('\n') + remedy, ...caveatLines(caveats), ...warnings].join('\n'));
+  return maskedOutput(() => [messages.join('\n') + remedy, ...caveatLines(caveats), ...warnings].join('\n'));
 }
 
 /** Tests often share their caveats, so the same text is printed once. */

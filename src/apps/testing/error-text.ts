@@ -3,7 +3,7 @@
 
 import { isError } from '../../lab/base/is-error.ts';
 import type { RunFailure } from '../../tools/diagnosis/diagnose.ts';
-import { masked } from '../../tools/io/hiding/masks.ts';
+import { masked, maskedOutput } from '../../tools/io/hiding/masks.ts';
 import { columnsOf, wantsVerboseErrors } from '../../tools/io/output.ts';
 import { failureEntry } from '../../tools/report/failure-entry.ts';
 import { codeRow, type Entry, type Report, type Row, verdictTags } from '../../tools/report/report.ts';
@@ -20,7 +20,7 @@ export function errorTextOptions(isVerbose: boolean): TextOptions {
 }
 
 export function errorText(observed: string, report: Report): string {
-  return masked(`${observed}\n\n${reportText(report, errorTextOptions(wantsVerboseErrors()))}`);
+  return maskedOutput(() => `${observed}\n\n${reportText(report, errorTextOptions(wantsVerboseErrors()))}`);
 }
 
 /** Throws an error again, without hidden values in the texts that a test runner prints. */

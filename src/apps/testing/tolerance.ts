@@ -6,7 +6,7 @@ import { Lab } from '../../lab/api/lab.ts';
 import { inFile, ScenarioFailure } from '../../lab/base/failure.ts';
 import { boolean, type Check, checkedLater, list, options, seed, text } from '../../lab/base/validate.ts';
 import { parseFaultKind, timeText } from '../../lab/session/faults/schedule.ts';
-import { masked } from '../../tools/io/hiding/masks.ts';
+import { maskedOutput } from '../../tools/io/hiding/masks.ts';
 import { printError, printErrorOnce } from '../../tools/io/output.ts';
 import { type SystemOptions, systemChecks } from '../../tools/project/system.ts';
 import { caveatLines } from '../../tools/report/caveats.ts';
@@ -139,7 +139,7 @@ export function toleranceText(
   { verbose = false }: { readonly verbose?: boolean } = {},
 ): string {
   const more = 'toleranceText(report, { verbose: true })';
-  return masked(searchText(report, { failures, more }, errorTextOptions(verbose)));
+  return maskedOutput(() => searchText(report, { failures, more }, errorTextOptions(verbose)));
 }
 
 function printCaveatsOf({ file, caveats = [] }: FileTolerance): void {

@@ -353,7 +353,7 @@ export class Lab extends LabAssertions {
   }
 
   #masked(printed: string): string {
-    return this.#session.valueWatcher?.masked(printed, /* mayBePlan */ false) ?? printed;
+    return this.#session.valueWatcher?.maskedWhole(printed) ?? printed;
   }
 
   /** Adds a line of narration to the story, and starts a chapter. */

@@ -9,4 +9,6 @@ export interface ValueWatcher {
   variable(name: string, value: string, isFromFile: boolean): void;
   /** Returns a text of swarmlab's own as it may be printed. A plan needs its join tokens. */
   masked(text: string, mayBePlan: boolean): string;
+  /** The same for a text that stands alone. It says so if it hides a word only for its shape. */
+  maskedWhole(text: string): string;
 }

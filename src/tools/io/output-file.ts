@@ -16,8 +16,8 @@ import process from 'node:process';
 import { gunzipSync, constants as zlibConstants } from 'node:zlib';
 import { ScenarioFailure } from '../../lab/base/failure.ts';
 import { fileText } from '../../lab/base/file-text.ts';
-import { masked, mayHaveSecret } from './hiding/masks.ts';
-import { mayReplace, type OutputKind } from './output-kinds.ts';
+import { masked, maskedPage, mayHaveSecret } from './hiding/masks.ts';
+import { mayReplace, type OutputKind, outputKinds } from './output-kinds.ts';
 import { errorCode, linkTarget, replaceFile } from './replace-file.ts';
 
 /** How many bytes of an existing file are read to recognize it. */
@@ -62,7 +62,11 @@ export class OutputFile {
   write(content: string | Uint8Array): void {
     const { keepsValues, mode } = this.#kind;
     const isMasked = typeof content === 'string' && keepsValues !== 'all';
-    const data = isMasked ? masked(content, keepsValues === 'run' ? 'project' : 'all') : content;
+    const mask = (text: string): string =>
+      this.#kind === outputKinds.html
+        ? maskedPage(text)
+        : masked(text, keepsValues === 'run' ? 'project' : 'all');
+    const data = isMasked ? mask(content) : content;
     const isPrivate = keepsValues !== undefined && typeof data === 'string' && mayHaveSecret(data);
     this.#attempt(() => {
       const standard = standardStreamAt(this.path);

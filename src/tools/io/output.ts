@@ -6,7 +6,7 @@ import { encodingProblem } from '../../lab/base/file-text.ts';
 import { colourCodes, escapeControls, type Paint } from '../../lab/base/screen.ts';
 import { formatTime } from '../../lab/base/time.ts';
 import { bytesOfText } from '../../simulation/model/encoding/bytes.ts';
-import { masked } from './hiding/masks.ts';
+import { guessNote, hasHiddenGuess, masked } from './hiding/masks.ts';
 
 export function painter(stream: NodeJS.WriteStream): Paint {
   const { NO_COLOR } = process.env;
@@ -91,6 +91,11 @@ export function printError(text: string): void {
   // biome-ignore lint/suspicious/noConsole: a browser has no stderr
   if (globalThis.process?.stderr === undefined) console.warn(masked(text));
   else process.stderr.write(`${masked(text)}\n`);
+}
+
+/** Ends the output of a command. The note goes to stderr, so that JSON and plans stay valid. */
+export function noteHiddenGuesses(): void {
+  if (hasHiddenGuess()) printError(guessNote);
 }
 
 const printed = new Set<string>();

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { masked } from './hiding/masks.ts';
+import { masked, maskedPage } from './hiding/masks.ts';
 import { outputKinds } from './output-kinds.ts';
 import { replaceFile } from './replace-file.ts';
 
@@ -18,7 +18,7 @@ import { replaceFile } from './replace-file.ts';
  */
 export function saveTemporary(property: string, text: string, extension: 'html' | 'sh'): string {
   const folder = privateFolder();
-  const content = masked(text, extension === 'sh' ? 'replay' : 'all');
+  const content = extension === 'sh' ? masked(text, 'replay') : maskedPage(text);
   const path = join(folder, `${fileName(masked(property), content)}.${extension}`);
   replaceFile(path, content);
   removeOldPages(folder);

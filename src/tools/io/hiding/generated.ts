@@ -20,9 +20,27 @@ const name = /^(?:(?:--[\w.-]+|-?[a-z][a-z\d._-]*|[A-Z][A-Z\d_]*)=(?!=|$)|-[a-zA
 /** Several words, a URL, a path, an address, a comparison or a variable. Its words are judged one by one. */
 const structured = /\s|:\/\/|^\.{0,2}\/[a-z]{3,}\/|:\d{2,5}(?:$|\/)|==\w|^\w+:-|^\$\{?[A-Z_]{3}/;
 
+const extensions =
+  'bak|bin|cfg|conf|cnf|crt|csv|db|dll|env|exe|gz|html|ini|jar|[cm]?js|json|key|log|mkv|mp[34]|pem|php|pid|properties|ps1|py|rb|sh|so|sock|sql|tar|tgz|toml|ts|txt|war|xml|ya?ml|zip';
+const folders = 'app|bin|certs|config|data|dev|etc|home|lib|media|mnt|opt|root|run|scripts|srv|tmp|usr|var';
+
+/** Names whose digits and capitals do not make them secret. In a URL, the same text may be a token. */
+const fileOrCodec = [
+  // A file with a usual extension, and a path that is relative or in a usual folder.
+  String.raw`(?<![^\s"'=,<>])[\w./+-]+\.(?:${extensions})(?![\w.@/+-])`,
+  String.raw`(?<![^\s"'=,<>:])(?:~|\.\.?|/(?:${folders}))/[\w./+-]+(?![^\s"',:;)*])`,
+  // A pixel format, a curve or a cipher, such as `yuv420p10le` and `secp384r1`.
+  String.raw`\b[a-z]{3,6}\d{2,3}(?:[a-z]|gcm|poly)\d{1,4}(?:[lb]e)?\b`,
+].join('|');
+
+export function isFileOrCodec(text: string): boolean {
+  return text.replace(new RegExp(fileOrCodec), '') === '';
+}
+
 /** These look generated, and are no secret. Join tokens and unlock keys have a rule of their own. */
 const publicForms = new RegExp(
   [
+    fileOrCodec,
     // A digest, and a checksum in the format of `sha256sum`.
     String.raw`\bsha(?:256|384|512)[:=][0-9a-f]+\b`,
     String.raw`\b[0-9a-f]{32,128}(?= [ *]\S.*sum\b)`,
@@ -63,7 +81,14 @@ function isRandomLiteral(text: string): boolean {
   const isUuid = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text);
   const hasAllClasses = [/[a-z]/, /[A-Z]/, /\d/, /[!#%&*?@^]/].every((each) => each.test(text));
   const isMixed = /[a-z]/.test(text) && /[A-Z]/.test(text);
-  return isUuid || (isMixed && isFragmented(runs, hasAllClasses ? 1 : 2));
+  const isName = /^[\w.,:/=+@-]+$/.test(text) && runs.every(isNameRun);
+  return isUuid || (isMixed && !isName && isFragmented(runs, hasAllClasses ? 1 : 2));
+}
+
+/** Whether a run is a part of a name, such as `MyApp`, `V2`, `x86`, `TLSv1` or `1080p`. */
+function isNameRun(run: string): boolean {
+  const isAbbreviation = /^(?:[a-z]*\d*[a-z]?|[A-Z]*\d*[A-Z]?|[A-Z]+v\d)$/.test(run);
+  return isAbbreviation || partsOf(run).every((each) => isWord(each) || /^\d+$/.test(each));
 }
 
 /** Whether a run of letters and digits is neither a number, nor made of words. */

@@ -32,14 +32,25 @@ export class MaskList {
     this.#sorted = undefined;
   }
 
-  /** @param isExempt selects the masks to skip */
-  apply(text: string, isExempt: (mask: Mask) => boolean = () => false): string {
+  /**
+   * @param isExempt selects the masks to skip
+   * @param onMatch receives each mask that has changed the text
+   */
+  apply(
+    text: string,
+    isExempt: (mask: Mask) => boolean = () => false,
+    onMatch?: (mask: Mask) => void,
+  ): string {
     if (this.#entries.size === 0) return text;
     this.#sorted ??= [...this.#entries.values()].sort((one, other) => other.text.length - one.text.length);
     const lowerCase = text.toLowerCase();
     return this.#sorted
       .filter((entry) => lowerCase.includes(entry.hint) && !isExempt(entry))
-      .reduce(replaceIn, text);
+      .reduce((before, entry) => {
+        const after = replaceIn(before, entry);
+        if (after !== before) onMatch?.(entry);
+        return after;
+      }, text);
   }
 }
 

@@ -13,6 +13,8 @@ export interface RunValue extends Pick<Mask, 'text' | 'prefix'> {
    * describes the swarm, so reports show it even if a variable has the same value.
    */
   readonly kind: 'hidden' | 'ordinary' | 'name';
+  /** It is hidden because it looks generated, and may be harmless. */
+  readonly isGuess?: true;
 }
 
 /**
@@ -33,6 +35,10 @@ class Registry {
   readonly runValues = new Map<string, RunValue>();
   readonly names: string[] = [];
   readonly placeholders = new Placeholders();
+  /** The values that are hidden for a better reason than their shape. */
+  readonly knownSecrets = new Set<string>();
+  /** How often any other value has been replaced. */
+  hiddenGuesses = 0;
 }
 
 let registry = new Registry();
@@ -40,6 +46,13 @@ let registry = new Registry();
 /** For a process that runs unrelated commands, one after the other. */
 export function forgetValues(): void {
   registry = new Registry();
+}
+
+/** For a command that writes unrelated files into one output, which gets one `guessNote`. */
+export function startNextFile(): void {
+  const { hiddenGuesses } = registry;
+  forgetValues();
+  registry.hiddenGuesses = hiddenGuesses;
 }
 
 /**
@@ -73,12 +86,13 @@ export function addProjectMasks(masks: readonly Mask[], shownText: string): void
 }
 
 export function addRunValue(value: RunValue): void {
-  const { kind, text, prefix } = value;
-  const key = `${kind}\0${prefix ?? ''}\0${text}`;
+  const { kind, text, prefix, isGuess } = value;
+  const key = `${kind}\0${isGuess}\0${prefix ?? ''}\0${text}`;
   if (registry.runValues.has(key)) return;
   registry.runValues.set(key, value);
   if (kind === 'name') registry.names.push(text.toLowerCase());
   if (kind !== 'hidden') return;
+  if (!isGuess) registry.knownSecrets.add(text);
   const replacement = registry.placeholders.of(text);
   registry.runMasks.add({ text, replacement, ...(prefix !== undefined && { prefix, isExact: true }) });
 }
@@ -91,8 +105,41 @@ export function runValues(): readonly RunValue[] {
 export function masked(text: string, scope: MaskScope = 'all'): string {
   const withoutProject = registry.projectMasks.apply(text);
   if (scope === 'project') return withoutProject;
-  const rest = registry.runMasks.apply(withoutProject, (mask) => isShownAnyway(mask, scope));
+  const rest = registry.runMasks.apply(
+    withoutProject,
+    (mask) => isShownAnyway(mask, scope),
+    (mask) => {
+      if (!registry.knownSecrets.has(mask.text)) registry.hiddenGuesses += 1;
+    },
+  );
   return scope === 'all' ? rest.replace(swarmToken, `$1$2${placeholder}`) : rest;
+}
+
+export const guessNote = `Note: a word that looks like a generated password or key is shown as ${placeholder}.`;
+
+/** Whether a word has been hidden for its shape alone. */
+export function hasHiddenGuess(): boolean {
+  return registry.hiddenGuesses > 0;
+}
+
+/**
+ * Masks a whole output, and adds `guessNote` if a word in it is hidden for its shape alone.
+ * @param render may mask parts of the text itself
+ */
+export function maskedOutput(
+  render: () => string,
+  addNote = (text: string) => `${text.trimEnd()}\n${guessNote}`,
+): string {
+  const before = registry.hiddenGuesses;
+  const text = masked(render());
+  return registry.hiddenGuesses > before ? addNote(text) : text;
+}
+
+export function maskedPage(page: string): string {
+  return maskedOutput(
+    () => page,
+    (text) => text.replace('</footer>', ` ${guessNote}$&`),
+  );
 }
 
 export function maskedPlan(plan: Plan, scope: MaskScope): Plan {
@@ -126,7 +173,9 @@ function isShownAnyway({ text, prefix }: Mask, scope: MaskScope): boolean {
 
 /** Whether a text has a hidden value, or a credential that is too ordinary to be masked. */
 export function mayHaveSecret(text: string): boolean {
-  return (
-    masked(text) !== text || runValues().some((each) => each.kind === 'ordinary' && text.includes(each.text))
-  );
+  const { hiddenGuesses } = registry;
+  const hasHidden = masked(text) !== text;
+  // The masked text is no output.
+  registry.hiddenGuesses = hiddenGuesses;
+  return hasHidden || runValues().some((each) => each.kind === 'ordinary' && text.includes(each.text));
 }

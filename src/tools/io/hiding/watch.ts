@@ -10,8 +10,8 @@ import { decodeBase64, encodeBase64 } from '../../../simulation/model/encoding/b
 import { attempt, ParseFailure } from '../../../simulation/model/failure.ts';
 import type { ServiceSpec } from '../../../simulation/model/spec.ts';
 import { commandsInFile, containerCommandOf } from './container-command.ts';
-import { generatedValuesIn } from './generated.ts';
-import { addRunValue, masked } from './masks.ts';
+import { generatedValuesIn, isFileOrCodec } from './generated.ts';
+import { addRunValue, masked, maskedOutput } from './masks.ts';
 import {
   commonWord,
   credentialForms,
@@ -46,6 +46,7 @@ export function hideValuesIn(session: Session): void {
 
 class ValueFinder implements ValueWatcher {
   readonly masked = (text: string, mayBePlan: boolean): string => masked(text, mayBePlan ? 'replay' : 'all');
+  readonly maskedWhole = (text: string): string => maskedOutput(() => text);
   /** The values that env files and sourced files have set. */
   readonly #fileValues = new Set<string>();
   readonly #session: Session;
@@ -132,7 +133,7 @@ class ValueFinder implements ValueWatcher {
   /** @param command the words of a container's command */
   #hideGenerated(command: readonly string[]): void {
     for (const text of command.flatMap(generatedValuesIn).slice(0, maxWords))
-      if (!namesId(this.#session.swarm, text)) addRunValue({ kind: 'hidden', text });
+      if (!namesId(this.#session.swarm, text)) addRunValue({ kind: 'hidden', text, isGuess: true });
   }
 
   /** @param entry a variable of a container, as `NAME=value` */
@@ -231,13 +232,16 @@ function hideContent(content: string): void {
   if (content.trim().length > 1)
     addRunValue({ kind: 'hidden', text: encodeBase64(content), prefix: '"Data":' });
   hideCredentialsIn(content);
-  hideGeneratedWords(content);
+  for (const text of generatedWords(content)) addRunValue({ kind: 'hidden', text });
 }
 
 function hideGeneratedWords(value: string, context = ''): void {
-  if (!isLiteral(value)) return;
-  for (const text of privateWords(value, context).filter(looksGenerated))
-    addRunValue({ kind: 'hidden', text });
+  if (isFileOrCodec(value)) return;
+  for (const text of generatedWords(value, context)) addRunValue({ kind: 'hidden', text, isGuess: true });
+}
+
+function generatedWords(value: string, context = ''): readonly string[] {
+  return isLiteral(value) ? privateWords(value, context).filter(looksGenerated) : [];
 }
 
 /**

@@ -29,6 +29,13 @@ test('finds a value in a URL, and leaves the host', () => {
   expect(generatedValuesIn('https://hooks.example/Vt4gH2jKl6zXc9?a=1')).toEqual(['Vt4gH2jKl6zXc9']);
 });
 
+test.each(['https://files.example/data/VALUE/a.txt', '/hooks/VALUE', '/opt/run VALUE a.txt'])(
+  'finds the value in %s, which is no file name',
+  (form) => {
+    expect(generatedValuesIn(form.replace('VALUE', 'Vt4gH2jKl6zXc9'))).toEqual(['Vt4gH2jKl6zXc9']);
+  },
+);
+
 test.each(['x9#Kp2;vL8@q(Z', 'aB3/kL9+x7Qm/Zt2w=='])('finds %s whole', (value) => {
   expect(generatedValuesIn(value)).toContain(value);
   expect(generatedValuesIn(`tool '${value}' now`)).toContain(value);
@@ -44,6 +51,8 @@ test.each([
   'node -e process.exit(r.statusCode===200?0:1)',
   'openssl -subj /C=US/O=Acme/CN=localhost ECDHE-RSA-AES128-GCM-SHA256 ed25519 sha256sum',
   'sed s/[^a-zA-Z0-9]//g rabbitmqctl MyApp.WebApi.dll {{.Task.Slot}} $S3_BUCKET',
+  'dotnet MyApp.V2.Api.dll ./K8s2Consul /opt/S3ToS3/bin/run dist/main.3fa9c1d7e2b4.js com.acme.V2.MyApp',
+  'ffmpeg -pix_fmt yuv420p10le -c:v libx264 -profile H.264/Main10 secp384r1 TLSv1.2,TLSv1.3',
   'docker pull registry.example:5000/team/app:3fa9c1d7e2b4 python:3.12-alpine3.19',
   `nginx@sha256:${'4f38f58d'.repeat(8)} web.1.x3k9q2m8z7w1c5v4b6n0l2j8h`,
 ])('finds nothing in %s', (command) => {
