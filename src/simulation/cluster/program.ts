@@ -1,9 +1,15 @@
 // The program of every host in a swarm's world. Dispatches by role: node, registry, external client or load
 // balancer.
 
-import { answerLookUp, handlePull, handleRegistryTimer, type RegistryContext } from '../agent/registry.ts';
+import {
+  answerLookUp,
+  handlePull,
+  handleRegistryTimer,
+  isDeclared,
+  type RegistryContext,
+} from '../agent/registry.ts';
 import { electionStream, raftEnvironment } from '../manager/raft-environment.ts';
-import { behaviourOf, hasBehaviour } from '../model/images/image-behaviour.ts';
+import { behaviourOf } from '../model/images/image-behaviour.ts';
 import { ticksToElection } from '../raft/index.ts';
 import { redrawElectionTimeout } from '../raft/role.ts';
 import { assert } from '../sim/assert.ts';
@@ -12,6 +18,7 @@ import { bootNode, keepNode } from './boot.ts';
 import { isKilled, needsDaemon, refuseMessage } from './daemon/shutdown.ts';
 import { continueStartup } from './daemon/startup.ts';
 import { isLockedOut, needsCertificate } from './membership/certificate.ts';
+import { advertisedBy } from './membership/identity.ts';
 import { checkCertificate } from './membership/role.ts';
 import { mutedContext } from './muted-context.ts';
 import { handleNode } from './node.ts';
@@ -87,6 +94,7 @@ export const swarmProgram: Program<SwarmTypes> = {
   isProbe: (body) => 'probe' in body,
   bypassesFirewall,
   addressOf: (config) => (config.role === 'registry' ? '' : config.addr),
+  advertisedBy,
   withAddress: (config, addr) => (config.role === 'registry' ? config : { ...config, addr }),
 };
 
@@ -145,7 +153,7 @@ function handleRegistry(
     random: (stream, bound) => context.random(stream, bound),
     send: (to, message) => context.send(to, message),
     behaviour: (host, image) => behaviourOf(config.images, host, image),
-    isDeclared: (image) => hasBehaviour(config.images, image),
+    isDeclared: (image) => isDeclared(config.state, config.images, image),
   };
   if (body.kind === 'registry.pull') handlePull(registry, config.state, context.from, body);
   else if (body.kind === 'registry.look-up') {

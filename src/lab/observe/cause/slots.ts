@@ -16,6 +16,7 @@ import { rejectionsIn } from '../../../simulation/manager/scheduler/filter.ts';
 import { defaultRestartDelay } from '../../../simulation/model/defaults.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { equalData } from '../../../simulation/model/equal.ts';
+import { mistakeIn } from '../../../simulation/model/health-test.ts';
 import type { Service, Task } from '../../../simulation/model/objects.ts';
 import { isTerminal, TaskState } from '../../../simulation/model/state.ts';
 import type { Reader } from '../../../simulation/store/reader.ts';
@@ -24,6 +25,7 @@ import { compareStrings } from '../../base/wording.ts';
 import { shouldRun } from '../converged.ts';
 import { hasStarted } from '../programs.ts';
 import { rolloutOf } from '../quiescence.ts';
+import { findUnpushed } from '../unpushed.ts';
 import type { Loss, NoAddress, NoNode, Obstacle } from './cause.ts';
 import { hasLeft, hostOf, outagesOf } from './outages.ts';
 import { constraintTypos } from './typos.ts';
@@ -73,9 +75,10 @@ export function isHealthy({ paused, health: { status } }: Container): boolean {
   return paused === undefined && (status === 'none' || status === 'healthy');
 }
 
-/** The health check command in the task's spec. Empty if the check comes from the image. */
-function checkCommand({ spec }: Task): string {
-  return spec.container.healthCheck?.test.slice(1).join(' ') ?? '';
+/** The command of a health check, which is empty if it comes from the image, and the mistake in its form. */
+function healthTestOf({ spec }: Task, { healthCheck }: Container) {
+  const mistake = mistakeIn(healthCheck?.test);
+  return { command: spec.container.healthCheck?.test.slice(1).join(' ') ?? '', ...(mistake && { mistake }) };
 }
 
 export interface Gap {
@@ -146,7 +149,7 @@ function containerObstacle(scope: ServiceScope, task: Task, container: Container
   if (!isHealthy(container))
     return {
       kind: 'health check',
-      command: checkCommand(task),
+      ...healthTestOf(task, container),
       isFailing: container.health.failures > 0,
     };
   if (hasStarted({ machine: machineOf(scope, task), container }, scope.swarm.world)) return undefined;
@@ -247,10 +250,14 @@ export function lossOf(scope: ServiceScope, [task, ...older]: readonly Task[]): 
   }
   // Ask the container: if it was stopped as unhealthy, it may exit with 0, and its task then has no error.
   if (container?.health.status === 'unhealthy')
-    return { ...base, kind: 'unhealthy', command: checkCommand(task) };
+    return { ...base, kind: 'unhealthy', ...healthTestOf(task, container) };
   if (container?.outOfMemory) return { ...base, kind: 'out of memory' };
   const removed = removedFile(scope, task);
   if (removed !== undefined) return { ...base, kind: 'removed file', ...removed };
+  const unpushed =
+    state === TaskState.Rejected ? findUnpushed(scope.swarm.world, task.spec.container.image) : undefined;
+  if (unpushed && !unpushed.machines.includes(machineOf(scope, task)))
+    return { ...base, kind: 'error', error: err, unpushed };
   return hasEnded && err !== ''
     ? { ...base, kind: 'error', error: err }
     : { ...base, kind: 'exit', code: container?.exitCode ?? 0 };
