@@ -7,7 +7,7 @@ import { english } from '../../lab/explain/catalogue/english.ts';
 import { msg, render } from '../../lab/explain/catalogue/message.ts';
 import { causeText } from '../../lab/explain/cause-text.ts';
 import type { Cause } from '../../lab/observe/cause/cause.ts';
-import { isBlocked } from '../../lab/observe/cause/cause-of.ts';
+import { causeKeyOf } from '../../lab/observe/cause/outage-causes.ts';
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { requestFaultText, requestText } from '../../lab/session/faults/request-place.ts';
 import { type FaultSchedule, type ScheduledFault, timeText } from '../../lab/session/faults/schedule.ts';
@@ -113,17 +113,11 @@ function diagnosisOfCause(
   const { line, details } = causeText(cause);
   if (failure.location !== undefined)
     return { title, why: render(msg('sentences', [line, ...details]), english) };
-  return { title: render(line, english), why: render(msg('sentences', details), english), key: keyOf(cause) };
-}
-
-/**
- * Causes share a key if they have the same service and kind. A `replaced` task counts as a `shortfall` (too
- * few serving tasks). Shortfalls are told apart by their obstacle only if waiting will not end them.
- */
-function keyOf(cause: Cause): string {
-  if (cause.kind === 'no quorum') return `no quorum ${cause.locked.length > 0}`;
-  const obstacle = cause.kind === 'shortfall' && isBlocked(cause) ? cause.obstacle.kind : '';
-  return `${cause.service.spec.name} ${cause.kind === 'replaced' ? 'shortfall' : cause.kind} ${obstacle}`;
+  return {
+    title: render(line, english),
+    why: render(msg('sentences', details), english),
+    key: causeKeyOf(cause),
+  };
 }
 
 /** Says that the cause is not known, with the last changes of the service's tasks. */

@@ -52,6 +52,18 @@ export function isCrashLoop(cause: Cause): boolean {
   return cause.kind === 'shortfall' && (cause.loss?.times ?? 0) > 1;
 }
 
+/**
+ * Causes share a key if they have the same service and kind. A `replaced` task counts as a `shortfall` (too
+ * few serving tasks). Shortfalls are told apart by their obstacle only if waiting will not end them. The obstacles
+ * through which a crash loop passes count as one.
+ */
+export function causeKeyOf(cause: Cause): string {
+  if (cause.kind === 'no quorum') return `no quorum ${cause.locked.length > 0}`;
+  const isStuck = cause.kind === 'shortfall' && isBlocked({ obstacle: cause.obstacle });
+  const obstacle = isStuck ? cause.obstacle.kind : isCrashLoop(cause) ? 'loop' : '';
+  return `${cause.service.spec.name} ${cause.kind === 'replaced' ? 'shortfall' : cause.kind} ${obstacle}`;
+}
+
 /** Equal for the readings of one phase. The restart delays and starts of a crash loop are one phase. */
 function phaseOf(cause: Cause): unknown {
   if (cause.kind === 'no quorum') return [cause.kind, isLasting(cause)];
