@@ -24,7 +24,7 @@ process.env.NODE_OPTIONS = `--import=${new URL('compiler-flags.js', import.meta.
 
 fc.configureGlobal({ seed: firstSeed });
 
-// A report takes up to a million events to find a fix, and up to 20 runs for its odds. The test files that are about a
+// A report takes up to a million events to find a fix, and dozens of runs for its odds. The test files that are about a
 // step turn it on again.
 reportSteps.findsFix = false;
 reportSteps.triesOtherSeeds = false;

@@ -1,129 +1,241 @@
-// Repeats a failed run with other seeds, to tell a rare timing from a certain failure. The seed also decides where
-// tasks run, so a fault that hit a service follows that service, and a fault that hit a zone stays on a zone.
+// Repeats a failed run with other seeds, to tell a rare timing from a certain failure. Each rerun has the same
+// situation (situation.ts), and only failures with the same cause are counted.
 
+import { compareStrings } from '../../lab/base/wording.ts';
+import { withNeeds } from '../../lab/observe/addresses.ts';
+import { causeKeyOf } from '../../lab/observe/cause/outage-causes.ts';
+import { serviceOf } from '../../lab/properties/conditions/condition.ts';
 import { isSameFailure } from '../../lab/properties/failure.ts';
-import { type FaultSchedule, parseSchedule, scheduleText } from '../../lab/session/faults/schedule.ts';
-import { layoutOf } from '../../lab/setup/layout.ts';
+import { fromSchedule } from '../../lab/session/faults/injector.ts';
+import {
+  endOf,
+  type FaultSchedule,
+  type ScheduledFault,
+  scheduleText,
+} from '../../lab/session/faults/schedule.ts';
+import { second } from '../../simulation/model/duration.ts';
 import { races } from '../../simulation/model/races.ts';
-import type { CheckedFailure, Odds, RunFailure } from '../diagnosis/diagnose.ts';
-import type { OutageLength } from '../diagnosis/outage.ts';
+import { type CheckedFailure, causeOfFailure, type Odds, type RunFailure } from '../diagnosis/diagnose.ts';
+import { type OutageLength, wholeOutage } from '../diagnosis/outage.ts';
 import { reportSteps } from '../diagnosis/report-steps.ts';
 import { checkDefinition, type TestDefinition } from '../run/check-test.ts';
 import { eventLimitOf } from '../run/event-limit.ts';
 import { optionalStep } from '../run/optional-step.ts';
+import { openOutageOf } from '../run/violation-causes.ts';
 import { eventBudget, type MayContinue } from './counterexample.ts';
-import { aimedFaults, servicesHit, withZones } from './saved.ts';
+import { Aim, type Hit, lastRound, type Placement, placementOf, situationOf } from './situation.ts';
 
+/** How many seeds may be tried in order to find those with the situation. */
+const maxTriedSeeds = 100;
 const maxSeeds = 20;
 /** If this many seeds all fail, no more are tried. */
-export const certainSeeds = 5;
+const certainSeeds = 10;
+/**
+ * A placement is read this long after the start of a fault, in a run without that fault. A fault often comes together
+ * with a command, and only then has an update chosen which task it stops, and where the new task runs.
+ */
+const lookahead = second;
+
+/** Whether the counted seeds are enough for the odds. */
+export function isEnough(seeds: number, failed: number): boolean {
+  return seeds === maxSeeds || (seeds === certainSeeds && failed === seeds);
+}
 
 interface Rerun {
   /** The seed that the run really used. A recorded workload ignores the requested seed. */
   readonly seed: string;
-  /** Whether the run failed in the same way as the original. */
-  readonly fails: boolean;
-  /** Whether the run was stopped before it could fail or pass. */
-  readonly isUndecided: boolean;
-  /** Whether a fault hit a machine that it did not hit in the original. */
-  readonly hasMoved: boolean;
+  /** `skipped`: the seed does not have the situation, or its run was stopped before it could fail or pass. */
+  readonly outcome: 'same failure' | 'other failure' | 'passed' | 'skipped';
+  /** Whether a fault hit other machines than in the original. */
+  readonly hasMoved?: boolean;
 }
 
 /** Runs a failed test with other schedules and seeds, and makes no run twice. */
 export class Reruns {
   readonly #subject: TestDefinition;
-  readonly #original: CheckedFailure;
-  readonly #cache = new Map<string, Rerun>();
+  #original: CheckedFailure;
+  readonly #seed: string;
+  readonly #services: readonly string[];
+  readonly #reruns = new Map<string, Rerun>();
+  readonly #placements = new Map<string, Placement>();
   /** The seeds to try, in order. */
   readonly seeds: readonly string[];
   /** The number of events that all reruns have simulated so far, for `mayContinue`. */
   events = 0;
 
   constructor(subject: TestDefinition, original: CheckedFailure) {
-    // Keep going after another failure, which could otherwise hide this one.
-    this.#subject = { ...subject, ...eventLimitOf(original.checked), keepsGoing: true };
+    this.#subject = {
+      ...subject,
+      ...eventLimitOf(original.checked),
+      // Keep going after another failure, which could otherwise hide this one.
+      keepsGoing: true,
+      afterRun: async (checked) => {
+        this.events += checked.run.session.swarm.world.handled;
+        await subject.afterRun?.(checked);
+      },
+    };
     this.#original = original;
-    this.seeds = Array.from({ length: maxSeeds + 1 }, (_, i) => String(i + 1))
-      .filter((seed) => seed !== original.checked.run.session.beginning.seed)
-      .slice(0, reportSteps.triesOtherSeeds ? maxSeeds : 0);
+    this.#seed = original.checked.run.session.beginning.seed;
+    this.#services = servicesThatMatter(original);
+    this.seeds = Array.from({ length: maxTriedSeeds + 1 }, (_, i) => String(i + 1))
+      .filter((seed) => seed !== this.#seed)
+      .slice(0, reportSteps.triesOtherSeeds ? maxTriedSeeds : 0);
   }
 
+  /** @param schedule its faults hit what they would hit with the original seed */
   async run(schedule: FaultSchedule, seed: string): Promise<Rerun> {
     const key = cacheKey(schedule, seed);
-    const rerun = this.#cache.get(key) ?? (await this.#simulate(schedule, seed));
-    this.#cache.set(key, rerun);
+    const rerun = this.#reruns.get(key) ?? (await this.#simulate(schedule, seed));
+    this.#reruns.set(key, rerun);
     return rerun;
   }
 
-  /** Undefined if no other seed could be tried, as for a recording. */
+  async fails(schedule: FaultSchedule, seed: string): Promise<boolean> {
+    return (await this.run(schedule, seed)).outcome === 'same failure';
+  }
+
+  /** Undefined if no other seed could be counted, as for a recording. */
   async odds(schedule: FaultSchedule, mayContinue: MayContinue): Promise<Odds | undefined> {
     const reruns: Rerun[] = [];
+    const countOf = (outcome: Rerun['outcome']) => reruns.filter((each) => each.outcome === outcome).length;
     for (const seed of this.seeds) {
-      if (!this.#cache.has(cacheKey(schedule, seed)) && !(await mayContinue(this.events))) break;
+      if (!this.#reruns.has(cacheKey(schedule, seed)) && !(await mayContinue(this.events))) break;
       const rerun = await this.run(schedule, seed);
       if (rerun.seed !== seed) break;
-      if (rerun.isUndecided) continue;
-      reruns.push(rerun);
-      if (reruns.length === certainSeeds && reruns.every(({ fails }) => fails)) break;
+      if (rerun.outcome !== 'skipped') reruns.push(rerun);
+      if (isEnough(reruns.length, countOf('same failure'))) break;
     }
     if (reruns.length === 0) return undefined;
-    const { checked, failure } = this.#original;
-    const services = [...new Set(Object.values(servicesHit(checked, failure.property)))];
+    const hits: Hit[] = [];
+    for (const { start, targets } of lastRound(schedule.faults)) {
+      const further = targets.filter((name) => hits.every(([, earlier]) => !earlier.includes(name)));
+      hits.push([await this.#placement(schedule, this.#seed, start), further]);
+    }
+    const situation = situationOf(...hits);
+    const services = new Set(situation.tasks.flatMap(({ service, count }) => (count > 0 ? service : [])));
+    const failedOtherwise = countOf('other failure');
     return {
-      failed: reruns.filter(({ fails }) => fails).length,
+      failed: countOf('same failure'),
       seeds: reruns.length,
-      ...(reruns.some(({ hasMoved }) => hasMoved) && services.length > 0 && { aimedAt: services }),
+      ...(failedOtherwise > 0 && { failedOtherwise }),
+      ...(situation.machines.length > 0 && { situation }),
+      ...(reruns.some(({ hasMoved }) => hasMoved) && services.size > 0 && { aimedAt: [...services] }),
     };
   }
 
   async #simulate(schedule: FaultSchedule, seed: string): Promise<Rerun> {
-    const { checked, failure } = this.#original;
-    const { run, workloadFailure } = await checkDefinition(
+    const aimed = await this.#aim(schedule, seed);
+    if (aimed === undefined) return { seed, outcome: 'skipped' };
+    const { hasSource } = this.#original.checked.run.session.faults;
+    const checked = await checkDefinition(
       this.#subject,
-      { seed, faults: checked.run.session.faults.hasSource ? this.#faultsOf(schedule) : undefined },
+      { seed, faults: hasSource ? fromSchedule(aimed, { mayMiss: true }) : undefined },
       { hasStory: false },
     );
-    const { properties, beginning, swarm, faults } = run.session;
-    this.events += swarm.world.handled;
-    const planned = targetsOf(schedule);
-    const fails = [workloadFailure, ...properties.failures].some((each) => isSameFailure(each, failure));
-    return {
-      seed: beginning.seed,
-      fails,
-      isUndecided: !fails && run.error !== undefined,
-      hasMoved: targetsOf(faults.schedule).some((machine) => !planned.includes(machine)),
-    };
+    const { properties, beginning, faults } = checked.run.session;
+    const rerun = { seed: beginning.seed, hasMoved: targetsKey(aimed) !== targetsKey(schedule) };
+    const failure = [...properties.failures, checked.workloadFailure].find(
+      (each) => each?.property === this.#original.failure.property,
+    );
+    if (failure !== undefined)
+      return {
+        ...rerun,
+        outcome: (await this.#hasSameCause({ checked, failure })) ? 'same failure' : 'other failure',
+      };
+    const hasMissed = hasSource && faults.schedule.faults.length < aimed.faults.length;
+    return { ...rerun, outcome: hasMissed || checked.run.error !== undefined ? 'skipped' : 'passed' };
   }
 
-  #faultsOf(schedule: FaultSchedule) {
-    const { checked, failure } = this.#original;
-    const { swarm, faults } = checked.run.session;
+  /** The schedule that has the same situation with another seed; undefined if there is none. */
+  async #aim(schedule: FaultSchedule, seed: string): Promise<FaultSchedule | undefined> {
+    const faults: ScheduledFault[] = [];
     // A search forces races, which would hide how rare they are. Only a history is no matter of chance.
-    const kept = (schedule.races ?? []).filter(
+    const kept = schedule.races?.filter(
       ({ name, mode }) => mode !== 'always' || races[name].history !== undefined,
     );
-    const { hit, faults: text } = withZones(
-      { faults: scheduleText({ faults: schedule.faults }), hit: servicesHit(checked, failure.property) },
-      faults.zones,
+    const aimed = { ...schedule, faults, races: kept ?? [] };
+    const aim = new Aim(
+      schedule.faults,
+      this.#original.checked.run.session.faults.zones,
+      this.#subject.scope,
     );
-    // The loss of a manager is another fault than that of a worker.
-    const hitsManager = layoutOf(swarm).machines.some(
-      ({ name, role }) => role === 'manager' && targetsOf(schedule).includes(name),
-    );
-    const { targets, spare = [] } = this.#subject.scope ?? {};
-    return aimedFaults(
-      { ...schedule, faults: parseSchedule('a counterexample', text).faults, races: kept },
-      { hit, targets, spare: hitsManager ? spare : [...spare, 'managers'] },
-    );
+    for (const fault of schedule.faults.toSorted((one, other) => one.start - other.start)) {
+      const moved = aim.move(
+        fault,
+        await this.#placement(schedule, this.#seed, fault.start),
+        await this.#placement(aimed, seed, fault.start),
+      );
+      if (moved === undefined) return undefined;
+      faults.push(moved);
+    }
+    return aimed;
   }
+
+  /** What the faults that start at `time` would find, after the earlier faults of the schedule. */
+  async #placement(schedule: FaultSchedule, seed: string, time: number): Promise<Placement> {
+    const until = time + lookahead;
+    const earlier = { ...schedule, faults: schedule.faults.filter(({ start }) => start < time), until };
+    const key = cacheKey(earlier, seed);
+    const known = this.#placements.get(key);
+    if (known !== undefined) return known;
+    const { run } = await checkDefinition(
+      this.#subject,
+      { seed, faults: fromSchedule(earlier, { mayMiss: true }) },
+      { hasStory: false, stopsWhen: ({ faults }) => faults.elapsed >= until },
+    );
+    const placement = placementOf(run.session.swarm, this.#services);
+    this.#placements.set(key, placement);
+    return placement;
+  }
+
+  /** Two outages can be in different phases when their limit ends. Only then are they followed to their ends. */
+  async #hasSameCause(found: CheckedFailure): Promise<boolean> {
+    const { checked, failure, outage } = this.#original;
+    if (!isSameFailure(found.failure, failure)) return false;
+    if (outageKey(found) === outageKey({ checked, failure })) return true;
+    this.#original = {
+      checked,
+      failure,
+      outage: outage ?? (await wholeOutage(this.#subject, checked, failure)),
+    };
+    const whole = await wholeOutage(this.#subject, found.checked, found.failure);
+    return outageKey({ ...found, outage: whole }) === outageKey(this.#original);
+  }
+}
+
+/** The service of the cause, or else of the property, and the services that it needs. */
+function servicesThatMatter(found: CheckedFailure): readonly string[] {
+  const { checked, failure } = found;
+  const { swarm, properties } = checked.run.session;
+  const cause = causeOfFailure(found);
+  const condition = properties.results.find(({ text }) => text === failure.property)?.condition;
+  const service =
+    cause !== undefined && cause.kind !== 'no quorum'
+      ? cause.service.spec.name
+      : (checked.causeOf(failure).hop ?? (condition && serviceOf(condition)));
+  return service === undefined ? [] : withNeeds(swarm, [service]);
+}
+
+/** Equal for outages that have the same cause, and begin after the same injections and repairs. */
+function outageKey({ checked, failure, outage }: CheckedFailure): string {
+  const { session } = checked.run;
+  const { schedule, beganAt = 0 } = session.faults;
+  const cause = outage?.cause ?? checked.causes.of(failure);
+  const from = outage?.from ?? openOutageOf(session, failure)?.from;
+  const steps = schedule.faults.flatMap((fault) => [fault.start, endOf(fault)]);
+  const earlier = from === undefined ? [] : steps.filter((time) => beganAt + time <= from);
+  return `${earlier.length} ${cause && causeKeyOf(cause)}`;
 }
 
 function cacheKey(schedule: FaultSchedule, seed: string): string {
   return `${seed} ${scheduleText(schedule)}`;
 }
 
-function targetsOf({ faults }: FaultSchedule): readonly string[] {
-  return faults.flatMap(({ targets }) => targets);
+function targetsKey({ faults }: FaultSchedule): string {
+  return faults
+    .flatMap(({ targets }) => targets)
+    .sort(compareStrings)
+    .join();
 }
 
 /** Counts the other seeds that fail under the faults of a run. */

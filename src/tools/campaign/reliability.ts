@@ -16,7 +16,10 @@ import {
   type MayContinue,
   type ShrunkCounterexample,
 } from './counterexample.ts';
-import { certainSeeds, Reruns } from './odds.ts';
+import { isEnough, Reruns } from './odds.ts';
+
+/** How many failing seeds are repeated with another leader. */
+const leaderSeeds = 5;
 
 export interface ReliableCounterexample extends Counterexample {
   readonly odds: Odds | undefined;
@@ -31,7 +34,7 @@ export interface ReliableCounterexample extends Counterexample {
  *
  * For example, a crash of worker2 was shrunk on seed 7 from 120s to 75s, 53s and finally 42s. The choice
  * starts at 42s. Seed 1 fails with 42s, so the choice stays. Seed 2 passes even with 120s, perhaps because
- * worker2 runs no task there, so the choice stays again. Seed 3 passes with 42s but fails with 120s, so the
+ * its election is short, so the choice stays again. Seed 3 passes with 42s but fails with 120s, so the
  * choice moves to the next candidate that fails on seed 3: 53s. If no later seed needs more, 53s is confirmed
  * on seed 7 with all properties monitored, and is then run on the other seeds to count how many fail. If
  * the confirmation does not fail in the same way, the result keeps 42s.
@@ -46,12 +49,17 @@ export async function mostReliable(
   let { schedule } = smallest;
   const candidates = [schedule, ...smallest.larger.filter((each) => faultsKey(each) === faultsKey(schedule))];
   const failing: string[] = [];
-  for (const [i, other] of reruns.seeds.entries()) {
-    if (!(await mayContinue(reruns.events)) || (await reruns.run(schedule, other)).seed !== other) break;
-    const fails = async (candidate: FaultSchedule) => (await reruns.run(candidate, other)).fails;
+  let counted = 0;
+  for (const other of reruns.seeds) {
+    if (isEnough(counted, failing.length) || !(await mayContinue(reruns.events))) break;
+    const rerun = await reruns.run(schedule, other);
+    if (rerun.seed !== other) break;
+    if (rerun.outcome === 'skipped') continue;
+    counted += 1;
+    const fails = (candidate: FaultSchedule) => reruns.fails(candidate, other);
     if (!(await fails(schedule)) && !(await fails(candidates.at(-1) ?? schedule))) continue;
     for (schedule of candidates.slice(candidates.indexOf(schedule))) if (await fails(schedule)) break;
-    if (failing.push(other) === certainSeeds && i + 1 === certainSeeds) break;
+    failing.push(other);
   }
   const longer =
     schedule === smallest.schedule ? undefined : await confirm(subject, { ...smallest, seed, schedule });
@@ -95,12 +103,12 @@ async function leaderNote(
     until: (schedule.until ?? 0) + quietPeriod,
     races: delayedRaces(schedule, quietPeriod),
   };
-  if (faults.isDuringWorkload || !(await reruns.run(delayed, beginning.seed)).fails)
+  if (faults.isDuringWorkload || !(await reruns.fails(delayed, beginning.seed)))
     return `It may depend on who leads: ${leader} does here, and no other leader was tried.`;
-  const seeds = failing.slice(0, certainSeeds);
+  const seeds = failing.slice(0, leaderSeeds);
   let failed = 0;
   for (const each of seeds)
-    if ((await reruns.run({ ...delayed, leaders: [{ manager, start: 0 }] }, each)).fails) failed += 1;
+    if (await reruns.fails({ ...delayed, leaders: [{ manager, start: 0 }] }, each)) failed += 1;
   if (2 * failed >= seeds.length) return undefined;
   return `It depends on who leads: ${leader} does here. If ${manager} does, it fails in ${failed} of ${seeds.length} failing seeds.`;
 }

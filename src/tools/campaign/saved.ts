@@ -10,7 +10,7 @@ import { parseProperty } from '../../lab/properties/conditions/parse.ts';
 import { servicesBehind } from '../../lab/properties/dependencies.ts';
 import { limitOf } from '../../lab/properties/stated-property.ts';
 import { type FaultSource, withRaces } from '../../lab/session/faults/injector.ts';
-import { type FaultSchedule, parseSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
+import { parseSchedule, type ScheduledFault } from '../../lab/session/faults/schedule.ts';
 import { type LostZone, withZoneLabels } from '../../lab/session/faults/zones.ts';
 import { harmlessExcept } from '../../lab/session/races.ts';
 import type { Session } from '../../lab/session/session.ts';
@@ -83,7 +83,7 @@ export function withSelectors(
 type AimedFaults = Pick<SavedCounterexample, 'faults' | 'hit'>;
 
 /** Puts zones in the place of their machines. */
-export function withZones(
+function withZones(
   { faults: given, hit: byMachine = {} }: AimedFaults,
   lost: readonly LostZone[],
 ): Required<AimedFaults> {
@@ -105,17 +105,9 @@ export function fromSaved(saved: SavedCounterexample): FaultSource {
   const harmless = harmlessExcept(saved.races ?? []).filter(({ name }) =>
     races.every((set) => set.name !== name),
   );
-  return aimedFaults({ ...schedule, races: [...harmless, ...races] }, saved, propertyOf(saved.property));
-}
-
-/** Which services the faults follow, and which machines they may hit. */
-type Aim = Pick<SavedCounterexample, 'hit' | 'targets' | 'spare'>;
-
-/** @param savedProperty the faults last as much longer as its limit has been raised */
-export function aimedFaults(schedule: FaultSchedule, aim: Aim, savedProperty?: Property): FaultSource {
-  return withRaces(schedule.races ?? [], function* (injector, session) {
-    injector.requests.plan(schedule.requestFaults ?? []);
-    const retarget = targetMapper(session, aim, schedule.faults);
+  const savedProperty = propertyOf(saved.property);
+  return withRaces([...harmless, ...races], function* (injector, session) {
+    const retarget = targetMapper(session, saved, schedule.faults);
     const extraTime = savedProperty === undefined ? 0 : raiseOfLimit(savedProperty, session);
     const planned = schedule.faults.map((fault) => ({
       ...fault,
@@ -154,7 +146,7 @@ export function savedOutcome(saved: SavedCounterexample, checked: CheckedRun): S
  */
 function targetMapper(
   { swarm, faults: { unmatchedSelectors } }: Session,
-  saved: Aim,
+  saved: SavedCounterexample,
   faults: readonly ScheduledFault[],
 ): (target: string) => readonly string[] {
   const hit = new Map(Object.entries(saved.hit ?? {}));

@@ -27,12 +27,31 @@ export interface Advice {
   readonly noFix?: string | undefined;
 }
 
-/** How many other seeds fail under the same faults. Part of the JSON of searches, so the keys are fixed. */
+/** How many other seeds fail in the same situation. Part of the JSON of searches, so the keys are fixed. */
 export interface Odds {
+  /** The seeds that fail with the same cause. */
   readonly failed: number;
+  /** The seeds that were counted, because they have the situation. */
   readonly seeds: number;
+  /** The seeds that violate the same property with another cause, or in another outage. Absent if none does. */
+  readonly failedOtherwise?: number;
+  /** What the last fault, and those that overlap it, hit with every counted seed. Absent if they hit no machine. */
+  readonly situation?: Situation;
   /** Set if these services ran on other machines with some seeds, and the faults followed them. */
   readonly aimedAt?: readonly string[];
+}
+
+/** What faults hit. Part of the JSON of searches, so the keys are fixed. */
+export interface Situation {
+  /** The role of each machine. */
+  readonly machines: readonly ('leader' | 'follower' | 'worker')[];
+  /** Their tasks of the failed service, and of the services that it needs. `version` is set during an update. */
+  readonly tasks: readonly {
+    readonly service: string;
+    readonly count: number;
+    readonly version?: 'old' | 'new';
+    readonly state?: 'starting' | 'stopping';
+  }[];
 }
 
 export interface RunFailure extends StepErrors, Advice {

@@ -41,6 +41,8 @@ export interface OutageLength {
 }
 
 export interface WholeOutage {
+  /** When it began, in microseconds of virtual time. */
+  readonly from: number;
   readonly length: OutageLength;
   /** What took most of its time. */
   readonly cause: Cause | undefined;
@@ -214,6 +216,7 @@ class Follower {
       const seconds = (to - from) / second;
       const needsNoRepair = hasFaults(swarm) && !hasRepairBetween(world, from, to);
       return {
+        from,
         length: { seconds, isOver: true, ...(needsNoRepair && { needsNoRepair }) },
         cause: longestCause(this.#readings),
         election: await this.#election(world, from, to),
@@ -229,6 +232,7 @@ class Follower {
     const isEndless = this.#isEndless && to === undefined;
     const seconds = (world.now - from) / second;
     return {
+      from,
       length: { seconds, isOver: false, ...(isEndless && { isEndless }), ...(repair && { repair }) },
       cause,
       world,

@@ -1,9 +1,10 @@
 // The rows of a failure that say how long its outage lasts, and how many seeds fail.
 
+import { groupsOf } from '../../lab/base/groups.ts';
 import { count, listOf } from '../../lab/base/wording.ts';
 import { timeText } from '../../lab/session/faults/schedule.ts';
 import { second } from '../../simulation/model/duration.ts';
-import type { Odds, RunFailure } from '../diagnosis/diagnose.ts';
+import type { Odds, RunFailure, Situation } from '../diagnosis/diagnose.ts';
 import type { WholeOutage } from '../diagnosis/outage.ts';
 import { type Row, row } from './report.ts';
 
@@ -42,8 +43,31 @@ function outageText({ length, cause }: WholeOutage): string {
   return `until ${awaited}${repair.seconds < 1 ? '' : `, and then ${secondsText(repair.seconds)} more`}`;
 }
 
-function oddsText({ failed, seeds, aimedAt }: Odds): string {
+function oddsText({ failed, seeds, failedOtherwise, situation }: Odds): string {
   const isRare = seeds >= minSeedsForRare && failed <= rareShare * seeds;
-  const aim = aimedAt === undefined ? '' : ` if the fault is aimed at ${listOf(aimedAt, maxNames)}`;
-  return `${isRare ? 'rare: ' : ''}${failed} of ${count(seeds, 'other seed')} ${failed === 1 ? 'fails' : 'fail'}${aim}`;
+  const fail = (n: number): string => (n === 1 ? 'fails' : 'fail');
+  return [
+    isRare ? 'rare: ' : '',
+    `${failed} of ${count(seeds, 'rerun')} with other timing ${fail(failed)} this way`,
+    situation ? ` when the fault hits ${situationText(situation)}` : '',
+    failedOtherwise ? `; ${failedOtherwise} more ${fail(failedOtherwise)} in another way` : '',
+  ].join('');
+}
+
+/** Such as `the leader while it runs 1 new task of web (starting) and no task of db`. */
+function situationText({ machines, tasks }: Situation): string {
+  const roles = groupsOf(machines, (role) => role).map(([role, ...others]) => {
+    const noun = role === 'follower' ? 'non-leading manager' : role;
+    return role === 'leader'
+      ? 'the leader'
+      : others.length === 0
+        ? `a ${noun}`
+        : count(others.length + 1, noun);
+  });
+  const hosted = tasks.map(({ service, count: n, version, state }) => {
+    const noun = version === undefined ? 'task' : `${version} task`;
+    return `${n === 0 ? `no ${noun}` : count(n, noun)} of ${service}${state ? ` (${state})` : ''}`;
+  });
+  if (hosted.length === 0) return listOf(roles);
+  return `${listOf(roles)} while ${machines.length === 1 ? 'it runs' : 'they run'} ${listOf(hosted)}`;
 }

@@ -26,6 +26,8 @@ import type { CommandError } from './workload.ts';
 export interface CheckOptions extends TestOptions {
   /** A run with more events is stopped, and fails with `the run ends`. */
   readonly maxEvents?: number;
+  /** Asked after each event. True stops the run in the same way. */
+  readonly stopsWhen?: (session: Session) => boolean;
   /** Which machines the test lets its faults hit. It decides which zones a run reports as lost. */
   readonly scope?: FaultScope | undefined;
   /** The only property to monitor, which is much faster if others send requests. Default: all. */
@@ -108,7 +110,7 @@ export const workloadSucceeds = 'the workload succeeds';
 /** @throws as `runTest` */
 export async function checkTest(
   test: Test,
-  { maxEvents, scope = {}, focus, ...options }: CheckOptions = {},
+  { maxEvents, stopsWhen, scope = {}, focus, ...options }: CheckOptions = {},
 ): Promise<CheckedRun> {
   const failed: FailedCommand[] = [];
   const reported = new Map<PropertyFailure, ReportedCause>();
@@ -125,7 +127,8 @@ export async function checkTest(
       if (focus !== undefined) session.properties.isMonitored = (property) => property === focus;
       counter.watch(session);
       session.onWorldReplaced(() => counter.watch(session));
-      if (maxEvents !== undefined) stopAfter(session, maxEvents);
+      if (maxEvents !== undefined) stopWhen(session, ({ swarm }) => swarm.world.handled > maxEvents);
+      if (stopsWhen !== undefined) stopWhen(session, stopsWhen);
       causes.watch(session);
       // The swarm goes on changing after a violation, so the cause is read at once.
       session.properties.onFailure = (failure, probed) =>
@@ -195,9 +198,9 @@ function hasStoppingEngine({ swarm }: Session): boolean {
   return swarm.machines.some(({ name }) => swarm.memoryOf(name)?.shutdown !== undefined);
 }
 
-function stopAfter(session: Session, events: number): void {
+function stopWhen(session: Session, isOver: (session: Session) => boolean): void {
   const handled = (): void => {
-    if (session.swarm.world.handled > events) throw new TooLong();
+    if (isOver(session)) throw new TooLong();
   };
   session.swarm.watch({ handled });
   session.onWorldReplaced(() => session.swarm.watch({ handled }));

@@ -129,8 +129,8 @@ describe('a value of the user', () => {
     const setup = (lab: Lab): void => lab.expect('it fails', seeds.add(lab.seed).size === 0);
     const swarms = fc.noBias(fc.nat()).chain(() => plans({ cluster, setup }));
     await expect(holds().assert(swarms, { seed: 1 })).rejects.toThrow('Shrunk 1 time');
-    // The first five seeds give the odds.
-    expect([...seeds].filter((seed) => !/^[1-5]$/.test(seed))).toHaveLength(1);
+    // The first ten seeds give the odds.
+    expect([...seeds].filter((seed) => !/^([1-9]|10)$/.test(seed))).toHaveLength(1);
   });
 
   test('is shrunk if only an obligation fails', async () => {

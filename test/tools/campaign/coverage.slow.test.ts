@@ -93,7 +93,7 @@ test('a stack file is deployed, and its replay command names the stack', async (
   const { code, out } = await campaign(file, 1, flags);
   expect(code).toBe(1);
   expect(out).toMatch(/swarmlab run \S+shop.yml .*--name shop .*--faults 'crash worker2 at/);
-  expect(out).toContain('5 of 5 other seeds fail');
+  expect(out).toContain('10 of 10 reruns');
   expect(readFileSync(html, 'utf8')).toContain('long loss');
 });
 
@@ -108,7 +108,7 @@ describe('a counterexample', () => {
       property: ['web.running >= 1 within 30s'],
       faultKinds: ['crash'],
     });
-    expect(out).toContain('5 of 5 other seeds fail');
+    expect(out).toContain('10 of 10 reruns');
     const [, seconds] = /--faults 'crash worker1 at 0s for ([\d.]+)s'/.exec(out) ?? [];
     expect(Number(seconds)).toBeLessThanOrEqual(31);
   });

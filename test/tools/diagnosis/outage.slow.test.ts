@@ -207,9 +207,9 @@ describe('the odds', () => {
   const script = [small, create];
   const property = 'web.running >= 1 within 5s';
   const certain =
-    /outage [12]\ds, and it needs no repair odds 5 of 5 other seeds fail if the fault is aimed at web/;
+    /outage [12]\ds, and it needs no repair odds 10 of 10 reruns with other timing fail this way when the fault hits a worker while it runs 1 task of web/;
 
-  test('stop after five failures, and follow the service', async () => {
+  test('stop after ten failures, and follow the service', async () => {
     expect(await report(script, 'campaign', '--property', property, ...search)).toMatch(certain);
   });
 
@@ -232,7 +232,7 @@ describe('the odds', () => {
       { numRuns: 1, seed: 1 },
     );
     expect(unwrapped(String(await test.catch(inspect)))).toMatch(
-      /outage [12]\ds, and it needs no repair odds 5 of 5/,
+      /outage [12]\ds, and it needs no repair odds 10 of 10/,
     );
   });
 
@@ -255,7 +255,7 @@ describe('the odds', () => {
       'sleep 60',
     ];
     const text = await report(update, 'campaign', '--property', 'web.running >= 3', ...search);
-    const [, failed] = /race .* odds (?:rare: )?(\d+) of 20 other seeds/.exec(text) ?? [];
+    const [, failed] = /race .* odds (?:rare: )?(\d+) of 20 reruns/.exec(text) ?? [];
     expect(Number(failed)).toBeLessThan(10);
     expect(text.includes('rare:')).toBe(Number(failed) <= 2);
   });
@@ -267,7 +267,7 @@ describe('the odds', () => {
       folder,
     );
     expect(JSON.parse(out.trim().split('\n').at(-1) ?? '').counterexamples).toMatchObject([
-      { property, outage: { isOver: true, needsNoRepair: true }, odds: { failed: 5, seeds: 5 } },
+      { property, outage: { isOver: true, needsNoRepair: true }, odds: { failed: 10, seeds: 10 } },
     ]);
     const { properties } = await tolerance(`${folder}/pinned.sh`, {
       seeds: [1],
@@ -276,7 +276,7 @@ describe('the odds', () => {
       properties: ['db.running >= 1 within 2m'],
     });
     expect(properties[0]?.counterexamples).toMatchObject([
-      { outage: { isOver: false, repair: { machines: ['worker1'] } }, odds: { failed: 5, seeds: 5 } },
+      { outage: { isOver: false, repair: { machines: ['worker1'] } }, odds: { failed: 10, seeds: 10 } },
     ]);
   });
 });

@@ -23,7 +23,7 @@ describe('a campaign', () => {
     expect(text).toMatch(/FAILED \S+pinned.sh: 2 of 2 seeds, 1 cause 2 seeds: 0 passed, 2 failed/);
     const [run, play] = [/swarmlab run .*/, /swarmlab play .*/].map((command) => command.exec(out)?.[0]);
     for (const part of [`repeat ${run}`, `watch ${play}`, 'The last events']) expect(text).toContain(part);
-    expect(text).toMatch(/fault crash of worker1 for 30s .* 5 of 5 other seeds fail/);
+    expect(text).toMatch(/fault crash of worker1 for 30s .* 10 of 10 reruns/);
     expect(text).toContain('replicas of db down to 0 of 1 running');
     expect(text).toContain('requests Not measured: no requests were sent');
     expect(text).toContain('no fault hit manager1, manager2 and manager3');

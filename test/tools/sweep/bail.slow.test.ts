@@ -55,8 +55,9 @@ test('a campaign plans no further seed, and each format says what was not tried'
   const { runs } = await countWork(async () => {
     lines = jsonLines((await swarmlab('campaign pinned.sh --bail --json --junit a.xml --html a.html')).out);
   });
-  // The baseline, the planner's run, the case, the timeline of the page, and seven for the outage and the odds.
-  expect(runs).toBeLessThanOrEqual(11);
+  // The baseline, the planner's run, the case, the timeline of the page, two for the outage, and for the odds
+  // one to find each seed's placement and ten reruns.
+  expect(runs).toBeLessThanOrEqual(4 + 2 + 11 + 10);
   expect(lines).toMatchObject([
     { seed: '1', passed: false, schedule: expect.stringContaining('crash worker2') },
     {

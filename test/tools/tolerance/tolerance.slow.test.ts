@@ -166,7 +166,7 @@ describe('after `lab faults begin`', () => {
     expect(report.properties[1]?.counterexamples[1]?.cause).toContain(
       'line 3 fails because of a fault: it still waits',
     );
-    expect(report.properties[1]?.counterexamples[1]?.odds).toEqual({ failed: 5, seeds: 5 });
+    expect(report.properties[1]?.counterexamples[1]?.odds).toMatchObject({ failed: 10, seeds: 10 });
   });
 });
 
