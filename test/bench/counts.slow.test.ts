@@ -22,10 +22,10 @@ test.each(Object.entries(searches))('%s makes no run twice, and meets its budget
 });
 
 // Outcomes travel between processes as data, so shrinking starts with the failed run and the run without faults.
-// Its result is confirmed with all properties, and here one run for the odds happens to equal a random run.
-test('a campaign that fails repeats only four runs for its report', async () => {
+// Its result is confirmed with all properties.
+test('a campaign that fails repeats only three runs for its report', async () => {
   await captured(async () => {
-    expect((await workOf(failingSearch)).repeatedRuns).toBe(4);
+    expect((await workOf(failingSearch)).repeatedRuns).toBe(3);
     return 0;
   });
 });
