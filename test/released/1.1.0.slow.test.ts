@@ -134,7 +134,7 @@ describe('the split vote of seed 47 still violates its property', () => {
   test('in a session that was saved before the crash', async () => {
     const lines = await shell(
       'rare-session.json',
-      'lab seed; lab crash manager1; sleep 23; lab leader || echo none\n',
+      'lab seed; lab crash manager1; sleep 23; lab expect leader 2> /dev/null || echo none\n',
     );
     expect(lines).toEqual(expect.arrayContaining(['47', 'none']));
   });

@@ -45,7 +45,7 @@ export const migrations: readonly Migration[] = [
   markLegacySeeds,
 ];
 
-/** Format 18 derives other streams from a seed, so earlier seeds get the suffix that keeps their runs. */
+/** Format 18 derives other streams from a seed, so earlier seeds get the suffix that keeps their runs. Its other changes only add. */
 function markLegacySeeds(session: Fields): void {
   const lasting = fieldsOf(fieldsOf(fieldsOf(session, 'swarm'), 'world'), 'lasting');
   const given = rowsOf(lasting, 'journal').map((entry) => fieldsOf(entry, 'input').fault);
