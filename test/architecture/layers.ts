@@ -82,7 +82,7 @@ const corePackages: ReadonlyMap<string, readonly string[]> = new Map([
   ['immer', ['store', 'manager']],
   ['seedrandom', ['sim']],
   ['@noble/hashes/sha2.js', ['sim', 'model']],
-  ['@noble/hashes/utils.js', ['model']],
+  ['@noble/hashes/utils.js', ['sim', 'model']],
   ['fflate/browser', ['text']],
   // Compose files.
   ['yaml', ['docker']],

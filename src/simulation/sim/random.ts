@@ -3,6 +3,7 @@
 // stream's state is four integers.
 
 import { sha256 } from '@noble/hashes/sha2.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 import seedrandom from 'seedrandom';
 import { assert } from './assert.ts';
 import { isLegacySeed, plainSeed } from './seed.ts';
@@ -52,14 +53,21 @@ class Xor128Stream implements Stream {
   }
 }
 
-const encoder = new TextEncoder();
+function legacyGenerator(seed: string, name: string): seedrandom.StatefulPRNG<StreamState> {
+  return seedrandom.xor128(`${seed}/${name}`, { state: true });
+}
+
+/** A stream that has the same numbers in every release. Use only one for a seed, because two are correlated. */
+export function stableStream(seed: string, name: string): Stream {
+  return new Xor128Stream(legacyGenerator(seed, name), () => {});
+}
 
 /**
  * xor128 is linear, and so is its own way of turning a text into a state. Two names would then give streams that
  * differ by the same mask for every seed. A hash that is not linear makes them independent.
  */
 function hashedState(text: string): StreamState {
-  const words = new DataView(sha256(encoder.encode(text)).buffer);
+  const words = new DataView(sha256(utf8ToBytes(text)).buffer);
   return { x: words.getInt32(0), y: words.getInt32(4), z: words.getInt32(8), w: words.getInt32(12) };
 }
 
@@ -109,7 +117,7 @@ export class Streams {
 
   #generatorOf(name: string, steps = 0): seedrandom.StatefulPRNG<StreamState> {
     const generator = isLegacySeed(this.#seed)
-      ? seedrandom.xor128(`${plainSeed(this.#seed)}/${name}`, { state: true })
+      ? legacyGenerator(plainSeed(this.#seed), name)
       : seedrandom.xor128('', { state: hashedState(JSON.stringify([this.#seed, name])) });
     for (let i = 0; i < steps; i++) generator.int32();
     return generator;

@@ -3,6 +3,7 @@
 import type { PropertyFailure } from '../../lab/properties/failure.ts';
 import { scheduleText } from '../../lab/session/faults/schedule.ts';
 import type { Plan } from '../../lab/session/plan/plan.ts';
+import { readSeed } from '../../lab/session/seed-format.ts';
 import { plainSeed } from '../../simulation/sim/seed.ts';
 import type { CheckedRun } from '../run/check-test.ts';
 import {
@@ -44,7 +45,7 @@ export function isSaved(outcome: SeedOutcome): boolean {
 
 /** The seed that repeats a failed run. If an earlier release made or saved the run, only its plan says so. */
 export function replaySeed({ seed, plan }: SeedOutcome): string {
-  return plan !== undefined && plainSeed(plan.seed) === seed ? plan.seed : seed;
+  return plan !== undefined && plainSeed(plan.seed) === seed ? readSeed(plan.seed, plan.seedFormat) : seed;
 }
 
 /**

@@ -1,7 +1,6 @@
 // The final test: questions of the lessons and exercises, drawn by a seed, and its score.
 
-import { Streams } from '../../simulation/sim/random.ts';
-import { legacySeed } from '../../simulation/sim/seed.ts';
+import { stableStream } from '../../simulation/sim/random.ts';
 import { type CourseName, courseName, linkedEntry } from './course.ts';
 import { inlinesIn, isExercise, type Lesson, type Position, questionOf } from './lesson.ts';
 import type { PlayerState } from './player.ts';
@@ -40,7 +39,7 @@ const seedCount = 1_000;
 /** The questions come first, in the order of the course. */
 export function drawTest(course: readonly CourseName[], seed: string): FinalTest {
   // A link to a test has only its seed, and must give the same items in every release.
-  const random = new Streams(legacySeed(seed), () => {}).stream('final-test');
+  const random = stableStream(seed, 'final-test');
   const draw = (isExercise: boolean, count: number): CourseName[] => {
     const rest = course.filter((entry) => entry.isExercise === isExercise);
     while (rest.length > count) rest.splice(random.draw(rest.length), 1);

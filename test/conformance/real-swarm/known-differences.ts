@@ -18,6 +18,8 @@ const STALLED_LOOKUPS = 'lookups of the registry stalled for up to 5 s in the fi
 const NOT_REPEATED = 'cause unknown: one real trial gave it, and a second recording did not';
 const SLOW_RECOVERY =
   'a leader that was away for over 53 s can reconnect late and force an election, as real ones do in minute-away';
+const DURING_TRANSFER =
+  'the real second update came after the transfer of the leadership, and here it often comes during it';
 const UNKNOWN = 'cause unknown';
 const FAILING_TASKS = ['engine-restart | overlay task runs after', 'engine-restart | rejected overlay tasks'];
 
@@ -39,13 +41,6 @@ export function knownCause(script: string, { what, missing, isUsual }: Compariso
 
 const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
-    script: 'mesh-under-faults',
-    cause: 'only a quarter of the seeds lose requests, and the rollback was recorded on a slow machine',
-    observations: ['section 11 (## start-first to a crash, with a rollback)'],
-    missing: [],
-    isUnusual: true,
-  },
-  {
     script: 'updates-drain-101',
     cause: STALLED_LOOKUPS,
     observations: ['b2 exits-later global stop-first rollback 1 0s 0 drain'],
@@ -64,13 +59,6 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
     cause: STALLED_LOOKUPS,
     observations: ['b0 missing 3 stop-first rollback 2 4s 0 drain'],
     missing: ['rollback_completed, slots hit 2, old running 2, running 2'],
-  },
-  {
-    script: 'updates-leader-103',
-    cause: SLOW_RECOVERY,
-    observations: ['never'],
-    missing: [],
-    isUnusual: true,
   },
   {
     script: 'updates-leader-104',
@@ -118,76 +106,83 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     script: 'updates-leader-203',
-    cause: NOT_REPEATED,
-    observations: ['a4 bad-mount 3 stop-first rollback 1 0s 0.4 second-update-after-3s'],
-    missing: ['completed, slots hit 3, old running 0, running 2'],
-  },
-  {
-    script: 'updates-leader-203',
-    cause: 'the scale-down removed only the old task of a slot that the updater was replacing at that moment',
+    cause: 'the scale-down met the updater while it replaced a slot, or just as it finished',
     observations: ['a6 good 2 start-first rollback 1 0s 0 scale-to-1-after-1s'],
-    missing: ['none, slots hit 2, old running 0, running 2'],
-  },
-  {
-    script: 'updates-leader-203',
-    cause: SLOW_RECOVERY,
-    observations: ['never'],
-    missing: [],
-    isUnusual: true,
-  },
-  {
-    script: 'updates-leader-204',
-    cause: SLOW_RECOVERY,
-    observations: [
-      'never',
-      'Error response from daemon',
-      'docker',
-      'Usage',
-      "See 'docker service rm --help' for more information",
+    missing: [
+      'none, slots hit 2, old running 0, running 2',
+      'completed, slots hit 1, old running 0, running 1',
     ],
-    missing: [],
-    isUnusual: true,
-  },
-  {
-    script: 'updates-history-303',
-    cause:
-      'with one seed, the leader is lost before it has reached a returned manager, whose old log then delays the election',
-    observations: ['never'],
-    missing: [],
-    isUnusual: true,
-  },
-  {
-    script: 'updates-history-304',
-    cause: 'the update has over twelve outcomes here, and this one occurs in about one of 100 trials',
-    observations: ['b4 exits-later 3 start-first rollback 1 4s 0.4 lost-leader'],
-    missing: ['rollback_completed, slots hit 2, old running 1, running 1'],
-    isUnusual: true,
   },
   {
     script: 'updates-history-305',
     cause: UNKNOWN,
     observations: ['a5 good 4 stop-first rollback 1 0s 0 lost-leader'],
     missing: ['completed, slots hit 4, old running 0, running 4'],
+    isUnusual: true,
+  },
+  {
+    script: 'updates-history-305',
+    cause: SLOW_RECOVERY,
+    observations: ['never'],
+    missing: [],
+    isUnusual: true,
+  },
+  {
+    script: 'late-return',
+    cause: 'one of 32 real trials gave it, and so do 6 of the 176 trials of the seeds 2 to 45',
+    observations: ['3 managers, late return | no leader after the return'],
+    missing: ['25 to 60 s'],
+  },
+  {
+    script: 'late-return',
+    cause: SLOW_RECOVERY,
+    observations: ['Error response from daemon'],
+    missing: [],
+    isUnusual: true,
+  },
+  {
+    script: 'history-restarts',
+    cause: 'the reaper deletes either of two tasks (R-O137), and chose the same in all three real trials',
+    observations: ['limit 1, the manager restarts | tasks of killed'],
+    missing: [],
+    isUnusual: true,
+  },
+  {
+    script: 'health-test',
+    cause:
+      'the state is up to 2 s younger here, because a pull takes 1 to 3 s and the registry of the rig is local',
+    observations: [37, 38, 39].map((seconds) => `state Starting ${seconds} seconds ago`),
+  },
+  {
+    script: 'snapshot-leader',
+    cause: 'the files of snapshots are not simulated',
+    observations: ['before | snapshots on m1', 'two managers join | m2 has a snapshot'],
+  },
+  {
+    script: 'snapshot-leader',
+    cause:
+      'in one of three real trials, a task without a restart was lost with its node, which one of 20 seeds gives with another count of agents',
+    observations: ['one of them leads | services'],
+  },
+  {
+    script: 'changes-1',
+    cause: DURING_TRANSFER,
+    observations: ['demote-two leader 0 | demote'],
+    missing: ['exit 1, Unknown raft: failed to process the request: node lost leader status'],
+    isUnusual: true,
+  },
+  {
+    script: 'changes-3',
+    cause: DURING_TRANSFER,
+    observations: ['demote-two leader 0 | demote'],
+    missing: [],
+    isUnusual: true,
   },
   {
     script: 'changes-3',
     cause: UNKNOWN,
     observations: ['demote-leave leader 0 | nodes'],
     missing: ['1 X Down 2 manager Ready Member 2 worker Ready'],
-  },
-  {
-    script: 'changes-1',
-    cause: NOT_REPEATED,
-    observations: ['demote-two leader 0 | demote'],
-    missing: ['exit 1, Unknown raft: failed to process the request: node lost leader status'],
-  },
-  {
-    script: 'changes-2',
-    cause:
-      'the real second update came after the transfer of the leadership, and here it often comes during it',
-    observations: ['demote-two leader 0 | demote'],
-    missing: [],
-    isUnusual: true,
   },
   {
     script: 'changes-in-faults-2',
@@ -198,13 +193,6 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
       '1 X Ready Member 1 manager Ready 1 manager Unknown Member 1 worker Ready 1 worker Unknown',
       '1 X Ready Member 2 manager Ready Member 2 worker Ready',
     ],
-    isUnusual: true,
-  },
-  {
-    script: 'changes-in-faults-2',
-    cause: 'the election after a lost quorum can outlast the script, which no real one of four did',
-    observations: ['cut-demote-other follower 0 | nodes:', 'xargs'],
-    missing: [],
     isUnusual: true,
   },
   {

@@ -1,14 +1,13 @@
 // Seeded random choices.
 
-import { type Stream, Streams } from '../../../../src/simulation/sim/random.ts';
-import { legacySeed } from '../../../../src/simulation/sim/seed.ts';
+import { type Stream, stableStream } from '../../../../src/simulation/sim/random.ts';
 
 export class Dice {
   readonly #stream: Stream;
 
   constructor(seed: string) {
-    // A recorded script is named after its seed. It draws from one stream, so it loses nothing by the earlier derivation.
-    this.#stream = new Streams(legacySeed(seed), () => {}).stream('script');
+    // A recorded script is named after its seed.
+    this.#stream = stableStream(seed, 'script');
   }
 
   /** Both bounds are included. */
