@@ -39,7 +39,8 @@ export function addressBook<T extends WorldTypes>(
     const host = hosts.get(name);
     return (host && program.addressOf?.(host.config)) ?? '';
   };
-  const hostAt = (ip: string) => [...hosts.keys()].find((name) => current(name) === ip);
+  // A host without an address, such as the registry, is at none.
+  const hostAt = (ip: string) => [...hosts.keys()].find((name) => ip !== '' && current(name) === ip);
   const isKnown = (ip: string): boolean =>
     [...hosts.values()].some(
       ({ config, formerAddresses }) => program.addressOf?.(config) === ip || formerAddresses?.includes(ip),
