@@ -128,7 +128,7 @@ describe('a session of format 1 with a part cut out is refused', () => {
   test.each([
     ['its swarm', cut((file) => delete file.swarm), 'its part "swarm" is missing'],
     ['its machines', cut((file) => delete file.swarm.shape), 'its part "shape" is missing'],
-    ['its beginning', cut((file) => delete file.beginning.seed), 'its beginning'],
+    ['its beginning', cut((file) => delete file.beginning.cluster), 'its beginning'],
     ['the end of its world', cut((file) => file.swarm.world.containers.splice(2000)), 'parts of its world'],
     ['its clock', cut((file) => file.swarm.world.containers[0].o.splice(1, 1)), 'its part "now" is missing'],
     ['the hosts', cut((file) => file.swarm.world.containers[0].o.splice(5, 1)), 'parts of its world'],

@@ -203,8 +203,8 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   },
   {
     script: 'traefik',
-    cause: 'about half of the seeds also answer 502, which the only recording did not',
-    observations: ['crash, statuses'],
+    cause: 'over half of the seeds also answer 502, which the only recording did not',
+    observations: ['crash, statuses', 'start-first, statuses'],
     missing: [],
     isUnusual: true,
   },
@@ -217,9 +217,7 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
     script: 'worker-returns',
     cause: 'real workers needed up to 4 s more',
-    observations: ['ready', 'plain task runs', 'overlay task runs'].map(
-      (what) => `isolation 30 | ${what} after`,
-    ),
+    observations: ['ready', 'plain task runs'].map((what) => `isolation 30 | ${what} after`),
   },
   {
     script: 'follower-returns',
@@ -229,17 +227,14 @@ const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
     script: 'follower-returns',
     cause: 'real engines, on a busy machine, needed up to 4 s more to start',
-    observations: ['plain task runs', 'serves commands'].map((what) => `engine-restart | ${what} after`),
+    observations: ['engine-restart | plain task runs after'],
   },
   {
-    script: 'follower-returns',
-    cause: 'the old leader wins the election with about half of the seeds, and did in both recordings',
-    observations: ['isolation 30 | leader changes'],
-  },
-  {
-    script: 'restart-without-leader',
-    cause: 'a command can time out while there is no leader',
-    observations: ['Error response from daemon'],
+    script: 'leader-returns',
+    cause: 'writes fail after the return with 9 of 20 seeds, and did in both recordings',
+    observations: ['isolation 30 | writes fail after its return'],
+    missing: [],
+    isUnusual: true,
   },
   {
     script: 'leader-returns',

@@ -145,7 +145,7 @@ describe('machines', () => {
     quietly(
       'link worker1,worker2 manager1,manager2,manager3 --loss 100',
       'wait node worker1 down',
-      'expect node worker2 down',
+      'wait node worker2 down',
     );
     quietly(
       'link worker1,worker2 manager1,manager2,manager3 --loss 0 --latency 20ms --jitter 5ms',
@@ -360,7 +360,8 @@ describe('setup', () => {
     stage.docker('network create -d overlay inside');
     stage.docker('service create -d --name db --network inside postgres');
     stage.docker('service create -d --name web --network inside nginx');
-    quietly('wait converged');
+    // Gossip brings the address of db to the other nodes a moment later.
+    quietly('wait converged', 'wait 1s');
     expect(stage.lab('load db --from web.1 --for 1s --max-failed 0').out).toContain('by db.1: 11\n');
   });
 

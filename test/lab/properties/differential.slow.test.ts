@@ -207,6 +207,15 @@ const outages = fc.record({
   operator: fc.constantFrom<Operator>('always', 'never'),
 });
 
+const crashLoop = {
+  seed: '1',
+  exitsAfter: '2s',
+  fault: 'kill web',
+  statedAt: 15,
+  within: 12,
+  operator: 'always',
+} as const;
+
 test('so do those of a property that is stated during an outage, or that a crash loop meets', async () => {
   const verdicts = new Set<string>();
   const check = fc.asyncProperty(
@@ -248,6 +257,6 @@ test('so do those of a property that is stated during an outage, or that a crash
       );
     },
   );
-  await fc.assert(check, { numRuns: caseCount(10, 100), endOnFailure: true });
+  await fc.assert(check, { numRuns: 1 + caseCount(10, 100), examples: [[crashLoop]], endOnFailure: true });
   expect(verdicts).toEqual(new Set(['held', 'violated', 'crashes soon', 'when it was stated']));
 });

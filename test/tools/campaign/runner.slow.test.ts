@@ -150,10 +150,12 @@ test('every shrunk counterexample replays as the same violation, and needs each 
       }
     }),
     {
-      numRuns: 15,
+      numRuns: 17,
       examples: [
         [fragile, '1'],
         [fragile, '2'],
+        [fragile, '3'],
+        [fragile, '4'],
       ],
     },
   );

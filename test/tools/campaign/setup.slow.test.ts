@@ -42,7 +42,11 @@ test.each([
     "export default { title: 't', cluster: { managers: 3 }, script: (lab) => void lab.service.create('web', { image: 'nginx' }) };",
   ],
 ])('%s runs under faults', async (name, text) => {
-  const { run } = await prepare(name, text, { properties: ['eventually web.running >= 1'] });
+  // Some other kinds of fault do not apply to a single machine.
+  const { run } = await prepare(name, text, {
+    properties: ['eventually web.running >= 1'],
+    faults: { kinds: ['crash'] },
+  });
   const { passed, faults, properties } = await run('2');
   expect([passed, properties]).toMatchObject([true, [{ wasTrue: true, sawFault: true }]]);
   expect(faults?.total).toBeGreaterThan(0);
@@ -115,7 +119,7 @@ test('a recording keeps its seed, and only its faults differ', async () => {
     properties: ['managers 9'],
   });
   const [one, other] = [await run('1'), await run('2')];
-  expect([one.plan?.seed, other.plan?.seed]).toEqual(['7', '7']);
+  expect([one.plan?.seed, other.plan?.seed]).toEqual(['7@1.1', '7@1.1']);
   expect(one.schedule).not.toBe(other.schedule);
 });
 

@@ -222,6 +222,6 @@ test('the host paths that the check supplies do not change the winner of a race'
     ...{ database: postgres, source: '/srv/rows', isPinned: false },
     ...{ image: 'nginx', replicas: 2, isChecked: true, condition: 'any' },
   });
-  const harm = await agreedHarm(stacks, { kind: 'daemon-restart', victim: 'data_db', seed: '31' });
+  const harm = await agreedHarm(stacks, { kind: 'daemon-restart', victim: 'data_db', seed: '31@1.1' });
   expect(harm).toBe('down for a time');
 });

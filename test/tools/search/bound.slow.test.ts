@@ -205,8 +205,11 @@ test.runIf(isFullRun)(
 
 test('a violation with a seed outside the campaign is reported, also by a merge', async () => {
   const flags = { seeds: ['1001', '1002'], targets: ['workers'], faultKinds: ['crash'] } as const;
-  const lines = oneReplica(2, 21_500);
-  expect((await campaign(lines, flags)).text).toMatch(/--seed \d{1,3} /);
+  const lines = oneReplica(2, 21_000);
+  expect(await campaign(lines, flags)).toMatchObject({
+    code: 1,
+    text: expect.stringMatching(/--seed \d{1,3} /),
+  });
   const file = await shardFile(2, (shard) => campaign(lines, { ...flags, shard, json: true }));
   expect((await captured(() => mergeCommand([file], { json: true }))).code).toBe(1);
 });

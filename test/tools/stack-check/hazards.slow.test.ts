@@ -92,7 +92,7 @@ test('a second restart of the same engine is named as such', async () => {
     stack('web: { image: app, deploy: { restart_policy: { condition: on-failure } } }'),
     ['engine restart'],
     // With this seed, the service survives the first restart.
-    { seed: '3' },
+    { seed: '3@1.1' },
   );
   expect(result.findings.map(({ when }) => when)).toEqual(['the engine of manager1 restarts twice']);
 });

@@ -89,7 +89,7 @@ describe('the time to start', () => {
 
 test('the default limit of the quorum waits for a long election, and not for a lost majority', async () => {
   const five = 'lab cluster --managers 5 --workers 3';
-  const rejoin = { seed: '42', faults: 'one-way manager5 at 6s for 1m30s' };
+  const rejoin = { seed: '42@1.1', faults: 'one-way manager5 at 6s for 1m30s' };
   expect(await run([five, property('has quorum within 1m')], rejoin)).toBe('failed');
   expect(await run([five, property('has quorum')], rejoin)).not.toBe('failed');
   for (const kind of ['crash', 'isolate']) {

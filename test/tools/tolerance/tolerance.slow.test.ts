@@ -240,7 +240,8 @@ test('a search tries the slow side of joining an overlay, and says when only tha
     'docker service create -q --name edge --mode global --network net --constraint node.role==worker app:1',
     "lab property 'edge.running >= 2 within 20s'",
   );
-  const report = await tolerance(file, { fault: 'daemon-restart', seeds: ['3'], upTo: 1 });
+  // With this seed, a node wins the race by itself.
+  const report = await tolerance(file, { fault: 'daemon-restart', seeds: ['3@1.1'], upTo: 1 });
   expect(report.minimalFailures).toEqual([['worker1'], ['worker2']]);
   expect(report.properties[0]?.counterexamples.map(({ faults }) => faults).join()).toContain('slow-joins at');
   expect(toleranceText(report, { verbose: true })).toContain('only when a node waits 30s to join an overlay');
