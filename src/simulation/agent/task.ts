@@ -98,7 +98,10 @@ export function recoverTask(
   const isEmpty = lines.length === 0 && !saved.has(taskContainerKey(task.id, 'layer'));
   if (task.spec.attachment !== undefined || at < TaskState.Ready || (isTerminal(at) && isEmpty)) return;
   const ran = at === TaskState.Running || isTerminal(at);
-  addContainer(state, recoverContainer(context, task, ran, lines));
+  const container = recoverContainer(context, task, ran, lines);
+  // The status of a task that has not started has no container ID, so its container and volumes get new names.
+  if (!ran) createAnonymousVolumes(context, container);
+  addContainer(state, container);
 }
 
 /**

@@ -57,16 +57,17 @@ test('R-R241: a manager rejects two tasks on an overlay as it starts, unless its
   expect(new Set(all)).toEqual(new Set(['2 0', '0 0']));
 });
 
-test('R-R240: a cut of 10 s marks about a quarter of the workers as down', async () => {
+// On real engines, 6 of 40 were (test/conformance/real-swarm/returns/short-cuts.1.txt).
+test('R-R240: a cut of 10 s marks some of the workers as down', async () => {
   const all = await outputs(
-    4,
+    8,
     `lab cluster --managers 1 --workers 20; sleep 400; from=$(date +%s)
     lab isolate worker{1..20}; sleep 10; lab heal; sleep 20
     docker events --since $from --until $(date +%s) --format '{{index .Actor.Attributes "state.new"}}' | grep -c down`,
   );
   const down = all.reduce((sum, each) => sum + Number(each), 0);
-  expect(down).toBeGreaterThan(8);
-  expect(down).toBeLessThan(32);
+  expect(down / 160).toBeGreaterThan(0.05);
+  expect(down / 160).toBeLessThan(0.3);
 });
 
 test('R-S47: a restart of the manager seldom places an outdated pending task', async () => {
@@ -136,4 +137,17 @@ test('R-N1: a worker that its peers suspect when it returns serves its ingress p
     sleep 5; curl -s worker5 >/dev/null && echo served`,
   );
   expect(all).toEqual(['served', 'served']);
+});
+
+test('a task that was ready when its machine lost power starts with its anonymous volume', async () => {
+  const [mounted] = await outputs(
+    1,
+    `lab cluster --managers 1 --workers 1
+    docker service create -q --name db --constraint node.role==worker --restart-delay 8s redis >/dev/null
+    docker -c worker1 kill $(docker -c worker1 ps -q) >/dev/null; sleep 5
+    lab crash worker1; lab restart worker1; sleep 20
+    volume=$(docker -c worker1 inspect --format '{{(index .Mounts 0).Name}}' $(docker -c worker1 ps -q))
+    docker -c worker1 volume ls -q | grep -c "$volume"`,
+  );
+  expect(mounted).toBe('1');
 });
