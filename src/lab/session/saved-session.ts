@@ -31,31 +31,31 @@ export const formatVersion = migrations.length + 1;
 
 /** Serializes a session. The checksum comes last, so a file without it is truncated. */
 export function sessionText(content: SessionContent): string {
-  const text = JSON.stringify(content);
-  const sortedChecksum = sortedChecksumOf(content);
-  const head = JSON.stringify({ swarmlab: 'session', version: formatVersion, release, sortedChecksum });
-  return `${head.slice(0, -1)},"content":${text},"checksum":"${sha256(text)}"}\n`;
+  const head = JSON.stringify({ swarmlab: 'session', version: formatVersion, release });
+  return `${head.slice(0, -1)},"content":${JSON.stringify(content)},"checksum":"${checksumOf(content)}"}\n`;
 }
 
-const headerOrder = ['swarmlab', 'version', 'release', 'content', 'checksum'];
-
-function sortedChecksumOf(content: unknown): string {
+/** It ignores the order of keys, which a formatter may change. */
+function checksumOf(content: unknown): string {
   return sha256(JSON.stringify(withSortedKeys(content)) ?? '');
 }
 
+/** Up to this format, the checksum depended on the order of keys. */
+const lastOrderedFormat = 17;
+const headerOrder = ['swarmlab', 'version', 'release', 'content', 'checksum'];
+
 /**
- * Whether a checksum shows that the content is unchanged. False if none can: format 1 has none, and a file without
- * `sortedChecksum` has lost the order that its `checksum` depends on once a formatter has moved its keys.
+ * Whether the checksum shows that the content is unchanged. False if it cannot: format 1 has none, and that of an
+ * earlier format is of no use once a formatter has moved the keys.
  * @throws ScenarioFailure if the content has changed
  */
-function isVerified(file: Fields): boolean {
-  const { version, content, checksum, sortedChecksum } = file;
+function isVerified(file: Fields, version: number): boolean {
   if (version === 1) return false;
-  if (sha256(JSON.stringify(content) ?? '') === checksum) return true;
+  const isOrdered = version <= lastOrderedFormat;
+  const { content, checksum } = file;
+  if (checksum === (isOrdered ? sha256(JSON.stringify(content) ?? '') : checksumOf(content))) return true;
   const keys = Object.keys(file);
-  const isReordered = keys.length === headerOrder.length && keys.join() !== headerOrder.join();
-  if (isReordered && sortedChecksum === undefined) return false;
-  if (checksum !== undefined && sortedChecksumOf(content) === sortedChecksum) return true;
+  if (isOrdered && keys.length === headerOrder.length && keys.join() !== headerOrder.join()) return false;
   throw new ScenarioFailure('this saved session is damaged: its content does not match its checksum');
 }
 
@@ -76,7 +76,7 @@ export function openSession(text: string): OpenSession {
   }
   // Format 1 had no `content` wrapper and no checksum.
   const content = version === 1 ? file : file.content;
-  const isIntact = isVerified(file);
+  const isIntact = isVerified(file, version);
   try {
     const session = migrated(content, version);
     if (!isContent(session)) throw new MissingField('its beginning, its story or its swarm is missing');
