@@ -131,6 +131,17 @@ describe('the split vote of seed 47 still violates its property', () => {
     expect(await run('47')).toMatchObject({ code: 0 });
   });
 
+  test('and the last line has that suffix, while JSON has the saved seed', async () => {
+    const { out, err } = await swarmlab('run', 'rare-plan.json', '--quiet');
+    expect(out + err).toMatch(/checks held \(seed 47@1\.1,/);
+    expect(await jsonLines('run', 'rare-plan.json')).toMatchObject([{ seed: '47' }]);
+  });
+
+  test('and a range with that suffix does not pass as one seed', async () => {
+    const refused = { code: 2, err: expect.stringContaining('Give a range like 1..200') };
+    expect(await swarmlab('run', 'rare.sh', '--seeds', '46..47@1.1')).toMatchObject(refused);
+  });
+
   test('in a session that was saved before the crash', async () => {
     const lines = await shell(
       'rare-session.json',

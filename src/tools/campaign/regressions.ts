@@ -10,6 +10,7 @@ import { parseSchedule } from '../../lab/session/faults/schedule.ts';
 import { checkSeedFormat, readSeed, recordedSeed } from '../../lab/session/seed-format.ts';
 import { isRecord } from '../../simulation/model/is-record.ts';
 import { isSavedRace } from '../../simulation/model/races.ts';
+import { isLegacySeed, plainSeed } from '../../simulation/sim/seed.ts';
 import { OutputFile } from '../io/output-file.ts';
 import { outputKinds } from '../io/output-kinds.ts';
 import { messageOf } from '../io/session-file.ts';
@@ -53,9 +54,10 @@ export class Regressions {
       .filter((each) => !runs.includes(runName(each)))
       .map((each) => ({ file: this.#workload, ...each }));
     if (added.length === 0) return 0;
+    // The entries of earlier releases stay as they were written.
     const counterexamples = [...this.#entries, ...added].map((each) => ({
       ...each,
-      ...recordedSeed(each.seed),
+      ...(isLegacySeed(each.seed) ? { seed: plainSeed(each.seed) } : recordedSeed(each.seed)),
     }));
     const content = { swarmlab: 'regressions', format, counterexamples };
     this.#file.write(`${JSON.stringify(content, undefined, 2)}\n`);

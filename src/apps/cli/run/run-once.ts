@@ -14,6 +14,7 @@ import type { StoryLine } from '../../../lab/observe/story/story.ts';
 import { storyFormatter } from '../../../lab/observe/story/story-text.ts';
 import { explainSession } from '../../../lab/operations/explain.ts';
 import { isSameFailure } from '../../../lab/properties/failure.ts';
+import { chosenSeed } from '../../../lab/session/seed-format.ts';
 import type { Session } from '../../../lab/session/session.ts';
 import { second } from '../../../simulation/model/duration.ts';
 import { plainSeed } from '../../../simulation/sim/seed.ts';
@@ -129,7 +130,8 @@ async function pageOf(
   return {
     title: titleOf(request.program, flags),
     verdict: result.passed ? 'held' : (broken?.verdict ?? 'not tested'),
-    summary: outcomeText(name, result, wallMilliseconds, noColour) + handledText(result),
+    summary:
+      outcomeText(name, withFullSeed(result, request), wallMilliseconds, noColour) + handledText(result),
     chapters,
     caveats: review.caveats.map(({ text }) => text),
     timeline: [
@@ -167,6 +169,11 @@ function printOutcome(run: FinishedRun, flags: RunFlags): void {
   }
 }
 
+/** A reader copies the seed from the last line, so it has the suffix of an earlier release, which JSON leaves out. */
+function withFullSeed(result: ScriptOutcome, { seed }: RunRequest): ScriptOutcome {
+  return { ...result, seed: chosenSeed(result.seed, seed) };
+}
+
 function printVerdict(
   { request, outcome, review, result, wallMilliseconds }: FinishedRun,
   { json, keepGoing }: RunFlags,
@@ -174,7 +181,8 @@ function printVerdict(
   const { file, program } = request;
   const headline = (stream: NodeJS.WriteStream): string =>
     withCaveatCount(
-      outcomeText(program.name, result, wallMilliseconds, painter(stream)) + handledText(result),
+      outcomeText(program.name, withFullSeed(result, request), wallMilliseconds, painter(stream)) +
+        handledText(result),
       review.caveats,
     );
   const measurements = summariesOf([measuredRun(outcome)]);
