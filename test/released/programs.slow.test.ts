@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { openWorld } from '../../src/apps/web/worker/worlds.ts';
 import { readLink } from '../../src/lab/session/plan/link.ts';
-import { readPlan } from '../../src/lab/session/plan/read.ts';
+import { checkPlan, readPlan } from '../../src/lab/session/plan/read.ts';
 import { loadScenarios } from '../../src/tools/io/load-scenario.ts';
 import { runPlan } from '../../src/tools/run/plan.ts';
 import { runScenario } from '../../src/tools/run/scenario.ts';
@@ -120,7 +120,7 @@ const link =
 
 test('a link', async () => {
   const { plan } = await readLink(link);
-  expect(plan).toEqual(readPlan(readFileSync(`${folder}plan.json`, 'utf8')));
+  expect(checkPlan(plan)).toEqual(readPlan(readFileSync(`${folder}plan.json`, 'utf8')));
 });
 
 test('the page opens that link, and says that its version produced a different run', async () => {

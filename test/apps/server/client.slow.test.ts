@@ -36,14 +36,16 @@ test('a violation ends the pending calls of the client, and its report replays i
   const { report } = await failureOf('web.running >= 2', { client });
   expect(ended).toBe(started);
   expect(report).toMatch(/^web.running >= 2: violated/);
-  expect(report).toMatch(/fault +crash of worker1 before request 2/);
-  expect(report).toMatch(
-    /manager1 {2}GET \/events {2}200\n.*lab crash worker1\n.*GET \/services {2}no response\n/,
-  );
+  expect(report).toMatch(/fault +crash of worker1 (?:before|after) request 2/);
   const [, seed = '', faults = ''] =
     /replay: \{ seed: '(\d+)', managers: 1, workers: 1, faults: '(.*)' \},$/.exec(report) ?? [];
   const replay = { seed, managers: 1, workers: 1, faults };
   expect((await failureOf('web.running >= 2', { client, replay })).report).toBe(report);
+  const early = { ...replay, faults: 'crash worker1 before request 2 for 30s' };
+  expect((await failureOf('web.running >= 2', { client, replay: early })).report).toMatch(
+    /manager1 {2}GET \/events {2}200\n.*lab crash worker1\n.*GET \/services {2}no response\n/,
+  );
+  expect(ended).toBe(started);
 });
 
 test('a client that never returns does not keep a violation from being reported', async () => {

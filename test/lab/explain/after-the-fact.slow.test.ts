@@ -112,7 +112,7 @@ test.each([
   ['lab crash worker1 worker2', / marks (worker\d) down/g],
   ['for n in 1 2; do docker node update --availability drain worker$n & done; wait', /drain (worker\d)/g],
 ])('of two nodes that are lost together, a slot names the one that it was on: %s', async (lines, loss) => {
-  const { session, out } = await sessionAfter(`lab cluster --managers 1 --workers 2 --seed 17 > /dev/null
+  const { session, out } = await sessionAfter(`lab cluster --managers 1 --workers 2 --seed 17@1.1 > /dev/null
     docker service create -q --name web --replicas 3 web:1 > /dev/null
     docker service ps web --format '{{.Name}} {{.Node}}' | grep worker
     { ${lines}; sleep 30; } > /dev/null`);

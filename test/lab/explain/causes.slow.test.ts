@@ -113,7 +113,7 @@ test('a paused update whose tasks keep crashing suggests the rollback, for the s
 
 test('a healthy worker that is marked down is traced to the crash of the leader', async () => {
   const why = await explainAfter(
-    `lab cluster --managers 3 --workers 3 --seed playground; lab wait to 9.162737s
+    `lab cluster --managers 3 --workers 3 --seed playground@1.1; lab wait to 9.162737s
     docker service create --name web --replicas 5 --publish 80:80 nginx:1.28
     lab wait to 36.471s; lab crash manager1; lab wait to 82.5s`,
     'worker1',

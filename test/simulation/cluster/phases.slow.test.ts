@@ -69,7 +69,8 @@ test('the managers do not tick together', () => {
 });
 
 test('no virtual time passes for the new phases', () => {
-  const lab = createLab({ seed: 2 });
+  // One manager forms its swarm at once, and the lab then waits a second for the node's record.
+  const lab = createLab({ managers: 1, workers: 0, seed: 2 });
   expect([lab.seconds < 2, lab.clone({ seed: 3 }).seconds]).toEqual([true, lab.seconds]);
 });
 

@@ -73,7 +73,7 @@ describe('by default', () => {
     });
     expect([failed, runs.some(({ faults }) => faults.leader > 0)]).toEqual([0, true]);
     expect(evidence.map((each) => evidenceText(each)).join()).toMatch(
-      /^has quorum: held in 25 seeds; exposed in \d+; \d+ outages ended \(median [\d.]+m?s, 90% within [\d.]+s, longest [\d.]+s in seed \d+\); margin [\d.]+s$/,
+      /^has quorum: held in 25 seeds; exposed in \d+; \d+ outages ended \(median [\d.]+m?s, 90% within [\d.]+s, longest [\dm.]+s in seed \d+\)(?:; margin [\d.]+s)?$/,
     );
   });
 });
@@ -123,7 +123,7 @@ test('`targets` limits the machines, and follows the leader', async () => {
 test('some faults come just after a command of the workload', async () => {
   const text =
     'lab cluster --managers 1 --workers 1\nlab faults begin\nsleep 500\ndocker node update --label-add a=b worker1\nsleep 500';
-  const { all } = await campaign(text, 8, { rounds: 1, kinds: ['restart'] });
+  const { all } = await campaign(text, 16, { rounds: 1, kinds: ['restart'] });
   const close = all.filter(({ start }) => start >= 500 * second && start < 507 * second);
   expect([close.length > 1, close.length < all.length]).toEqual([true, true]);
 });

@@ -154,8 +154,8 @@ test('every shrunk counterexample replays as the same violation, and needs each 
       examples: [
         [fragile, '1'],
         [fragile, '2'],
-        [fragile, '3'],
-        [fragile, '4'],
+        [fragile.replace('>= 1', '>= 2'), '3'],
+        [fragile.replace('>= 1', '>= 2'), '4'],
       ],
     },
   );

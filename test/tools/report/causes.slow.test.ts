@@ -71,8 +71,10 @@ test('a campaign lists its violations by cause', async () => {
     json: true,
   };
   const { text } = await check(databases, flags);
-  expect(text).toMatch(/may only run on worker1 \(seed \d\) violates \{a, b\}\.running >= 1 within 1m /);
-  expect(text).toMatch(/may only run on worker2 \(seed \d\) /);
+  expect(text).toMatch(
+    /may only run on worker1 \((?:2 seeds, first )?seed \d\) violates \{a, b\}\.running >= 1 within 1m /,
+  );
+  expect(text).toMatch(/may only run on worker2 \((?:2 seeds, first )?seed \d\) /);
 });
 
 test('a campaign calls the faults that it injected as it calls those that it did not', async () => {
