@@ -9,6 +9,7 @@ import { addressProjects, runAddresses } from './real-swarm/addresses/run.ts';
 import { overlayNames, runOverlays } from './real-swarm/overlays/recordings.ts';
 import { outcomesSuite, realSwarmSuite, returnsSuite } from './real-swarm/run.ts';
 import { runSearches, searchNames } from './real-swarm/searches/suite.ts';
+import { runTimes, timeNames } from './real-swarm/times/run.ts';
 import { runVerdicts, verdictNames } from './real-swarm/verdicts/recordings.ts';
 import { pageNames } from './rules/pages.ts';
 import { runRules } from './rules/run.ts';
@@ -29,6 +30,7 @@ const SUITES = new Map<string, Suite>([
   ['real-swarm', realSwarmSuite],
   ['outcomes', outcomesSuite],
   ['returns', returnsSuite],
+  ['times', { parts: timeNames, run: runTimes }],
   ['overlays', { parts: overlayNames, run: runOverlays }],
   ['verdicts', { parts: verdictNames, run: runVerdicts }],
   ['searches', { parts: searchNames, run: runSearches }],
