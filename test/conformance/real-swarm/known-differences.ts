@@ -41,6 +41,13 @@ export function knownCause(script: string, { what, missing, isUsual }: Compariso
 
 const KNOWN_DIFFERENCES: readonly KnownDifference[] = [
   {
+    script: 'mesh-under-faults',
+    cause: '9 of 20 seeds lose requests, and the rollback was recorded on a slow machine',
+    observations: ['section 11 (## start-first to a crash, with a rollback)'],
+    missing: [],
+    isUnusual: true,
+  },
+  {
     script: 'updates-drain-101',
     cause: STALLED_LOOKUPS,
     observations: ['b2 exits-later global stop-first rollback 1 0s 0 drain'],

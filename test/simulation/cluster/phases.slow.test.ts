@@ -69,9 +69,9 @@ test('the managers do not tick together', () => {
 });
 
 test('no virtual time passes for the new phases', () => {
-  // One manager forms its swarm at once, and the lab then waits a second for the node's record.
-  const lab = createLab({ managers: 1, workers: 0, seed: 2 });
-  expect([lab.seconds < 2, lab.clone({ seed: 3 }).seconds]).toEqual([true, lab.seconds]);
+  // A single manager forms its swarm in the same time with every seed, and seed 1 draws no phases.
+  const [inStep, lab] = [1, 2].map((seed) => createLab({ managers: 1, workers: 0, seed }));
+  expect([lab?.seconds, lab?.clone({ seed: 3 }).seconds]).toEqual([inStep?.seconds, inStep?.seconds]);
 });
 
 test.each(['crash', 'isolate', 'pause'] as const)(

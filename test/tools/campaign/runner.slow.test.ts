@@ -150,12 +150,15 @@ test('every shrunk counterexample replays as the same violation, and needs each 
       }
     }),
     {
-      numRuns: 17,
+      numRuns: 20,
       examples: [
         [fragile, '1'],
         [fragile, '2'],
-        [fragile.replace('>= 1', '>= 2'), '3'],
-        [fragile.replace('>= 1', '>= 2'), '4'],
+        // Any fault of a worker violates this one.
+        ...['3', '4', '5', '6', '7'].map((seed): [string, string] => [
+          fragile.replace('>= 1', '>= 2 within 1s'),
+          seed,
+        ]),
       ],
     },
   );
